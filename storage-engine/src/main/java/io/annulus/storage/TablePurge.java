@@ -82,10 +82,10 @@ final class TablePurge implements Purge {
             }
         }
         for (Memtable memtable : view.frozen()) {
-            if (memtable.get(place).isPresent()) {
+            if (memtable.contains(place)) {
                 return true;
             }
         }
-        return view.active().get(place).isPresent();
+        return view.active().contains(place);
     }
 }

@@ -98,8 +98,7 @@ final class Versions {
     /** The runs that may have a key, by name and the newest first; those of lower rank than what newer ones have are among them. */
     static List<String> whereToLook(TableView view, Healed healed, EntryKey place) {
         List<String> places = new ArrayList<>();
-        if (view.active().get(place).isPresent()
-                || view.frozen().stream().anyMatch(frozen -> frozen.get(place).isPresent())) {
+        if (view.active().contains(place) || view.frozen().stream().anyMatch(frozen -> frozen.contains(place))) {
             places.add("memtable");
         }
         for (SSTable table : view.sstables()) {
@@ -202,8 +201,12 @@ final class Versions {
             return record().map(record -> use.use(record, 0, record.length));
         }
         return Optional.of(newest.get().use((bytes, from, length) -> {
-            join.verify(bytes, from, length);
-            return use.use(bytes, from, length);
+            // Checked afterwards, when the use has brought the bytes into the processor's cache.
+            try {
+                return use.use(bytes, from, length);
+            } finally {
+                join.verify(bytes, from, length);
+            }
         }));
     }
 

@@ -157,7 +157,7 @@ class EngineErrorTest {
         SimulatedEngine engine = open();
         Table table = table(engine, new SetRecords());
         // Large enough to stay in the array that it was handed over in.
-        long[] numbers = LongStream.range(0, 3000).toArray();
+        long[] numbers = LongStream.range(0, 40_000).toArray();
         byte[] record = SetRecords.of(numbers);
         table.append(Token.of(key(1)), key(1), record, recorded());
         world.settle();

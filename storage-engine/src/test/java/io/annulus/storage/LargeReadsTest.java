@@ -103,11 +103,23 @@ class LargeReadsTest {
     }
 
     @Test
-    void aRecordThatFailsItsCheckIsNotUsed() {
+    void nothingIsGivenOfARecordThatFailsItsCheck() {
         put(1);
         isStrict = true;
         assertThrows(CorruptDataException.class, this::copyInUse);
         assertThrows(CorruptDataException.class, () -> reader.read(Token.of(KEY), KEY));
+    }
+
+    @Test
+    void whatFailsOnADamagedRecordIsToldAsDamage() {
+        put(1);
+        isStrict = true;
+
+        assertThrows(
+                CorruptDataException.class,
+                () -> reader.read(Token.of(KEY), KEY, (bytes, from, length) -> {
+                    throw new IndexOutOfBoundsException("a length that the damage made");
+                }));
     }
 
     private byte[] put(int first) {

@@ -83,6 +83,12 @@ public final class Memtable {
         return arc.isAt(floor, place) ? Optional.of(entry(floor, place)) : Optional.empty();
     }
 
+    /** Whether a place has an entry, which is not copied for that; any thread. */
+    public boolean contains(EntryKey place) {
+        TokenArc arc = arcs.getAcquire(place.token().arc(ARC_BITS));
+        return arc != null && arc.isAt(arc.floor(place), place);
+    }
+
     /** Whether it has no entry; for the writing thread, and for others once it is frozen. */
     public boolean isEmpty() {
         return count == 0;

@@ -10,12 +10,15 @@ import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.merge.ValuePointer;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Iterator;
+import java.util.List;
 import java.util.Random;
 import java.util.TreeMap;
 import java.util.function.IntFunction;
@@ -74,7 +77,7 @@ class MemtableTest {
 
     @Test
     void longKeysAndRecordsOfAnySizeComeBack() {
-        int[] sizes = {0, 1, 7, 8, 9, 4096, 16_383, 16_384, 16_385, 100_000, 300_000, 1 << 20};
+        int[] sizes = {0, 1, 7, 8, 9, 4096, 100_000, 262_142, 262_143, 262_144, 1 << 20};
         for (int size : sizes) {
             for (int other : sizes) {
                 byte[] key = filled(size);
@@ -87,6 +90,25 @@ class MemtableTest {
             }
         }
         assertEquals(sizes.length, memtable.count());
+    }
+
+    @Test
+    void recordsInValueFilesKeepTheirPointersAmongOthers() {
+        int[] sizes = {0, 1, 1000, 1001, 1024, 100_000, 262_142, 262_143, 1 << 20};
+        List<StoredEntry> entries = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            StoredEntry entry = new StoredEntry(uniform(i), EntryKind.REPLACEMENT, filled(sizes[i % sizes.length]));
+            entries.add(
+                    i % 2 == 0 ? entry : entry.storedAt(new ValuePointer(-i, random.nextLong(), i, random.nextInt())));
+            memtable.put(entries.get(i), join);
+        }
+
+        for (StoredEntry entry : entries) {
+            StoredEntry found = memtable.get(entry.place()).orElseThrow();
+            assertArrayEquals(entry.record(), found.record());
+            assertEquals(entry.pointer(), found.pointer());
+            assertEquals(entry.kind(), found.kind());
+        }
     }
 
     @Test
@@ -119,6 +141,7 @@ class MemtableTest {
     private void compare(IntFunction<EntryKey> places) throws IOException {
         for (int i = 0; i < 12_000; i++) {
             EntryKey place = places.apply(random.nextInt(PLACES));
+            assertEquals(model.containsKey(place), memtable.contains(place));
             put(
                     random.nextInt(4) == 0
                             ? StoredEntry.removal(place)
