@@ -4,6 +4,7 @@ import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Durability;
 import io.annulus.storage.file.ScarceException;
 import io.annulus.storage.log.FrameKind;
+import io.annulus.storage.log.LogSegment;
 import io.annulus.storage.log.NewestSegment;
 import io.annulus.storage.log.SegmentWriter;
 import io.annulus.storage.merge.StoredEntry;
@@ -45,7 +46,7 @@ final class LogTail {
     /** Bytes that were written to the log in this life; who has taken it to figures. */
     private volatile long loggedBytes;
 
-    /** Why no segment was begun; who has taken it to status. */
+    /** Why no segment was begun; log thread to status. */
     private volatile String lack = "";
 
     private final Set<LsmTable> touched = new LinkedHashSet<>();
@@ -116,9 +117,9 @@ final class LogTail {
         return writer.isPresent();
     }
 
-    private Optional<SegmentWriter> newSegment() throws IOException {
+    private Optional<LogSegment> newSegment() throws IOException {
         try {
-            return Optional.of(new SegmentWriter(parts.log(), logId, segment + 1, lastSequence, synced));
+            return Optional.of(parts.log().create(segment + 1));
         } catch (ScarceException e) {
             lacks(e.getMessage());
             return Optional.empty();
@@ -130,10 +131,10 @@ final class LogTail {
         lack = "no log segment can be begun (" + what + "): raise the limit of open files, or make room on the disk";
     }
 
-    private void goOnIn(SegmentWriter next) {
+    private void goOnIn(LogSegment next) {
         segment++;
         firstOfSegment = lastSequence + 1;
-        writer = Optional.of(next);
+        writer = Optional.of(new SegmentWriter(next, logId, segment, lastSequence, synced));
         large = Optional.of(values.log(segment, parts.config().directBytes()));
         segmentBytes = 0;
         lack = "";
@@ -271,17 +272,46 @@ final class LogTail {
         return parts.config().isFull(memtableBytes, segmentBytes);
     }
 
-    /** Freezes all memtables that hold something, and begins a segment; empty when none does, or there is none to be had. */
+    /**
+     * Freezes all memtables that hold something, and begins a segment; empty when none does, or there is none to be had. Log thread,
+     * which lets go of the end of the log while the segment is made.
+     */
     Optional<Rotated> rotate() throws IOException {
         if (touched.isEmpty()) {
             return Optional.empty();
         }
-        write();
         // Before anything is frozen: without a descriptor for it the segment that is written goes on.
-        Optional<SegmentWriter> next = newSegment();
-        if (next.isEmpty()) {
-            return Optional.empty();
+        Optional<LogSegment> next = newSegmentBesideWrites();
+        return next.isPresent() && isWrittenBefore(next.get()) ? Optional.of(rotateTo(next.get())) : Optional.empty();
+    }
+
+    /** That takes some milliseconds, and a sync of the folder. */
+    private Optional<LogSegment> newSegmentBesideWrites() throws IOException {
+        release();
+        try {
+            return newSegment();
+        } finally {
+            take();
         }
+    }
+
+    /** Writes what was gathered; where the log has failed, meanwhile or now, the next segment is closed empty. */
+    private boolean isWrittenBefore(LogSegment next) throws IOException {
+        boolean isWritten = false;
+        try {
+            if (!fence.isRaised()) {
+                write();
+                isWritten = true;
+            }
+            return isWritten;
+        } finally {
+            if (!isWritten) {
+                next.close();
+            }
+        }
+    }
+
+    private Rotated rotateTo(LogSegment next) {
         SegmentWriter full = writer.orElseThrow();
         List<FlushJob.Unit> units = new ArrayList<>();
         for (LsmTable table : touched) {
@@ -292,8 +322,8 @@ final class LogTail {
         Rotated rotated = new Rotated(full, large.orElseThrow(), lastSequence > synced, lastSequence, job);
         touched.clear();
         memtableBytes = 0;
-        goOnIn(next.get());
-        return Optional.of(rotated);
+        goOnIn(next);
+        return rotated;
     }
 
     /** Makes a segment durable that nothing is appended to any more, and closes it; log thread, also without it. */

@@ -8,6 +8,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.StorageFencedException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.api.storage.Table;
@@ -34,7 +35,7 @@ import java.util.stream.LongStream;
 import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 
-/** A write that meets the log thread at the end of the log while a segment is begun: it does not wait for the old one's sync. */
+/** Writes that need no sync, while the log thread is at work: they wait neither for a new segment nor for the sync of the old one. */
 class PassedWritesTest {
 
     private static final byte[] PASSED = {1};
@@ -47,6 +48,12 @@ class PassedWritesTest {
     private Table table;
     private TableReader reader;
     private boolean isRotating;
+    private boolean isFailing;
+    private boolean isWritingGathered;
+    private int endedWhileBegun;
+    private int openSegments;
+    private Durability durability = Durability.WRITTEN;
+    private EngineEvents events = PipelineFixture.failingEvents();
 
     /** Whether the log is to be told what is synced, which nothing comes after. */
     private boolean isMarking;
@@ -54,18 +61,54 @@ class PassedWritesTest {
     private final SimulatedFiles disk = Seed.disk(random);
 
     @Test
-    void whatMetARotationDoesNotWaitForItsSync() throws IOException {
+    void aWriteEndsWhileTheNextSegmentIsMadeAndIsWrittenOutWithTheOldOne() throws IOException {
         open();
         append(new byte[] {0});
         world.settle();
 
         isRotating = true;
         engine.flush();
+        world.settle();
+
+        assertEquals(2, endedWhileBegun);
+        assertEquals(0, engine.status().memtableBytes());
+        assertTrue(reader.read(Token.of(PASSED), PASSED).isPresent());
+    }
+
+    @Test
+    void aLogThatFailsMeanwhileGoesOnInNoOtherSegment() throws IOException {
+        List<Throwable> causes = new ArrayList<>();
+        events = PipelineFixture.events(causes::add);
+        open();
+        append(new byte[] {0});
+        world.settle();
+
+        isRotating = true;
+        isFailing = true;
+        engine.flush();
+        world.settle();
+
+        assertInstanceOf(StorageFencedException.class, outcomes.get(1));
+        assertEquals(1, causes.size());
+        assertEquals(List.of(), seenBySyncs);
+        assertEquals(1, openSegments);
+        assertEquals(0, engine.status().sstables());
+    }
+
+    @Test
+    void whatMetARotationDoesNotWaitForItsSync() throws IOException {
+        durability = Durability.MEMORY;
+        open();
+        append(new byte[] {0});
+        world.settle();
+
+        isWritingGathered = true;
+        engine.flush();
         world.settleLog();
 
         assertTrue(!seenBySyncs.isEmpty() && seenBySyncs.get(0), () -> "syncs saw " + seenBySyncs);
         world.settle();
-        assertEquals(List.of(Durability.WRITTEN, Durability.WRITTEN), outcomes);
+        assertEquals(List.of(Durability.MEMORY, Durability.MEMORY), outcomes);
     }
 
     @Test
@@ -94,18 +137,10 @@ class PassedWritesTest {
         CommitLog log = new SegmentFolders(root, new Hooked());
         BlockCodec codec = new BlockCodec(LZ4Factory.safeInstance());
         EngineParts parts = new EngineParts(
-                root,
-                log,
-                codec,
-                world,
-                world.threads(),
-                PipelineFixture.config(1 << 20),
-                PipelineFixture.failingEvents(),
-                world::wallMillis);
+                root, log, codec, world, world.threads(), PipelineFixture.config(1 << 20), events, world::wallMillis);
         engine = LsmEngine.open(
                 parts, new StoreIdentity(new NodeId("n1"), 42, 7, 1), Recovery.read(root, log, codec, 42, false));
-        table = engine.openTable(
-                new TableSpec("data", new SetRecords(), TableOptions.DEFAULT.with(Durability.WRITTEN)));
+        table = engine.openTable(new TableSpec("data", new SetRecords(), TableOptions.DEFAULT.with(durability)));
         reader = engine.reader("data");
     }
 
@@ -132,7 +167,9 @@ class PassedWritesTest {
         public LogSegment begin(Directory folder) throws IOException {
             if (isRotating) {
                 CompletableFuture.runAsync(() -> append(PASSED)).join();
+                endedWhileBegun = outcomes.size();
             }
+            openSegments++;
             LogSegment segment = simulated.begin(folder);
             return new LogSegment() {
 
@@ -140,7 +177,12 @@ class PassedWritesTest {
 
                 @Override
                 public void append(byte[] batch, int length) throws IOException {
-                    if (isMarking && isSynced) {
+                    if (isFailing) {
+                        isFailing = false;
+                        throw new IOException("the disk is gone");
+                    }
+                    if (isWritingGathered || isMarking && isSynced) {
+                        isWritingGathered = false;
                         isMarking = false;
                         CompletableFuture.runAsync(() -> PassedWritesTest.this.append(PASSED))
                                 .join();
@@ -151,14 +193,13 @@ class PassedWritesTest {
                 @Override
                 public void sync() throws IOException {
                     isSynced = true;
-                    if (isRotating) {
-                        seenBySyncs.add(reader.read(Token.of(PASSED), PASSED).isPresent());
-                    }
+                    seenBySyncs.add(reader.read(Token.of(PASSED), PASSED).isPresent());
                     segment.sync();
                 }
 
                 @Override
                 public void close() throws IOException {
+                    openSegments--;
                     segment.close();
                 }
             };

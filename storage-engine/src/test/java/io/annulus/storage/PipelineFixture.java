@@ -1,5 +1,7 @@
 package io.annulus.storage;
 
+import java.util.function.Consumer;
+
 /** What tests of the way of a write have in common. */
 final class PipelineFixture {
 
@@ -22,15 +24,22 @@ final class PipelineFixture {
 
     /** Fails the test at whatever an operator would be told. */
     static EngineEvents failingEvents() {
+        return events(cause -> {
+            throw new AssertionError(cause);
+        });
+    }
+
+    /** Hands on the cause of whatever an operator would be told. */
+    static EngineEvents events(Consumer<Throwable> told) {
         return new EngineEvents() {
             @Override
             public void fenced(Throwable cause) {
-                throw new AssertionError(cause);
+                told.accept(cause);
             }
 
             @Override
             public void compactionStopped(String of, Throwable cause) {
-                throw new AssertionError(cause);
+                told.accept(cause);
             }
         };
     }

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
+import net.jpountz.lz4.LZ4Compressor;
+import net.jpountz.lz4.LZ4Factory;
 import net.openhft.chronicle.bytes.Bytes;
 import net.openhft.chronicle.bytes.SyncMode;
 import net.openhft.chronicle.queue.ExcerptAppender;
@@ -51,6 +53,7 @@ final class ChronicleSegment implements LogSegment {
     private final SingleChronicleQueue queue;
     private final ExcerptAppender appender;
     private final FileChannel channel;
+    private final LogCompressor compressor;
 
     /** The file never gets shorter; set by who appends, read by the log thread too. */
     private volatile long size;
@@ -88,6 +91,12 @@ final class ChronicleSegment implements LogSegment {
             giveUp(e);
             throw e;
         }
+        this.compressor = new LogCompressor(LZ4Factory.fastestInstance());
+    }
+
+    @Override
+    public LZ4Compressor compressor() {
+        return compressor.lz4();
     }
 
     @Override
@@ -165,7 +174,8 @@ final class ChronicleSegment implements LogSegment {
     /** A queue whose file was cut is left as it is: its end must not be touched. */
     @Override
     public void close() throws IOException {
-        try (channel) {
+        try (channel;
+                compressor) {
             requireUncut();
             excerpt.close();
             appender.close();

@@ -2,12 +2,19 @@ package io.annulus.storage.log;
 
 import java.io.Closeable;
 import java.io.IOException;
+import net.jpountz.lz4.LZ4Compressor;
+import net.jpountz.lz4.LZ4Factory;
 
 /**
  * A segment that is being written. Any thread appends, one at a time, each after it saw what the one before did; the log
  * thread syncs meanwhile, and closes it when none appends any more.
  */
 public interface LogSegment extends Closeable {
+
+    /** Packs records for who appends; good until the segment is closed. */
+    default LZ4Compressor compressor() {
+        return LZ4Factory.fastestInstance().fastCompressor();
+    }
 
     /** Appends one batch: it survives the process, and not yet a power cut. Blocks no longer than memory does. */
     void append(byte[] batch, int length) throws IOException;

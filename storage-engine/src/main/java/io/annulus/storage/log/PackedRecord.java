@@ -4,7 +4,6 @@ import io.annulus.storage.file.Varint;
 import java.nio.ByteBuffer;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
-import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4SafeDecompressor;
 
 /**
@@ -33,13 +32,17 @@ final class PackedRecord {
 
     private static final int FIRST_CAPACITY = 4 << 10;
 
-    private final LZ4Compressor lz4 = LZ4Factory.fastestInstance().fastCompressor();
+    private final LZ4Compressor lz4;
     private ByteBuffer plain = ByteBuffer.allocateDirect(0);
     private ByteBuffer block = plain;
     private byte[] bytes = {};
     private int length;
     private int failures;
     private int untried;
+
+    PackedRecord(LZ4Compressor lz4) {
+        this.lz4 = lz4;
+    }
 
     /** Packs a record; false when it stays as it is, since that saves less than an eighth, or did not for those before it. */
     boolean isPacked(byte[] record) {

@@ -23,7 +23,7 @@ public final class SegmentWriter implements Closeable {
 
     private final LogSegment segment;
     private final FrameFormat format;
-    private final PackedRecord packed = new PackedRecord();
+    private final PackedRecord packed;
     private final Set<Integer> defined = new HashSet<>();
     private byte[] batch = new byte[FIRST_CAPACITY];
     private int filled;
@@ -44,14 +44,15 @@ public final class SegmentWriter implements Closeable {
     /**
      * Begins a segment.
      *
-     * @param log makes the segment
+     * @param segment that is empty, and closed with this
      * @param logId of the data directory
      * @param number of the segment
      * @param lastSequence sequence of the last frame of the segments before
      * @param synced up to which sequence those are synced
      */
-    public SegmentWriter(CommitLog log, long logId, long number, long lastSequence, long synced) throws IOException {
-        this.segment = log.create(number);
+    public SegmentWriter(LogSegment segment, long logId, long number, long lastSequence, long synced) {
+        this.segment = segment;
+        this.packed = new PackedRecord(segment.compressor());
         this.format = new FrameFormat(logId, number);
         this.sequence = lastSequence;
         this.lastEntry = lastSequence;

@@ -8,6 +8,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.storage.merge.EntryKey;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 
 /** What a frame costs beside key and record, and that it comes back. */
@@ -48,7 +49,7 @@ class FrameFormatTest {
 
     @Test
     void aPackedRecordIsReadAsWhatItWas() {
-        PackedRecord packed = new PackedRecord();
+        PackedRecord packed = new PackedRecord(LZ4Factory.fastestInstance().fastCompressor());
         assertTrue(packed.isPacked(RECORD));
         byte[] bytes = Arrays.copyOf(packed.bytes(), packed.length());
         Frame read = decoded(encoded(new Frame(1, 0, 1, FrameKind.PACKED, 3, place(), bytes)));

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.zip.CRC32C;
+import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -43,7 +44,7 @@ class LogFuzzTest {
 
     @Test
     void packedRecordsUnderChecksumsThatMatch() {
-        PackedRecord packed = new PackedRecord();
+        PackedRecord packed = new PackedRecord(LZ4Factory.fastestInstance().fastCompressor());
         assertTrue(packed.isPacked(new byte[1000]));
         runSealed(frame(FrameKind.PACKED, Arrays.copyOf(packed.bytes(), packed.length())));
     }
@@ -68,7 +69,7 @@ class LogFuzzTest {
     void segments() throws IOException {
         SimulatedFiles disk = Seed.disk(random);
         CommitLog log = SimulatedSegments.log(SimulatedDirectory.top(disk));
-        SegmentWriter writer = new SegmentWriter(log, LOG, 1, 100, 100);
+        SegmentWriter writer = new SegmentWriter(log.create(1), LOG, 1, 100, 100);
         for (int batch = 0; batch < 4; batch++) {
             for (int i = 0; i < 3; i++) {
                 byte[] key = {(byte) batch, (byte) i};

@@ -13,7 +13,8 @@ import org.junit.jupiter.api.Test;
 class PackedRecordTest {
 
     private final Random random = Seed.random("PackedRecordTest");
-    private final PackedRecord packed = new PackedRecord();
+    private final PackedRecord packed =
+            new PackedRecord(LZ4Factory.fastestInstance().fastCompressor());
     private final LZ4SafeDecompressor lz4 = LZ4Factory.fastestInstance().safeDecompressor();
 
     @Test

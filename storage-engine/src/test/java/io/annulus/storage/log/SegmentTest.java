@@ -51,7 +51,7 @@ class SegmentTest {
 
     @Test
     void theCleanEndIsSeen() throws IOException {
-        SegmentWriter writer = new SegmentWriter(log, STORE, 1, 0, 0);
+        SegmentWriter writer = new SegmentWriter(log.create(1), STORE, 1, 0, 0);
         writer.end();
         assertTrue(SegmentReader.read(log, STORE, 1, SegmentReader.UNKNOWN, frame -> true, frame -> {})
                 .ended());
@@ -128,7 +128,7 @@ class SegmentTest {
         for (int round = 0; round < 300; round++) {
             SimulatedFiles fresh = Seed.disk(random);
             CommitLog lost = SimulatedSegments.log(SimulatedDirectory.top(fresh));
-            SegmentWriter writer = new SegmentWriter(lost, STORE, 1, 100, 100);
+            SegmentWriter writer = new SegmentWriter(lost.create(1), STORE, 1, 100, 100);
             add(writer, 0, 4);
             commit(writer);
             add(writer, 4, 60);
@@ -149,7 +149,7 @@ class SegmentTest {
         ByteBuffer fake = ByteBuffer.allocate(100);
         // Checksum, kind, sequence, place, distance, table, lengths of key and record.
         fake.putInt(FrameFormat.MAGIC).putInt(0).put(new byte[] {1, 101, 0, 1, 3, 0, 80});
-        SegmentWriter writer = new SegmentWriter(log, STORE, 1, 100, 100);
+        SegmentWriter writer = new SegmentWriter(log.create(1), STORE, 1, 100, 100);
         for (int i = 0; i < 3; i++) {
             writer.add(FrameKind.RECORD, 3, "table", place(i), fake.array());
         }
@@ -175,7 +175,7 @@ class SegmentTest {
 
     @Test
     void aForeignSegmentOfOneBatchIsRefusedWhenItSaysThatTheBatchWasSynced() throws IOException {
-        SegmentWriter writer = new SegmentWriter(log, STORE, 1, 100, 100);
+        SegmentWriter writer = new SegmentWriter(log.create(1), STORE, 1, 100, 100);
         add(writer, 0, 4);
         commit(writer);
         writer.mark();
@@ -199,7 +199,7 @@ class SegmentTest {
 
     @Test
     void whatWasNotSyncedMayVanishAnywhere() throws IOException {
-        SegmentWriter writer = new SegmentWriter(log, STORE, 1, 100, 100);
+        SegmentWriter writer = new SegmentWriter(log.create(1), STORE, 1, 100, 100);
         add(writer, 0, 4);
         commit(writer);
         int synced = disk.contents().get(FILE).length;
@@ -220,7 +220,7 @@ class SegmentTest {
 
     @Test
     void damageBeforeWhatWasSyncedLaterIsRefusedThoughItWasWrittenUnsynced() throws IOException {
-        SegmentWriter writer = new SegmentWriter(log, STORE, 1, 100, 100);
+        SegmentWriter writer = new SegmentWriter(log.create(1), STORE, 1, 100, 100);
         for (int i = 0; i < 8; i++) {
             add(writer, i, 1);
             writer.write();
@@ -240,7 +240,7 @@ class SegmentTest {
 
     @Test
     void damageOfTheLastBatchIsRefusedOnceTheLogSaysThatItWasSynced() throws IOException {
-        SegmentWriter writer = new SegmentWriter(log, STORE, 1, 100, 100);
+        SegmentWriter writer = new SegmentWriter(log.create(1), STORE, 1, 100, 100);
         add(writer, 0, 4);
         commit(writer);
         int end = disk.contents().get(FILE).length;
@@ -259,10 +259,10 @@ class SegmentTest {
 
     @Test
     void aSegmentThatGoesOnBehindALostTailIsTornTooUnlessTheTailWasSynced() throws IOException {
-        SegmentWriter first = new SegmentWriter(log, STORE, 1, 100, 100);
+        SegmentWriter first = new SegmentWriter(log.create(1), STORE, 1, 100, 100);
         add(first, 0, 4);
         first.write();
-        SegmentWriter second = new SegmentWriter(log, STORE, 2, 105, 100);
+        SegmentWriter second = new SegmentWriter(log.create(2), STORE, 2, 105, 100);
         add(second, 4, 2);
         second.write();
         assertEquals(3, readSecond(105));
@@ -308,7 +308,7 @@ class SegmentTest {
     }
 
     private void write(int batches, int frames) throws IOException {
-        SegmentWriter writer = new SegmentWriter(log, STORE, 1, 100, 100);
+        SegmentWriter writer = new SegmentWriter(log.create(1), STORE, 1, 100, 100);
         int n = 0;
         for (int batch = 0; batch < batches; batch++) {
             add(writer, n, frames);
