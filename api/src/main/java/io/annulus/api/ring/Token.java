@@ -32,6 +32,17 @@ public record Token(long high, long low) implements Comparable<Token> {
         return byHigh != 0 ? byHigh : Long.compareUnsigned(low, other.low);
     }
 
+    /** Written out: what a record gets by itself is made of method handles, which a young process takes long to link and run. */
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof Token that && high == that.high && low == that.low;
+    }
+
+    @Override
+    public int hashCode() {
+        return 31 * Long.hashCode(high) + Long.hashCode(low);
+    }
+
     /** 32 hexadecimal digits. */
     @Override
     public String toString() {
