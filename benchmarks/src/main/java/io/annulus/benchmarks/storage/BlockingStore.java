@@ -44,6 +44,7 @@ public final class BlockingStore implements AutoCloseable {
     private final DiskStorage storage;
     private final Table table;
     private final TableReader reader;
+    private final boolean isSynced;
 
     /** Greater than any of a former life, as long as that wrote fewer than 2^20 records a millisecond. */
     private final AtomicLong numbers = new AtomicLong(System.currentTimeMillis() << 20);
@@ -68,6 +69,7 @@ public final class BlockingStore implements AutoCloseable {
         TableSpec spec = new TableSpec("bench", new StampedValues(), options);
         table = call(call -> call.onResult(storage.openTable(spec)));
         reader = storage.reader(table.name());
+        isSynced = options.durability() == Durability.SYNCED;
     }
 
     /** Loads the code of the store, which the first opening does otherwise. */
@@ -141,6 +143,9 @@ public final class BlockingStore implements AutoCloseable {
             try {
                 Call<Durability> call = new Call<>();
                 loop.execute(new Append(table, token, own, record, call));
+                if (!isSynced) {
+                    call.expectSoon();
+                }
                 call.await();
                 return;
             } catch (StorageFullException e) {

@@ -6,6 +6,9 @@ import java.util.concurrent.locks.LockSupport;
 /** One call under way: the thread that made it waits for its end, which comes from the loop. */
 final class Call<T> implements Completion<T> {
 
+    /** So long a caller stays awake for what waits for no disk; RocksDB's writers do as long ({@code write_thread_max_yield_usec}). */
+    private static final long AWAKE_NANOS = 100_000;
+
     private final Thread caller = Thread.currentThread();
 
     // Written before the flag by the loop, read after it by the caller.
@@ -23,6 +26,17 @@ final class Call<T> implements Completion<T> {
     public void onFailure(Throwable cause) {
         failure = cause;
         end();
+    }
+
+    /** Lets other threads run until the end, if that comes soon: to park and be woken takes longer than a write to memory. */
+    void expectSoon() {
+        if (ended) {
+            return;
+        }
+        long begun = System.nanoTime();
+        while (!ended && System.nanoTime() - begun < AWAKE_NANOS) {
+            Thread.yield();
+        }
     }
 
     /** Waits for the end, whatever interrupts it; the failure is thrown as it is. */
