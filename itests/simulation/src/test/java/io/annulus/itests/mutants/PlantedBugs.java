@@ -117,7 +117,7 @@ final class PlantedBugs {
                 bug("outcome read, not fenced", "T3", "origin", NETWORK, 20, OutcomeBugs::readInsteadOfFenced),
                 bug("refused write tried again", "T3", "origin", BAD_DISK, 5, ClientBugs::retriedAfterRefusal),
                 bug("reads from a cache", "T9", "receipt", NETWORK, 5, ClientBugs::cachedReads),
-                bug("increment counted twice", "T17", "counter", COUNTING, 5, ClientBugs::namesForgotten));
+                bug("increment counted twice", "T17", "counter", COUNTING, 20, ClientBugs::namesForgotten));
     }
 
     private static List<PlantedBug> ofSessions() {
