@@ -30,6 +30,9 @@ public final class RestoreCommand extends NodeAction {
 
     private static final long PATIENCE_MILLIS = 600_000;
 
+    /** Of the 63 that a name may have, so many leave room for "before-" and a number. */
+    private static final int NAME_LETTERS = 50;
+
     @Argument(name = "name", description = "Name of the snapshot; kv:snapshot list shows them.")
     @Completion(SnapshotCompleter.class)
     String name;
@@ -45,6 +48,11 @@ public final class RestoreCommand extends NodeAction {
 
     @Option(name = "--cancel", description = "Take back what was asked for; the next start changes nothing.")
     boolean cancel;
+
+    @Option(
+            name = "--discard",
+            description = "Keep no snapshot of what it stores now, which is lost then: where none can be taken.")
+    boolean discard;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
@@ -62,12 +70,11 @@ public final class RestoreCommand extends NodeAction {
         String what = "snapshot " + name + ", " + snapshot.files() + " files of " + Spans.size(snapshot.bytes())
                 + ", takes the place of all that this node stores at its next start";
         if (dryRun) {
-            out.println("would do: " + what);
+            out.println("would do: " + what + (discard ? "; what it stores now would be lost" : ""));
         } else {
-            String present = freeName(snapshots);
-            this.<Snapshot>await(node, done -> snapshots.create(present, done));
+            String present = discard ? "lost then" : "snapshot " + keepPresent(node, snapshots);
             this.<String>await(node, done -> snapshots.restore(name, allNodes, done));
-            out.println(what + "; what it stores now is snapshot " + present);
+            out.println(what + "; what it stores now is " + present);
         }
         out.println(
                 allNodes
@@ -75,13 +82,27 @@ public final class RestoreCommand extends NodeAction {
                         : "then its reads count for nothing until it has copied from the others what is newer");
     }
 
+    private String keepPresent(Node node, Snapshots snapshots) throws CommandException, InterruptedException {
+        String present = freeName(snapshots);
+        try {
+            this.<Snapshot>await(node, done -> snapshots.create(present, done));
+            return present;
+        } catch (CommandException e) {
+            throw new CommandException(
+                    "nothing is restored, since what this node stores now cannot be kept (" + e.getMessage()
+                            + "); --discard restores without keeping it",
+                    e);
+        }
+    }
+
     private String freeName(Snapshots snapshots) {
         Set<String> taken = snapshots.list().stream().map(Snapshot::name).collect(Collectors.toSet());
+        String stem = "before-" + name.substring(0, Math.min(name.length(), NAME_LETTERS)) + "-";
         int number = 1;
-        while (taken.contains("before-" + name + "-" + number)) {
+        while (taken.contains(stem + number)) {
             number++;
         }
-        return "before-" + name + "-" + number;
+        return stem + number;
     }
 
     private <T> T await(Node node, Consumer<io.annulus.api.runtime.Completion<T>> operation)

@@ -108,6 +108,33 @@ class StorageCommandsTest {
     }
 
     @Test
+    void aStoreOfWhichNoSnapshotCanBeTakenIsDiscardedOnlyWhenAskedFor() throws Exception {
+        snapshot("create", "monday").run(node.node(), out);
+        node.storage.fails = true;
+        RestoreCommand restore = new RestoreCommand();
+        restore.name = "monday";
+
+        Exception refusal = assertThrows(CommandException.class, () -> restore.run(node.node(), out));
+        assertTrue(refusal.getMessage().contains("--discard"), refusal.getMessage());
+        assertEquals("", node.storage.restored);
+
+        restore.discard = true;
+        restore.run(node.node(), out);
+        assertEquals("monday", node.storage.restored);
+    }
+
+    @Test
+    void whatWasBeforeASnapshotOfTheLongestNameHasANameToo() throws Exception {
+        RestoreCommand restore = new RestoreCommand();
+        restore.name = "x".repeat(63);
+        snapshot("create", restore.name).run(node.node(), out);
+
+        restore.run(node.node(), out);
+
+        assertTrue(printed().contains("is snapshot before-" + "x".repeat(50) + "-1\n"), printed());
+    }
+
+    @Test
     void snapshotsPrintJson() throws Exception {
         for (String action : new String[] {"create", "list", "delete"}) {
             SnapshotCommand command = snapshot(action, "monday");
