@@ -146,9 +146,8 @@ final class CommitPipeline {
             preparer.accept(full.job());
             guarded(() -> LogTail.retire(full));
             withTail(() -> tail.synced(full.lastSequence()));
-            if (!fence.isRaised()) {
-                flusher.accept(full.job());
-            }
+            // Behind a fence it is given up there.
+            flusher.accept(full.job());
         }
         return done[0];
     }

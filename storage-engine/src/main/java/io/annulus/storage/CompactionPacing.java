@@ -7,7 +7,7 @@ import java.util.function.BooleanSupplier;
 
 /**
  * Lets merges go on step by step: no faster than a rate, and more slowly while writes or reads wait in long queues, or memtables
- * are written out. Owned by the loop; the rate may be set by any thread.
+ * are written out. Owned by the loop.
  *
  * <p>One step of all merges is let go after the other, each after the time that the step before it takes at the rate, so that no
  * clock is needed. While the foreground is pressed the pauses double, and afterwards they halve again; a merge that is urgent, since
@@ -24,13 +24,11 @@ final class CompactionPacing {
     private static final double NANOS_PER_SECOND = 1e9;
 
     private final EventLoop loop;
+    private final long bytesPerSecond;
     private final BooleanSupplier isPressed;
     private final Deque<Step> waiting = new ArrayDeque<>();
     private boolean isPausing;
     private long pauseNanos;
-
-    /** Set by any thread, read by the loop. */
-    private volatile long bytesPerSecond;
 
     private record Step(long bytes, boolean isUrgent, Runnable next) {}
 
@@ -38,14 +36,6 @@ final class CompactionPacing {
         this.loop = loop;
         this.bytesPerSecond = bytesPerSecond;
         this.isPressed = isPressed;
-    }
-
-    /** Changes the rate; any thread. */
-    void setBytesPerSecond(long rate) {
-        if (rate < 0) {
-            throw new IllegalArgumentException("a compaction rate of " + rate + " bytes is below 0");
-        }
-        bytesPerSecond = rate;
     }
 
     /** Runs what comes after a step that took in so many bytes, in time; at most one call for each merge. */
@@ -82,8 +72,7 @@ final class CompactionPacing {
         if (pauseNanos < LEAST_PAUSE_NANOS) {
             pauseNanos = 0;
         }
-        long rate = bytesPerSecond;
-        long atRate = rate == 0 ? 0 : (long) (step.bytes * NANOS_PER_SECOND / rate);
+        long atRate = bytesPerSecond == 0 ? 0 : (long) (step.bytes * NANOS_PER_SECOND / bytesPerSecond);
         return Math.max(atRate, step.isUrgent ? 0 : pauseNanos);
     }
 }

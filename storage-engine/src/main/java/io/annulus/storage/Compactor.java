@@ -5,6 +5,7 @@ import io.annulus.storage.compaction.Choice;
 import io.annulus.storage.compaction.Compaction;
 import io.annulus.storage.compaction.LeisureChoice;
 import io.annulus.storage.compaction.Outputs;
+import io.annulus.storage.compaction.PurgeChoice;
 import io.annulus.storage.compaction.Reclaim;
 import io.annulus.storage.compaction.SideBySide;
 import io.annulus.storage.compaction.SortedFile;
@@ -28,6 +29,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
@@ -43,7 +45,6 @@ final class Compactor {
     private final Quarantine quarantine;
     private final Jobs jobs;
     private final CompactionPacing pacing;
-    private final PurgePins pins = new PurgePins();
 
     /** Tables for which a merge may be due. */
     private final Set<LsmTable> due = new LinkedHashSet<>();
@@ -58,6 +59,15 @@ final class Compactor {
      * by compaction threads too.
      */
     private volatile boolean isAtLeisure;
+
+    /** Whether a memtable became full since the last flush age. */
+    private boolean wasFull;
+
+    /** Tables that were not yet gone through for what has expired since then. */
+    private final Set<LsmTable> unpurged = new HashSet<>();
+
+    /** Sorted tables from this number on were made since then. */
+    private long youngFrom;
 
     /** By table: what its merges would leave out. */
     private final Map<LsmTable, ReclaimSamples> samples = new HashMap<>();
@@ -91,7 +101,19 @@ final class Compactor {
     void flushed(FlushJob job) {
         // Replayed records say nothing of who writes now.
         isAtLeisure = job.segment() > 0 && !job.isFull(parts.config());
+        wasFull |= job.segment() > 0 && !isAtLeisure;
         job.units().forEach(unit -> compact(unit.table()));
+    }
+
+    /** Begins what time alone has made due; store thread, called at the flush age. */
+    void aged(List<LsmTable> tables) {
+        isAtLeisure |= !wasFull;
+        wasFull = false;
+        youngFrom = store.files().nextNumber();
+        samples.values().forEach(ReclaimSamples::aged);
+        unpurged.addAll(tables);
+        due.addAll(tables);
+        beginDue();
     }
 
     /** Begins what has become due in a table, as far as there are threads for it; store thread. */
@@ -114,16 +136,6 @@ final class Compactor {
         running.clear();
     }
 
-    /** Ranges in which nothing may be purged; any thread. */
-    PurgePins pins() {
-        return pins;
-    }
-
-    /** Changes how many bytes merges may take in each second; any thread. */
-    void setBytesPerSecond(long rate) {
-        pacing.setBytesPerSecond(rate);
-    }
-
     private void beginDue() {
         for (LsmTable table : List.copyOf(due)) {
             while (running.size() < parts.config().compaction().threads()) {
@@ -131,6 +143,9 @@ final class Compactor {
                         fence.isRaised() || closing || stopped.contains(table) ? Optional.empty() : next(table);
                 if (merge.isEmpty()) {
                     due.remove(table);
+                    if (running.stream().noneMatch(other -> other.table() == table)) {
+                        unpurged.remove(table);
+                    }
                     break;
                 }
                 begin(merge.get());
@@ -157,12 +172,13 @@ final class Compactor {
         Set<Long> garbage = store.garbage(isAtLeisure ? ValueGarbage.AT_LEISURE : ValueGarbage.STANDARD);
         ReclaimSamples sampled = samples.computeIfAbsent(table, key -> new ReclaimSamples(key, parts.wallMillis()));
         Reclaim reclaim = sampled.of(sstables);
-        List<SortedFile> files = files(sstables, era, SSTableInfo::sizeBytes);
+        List<SortedFile> files = files(sstables, it -> isFree(it, era), SSTableInfo::sizeBytes);
         Optional<Choice> pressing = strategy.choose(files, reclaim);
         boolean canWait = pressing.isEmpty() && isAtLeisure;
         Optional<Choice> choice = pressing.or(() -> canWait
-                        ? LeisureChoice.of(files(sstables, era, SSTableInfo::heldBytes), reclaim)
+                        ? LeisureChoice.of(files(sstables, it -> isFree(it, era), SSTableInfo::heldBytes), reclaim)
                         : Optional.empty())
+                .or(() -> unpurged.contains(table) ? purging(sstables, era, reclaim) : Optional.empty())
                 .or(() -> fullestOf(garbage, sstables, era));
         if (choice.isEmpty()) {
             return Optional.empty();
@@ -172,7 +188,10 @@ final class Compactor {
             return Optional.empty();
         }
         List<SSTable> inputs = choice.get().files().stream().map(sstables::get).toList();
-        if (!store.roomFor(written(inputs, garbage))) {
+        long sorted =
+                inputs.stream().mapToLong(input -> input.info().sizeBytes()).sum();
+        long copied = copied(inputs, garbage);
+        if (!store.roomFor(sorted + copied)) {
             store.tryAgain(table);
             return Optional.empty();
         }
@@ -184,10 +203,11 @@ final class Compactor {
                 SSTableLayout.of(table.options()),
                 store.files()::takeNumber,
                 spec -> store.files().values(spec, garbage));
-        TablePurge purge = new TablePurge(table, inputs, pins, parts.wallMillis());
+        TablePurge purge = new TablePurge(table, inputs, parts.wallMillis());
         Compaction compaction = new Compaction(
                 inputs, target, table.join(), purge, parts.config().compaction().shardBytes());
-        boolean isUrgent = choice.get().runs() > strategy.urgentRuns();
+        // Garbage in value files would grow faster than a merge that gives way takes it out.
+        boolean isUrgent = choice.get().runs() > strategy.urgentRuns() || !isAtLeisure && copied > sorted;
         RunningJob progress = jobs.begin("compaction of " + table.name(), compaction.inputEntries(), "entries");
         return Optional.of(new Merge(table, compaction, isUrgent, canWait, progress));
     }
@@ -203,10 +223,10 @@ final class Compactor {
     }
 
     /** At most: of large records only those are written that lie beside much garbage. */
-    private static long written(List<SSTable> inputs, Set<Long> garbage) {
+    private static long copied(List<SSTable> inputs, Set<Long> garbage) {
         long bytes = 0;
         for (SSTable input : inputs) {
-            bytes += input.info().sizeBytes();
+
             for (ValueUse use : input.info().values()) {
                 bytes += garbage.contains(use.file()) ? use.bytes() : 0;
             }
@@ -214,11 +234,18 @@ final class Compactor {
         return bytes;
     }
 
-    private List<SortedFile> files(List<SSTable> sstables, Era era, ToLongFunction<SSTableInfo> bytes) {
+    /** Not of what was made in this age: a merge may have had to keep what has expired. */
+    private Optional<Choice> purging(List<SSTable> sstables, Era era, Reclaim reclaim) {
+        Predicate<SSTable> isOffered = it -> isFree(it, era) && it.info().number() < youngFrom;
+        return PurgeChoice.of(files(sstables, isOffered, SSTableInfo::heldBytes), reclaim);
+    }
+
+    private static List<SortedFile> files(
+            List<SSTable> sstables, Predicate<SSTable> isFree, ToLongFunction<SSTableInfo> bytes) {
         List<SortedFile> files = new ArrayList<>(sstables.size());
         for (SSTable sstable : sstables) {
             SSTableInfo info = sstable.info();
-            files.add(new SortedFile(info.first(), info.last(), bytes.applyAsLong(info), isFree(sstable, era)));
+            files.add(new SortedFile(info.first(), info.last(), bytes.applyAsLong(info), isFree.test(sstable)));
         }
         return files;
     }
@@ -250,10 +277,10 @@ final class Compactor {
 
     /** A step of a merge; compaction thread. What goes wrong stops the merging of this table, and harms nothing else. */
     private void step(Merge merge) {
+        merge.progress().resume();
         try {
             boolean isInTheWay = merge.canWait() && !isAtLeisure;
             if (closing || fence.isRaised() || isInTheWay || merge.progress().isCancelAsked() || !store.roomFor(0)) {
-                merge.progress().cancelled();
                 end(merge, () -> givenUp(merge));
                 return;
             }
@@ -262,15 +289,15 @@ final class Compactor {
             boolean isDone = merge.compaction().advance(bytes);
             merge.progress().advance(merge.compaction().taken() - before);
             if (isDone) {
-                merge.progress().succeeded();
+
                 end(merge, () -> installed(merge));
             } else {
+                merge.progress().pause();
                 Runnable next =
                         () -> EngineThreads.runUnlessEnded(parts.threads().compaction(), () -> step(merge));
                 parts.loop().execute(() -> pacing.after(bytes, merge.isUrgent(), next));
             }
         } catch (ScarceException e) {
-            merge.progress().cancelled();
             end(merge, () -> givenUp(merge));
         } catch (Throwable e) {
             merge.progress().failed(e);
@@ -288,6 +315,8 @@ final class Compactor {
                 merge.compaction().inputs().forEach(busy::remove);
                 beginDue();
             } finally {
+                // Unless it was done, or has failed.
+                merge.progress().cancelled();
                 store.ended();
             }
         });
@@ -305,6 +334,7 @@ final class Compactor {
                     merge.table(),
                     merge.compaction().inputs(),
                     merge.compaction().outputs())) {
+                fence.refusal().ifPresentOrElse(merge.progress()::failed, merge.progress()::succeeded);
                 due.add(merge.table());
             } else {
                 store.tryAgain(merge.table());

@@ -80,7 +80,8 @@ final class EngineFigures {
         }
         return new StorageFigures.Disk(
                 tables.values().stream().mapToLong(TableFigures::liveBytes).sum(),
-                store.obsoleteBytes(),
+                store.obsoleteBytes()
+                        + store.values().garbageBytes(store.manifest().values()),
                 store.logBytes() + pipeline.segmentBytes(),
                 snapshots.heldBytes(),
                 usable);
@@ -92,7 +93,7 @@ final class EngineFigures {
                 table.name(),
                 sstables.size(),
                 records(sstables, Summary.of(List.of())),
-                sstables.stream().mapToLong(SSTableInfo::sizeBytes).sum(),
+                sstables.stream().mapToLong(SSTableInfo::heldBytes).sum(),
                 bottomBytes(sstables),
                 0,
                 0,
@@ -109,7 +110,7 @@ final class EngineFigures {
                 table.name(),
                 infos.size(),
                 records(infos, Summary.of(sstables)),
-                infos.stream().mapToLong(SSTableInfo::sizeBytes).sum(),
+                infos.stream().mapToLong(SSTableInfo::heldBytes).sum(),
                 bottomBytes(infos),
                 counts.memtableBytes(),
                 sstables.stream().mapToLong(SSTable::indexBytes).sum(),
@@ -136,6 +137,6 @@ final class EngineFigures {
                 bottom.add(info);
             }
         }
-        return bottom.stream().mapToLong(SSTableInfo::sizeBytes).sum();
+        return bottom.stream().mapToLong(SSTableInfo::heldBytes).sum();
     }
 }

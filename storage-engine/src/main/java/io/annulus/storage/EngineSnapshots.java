@@ -1,11 +1,13 @@
 package io.annulus.storage;
 
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.job.Jobs;
 import io.annulus.storage.job.RunningJob;
+import io.annulus.storage.manifest.Manifest;
 import io.annulus.storage.snapshot.Restoring;
 import io.annulus.storage.snapshot.SnapshotFolders;
 import io.annulus.storage.snapshot.SnapshotList;
@@ -48,7 +50,7 @@ final class EngineSnapshots implements Snapshots {
 
     @Override
     public List<Snapshot> list() {
-        Set<String> needed = store.neededFiles();
+        Set<String> needed = neededFiles();
         return folders.lists().values().stream()
                 .map(list -> snapshot(list, needed))
                 .toList();
@@ -84,9 +86,14 @@ final class EngineSnapshots implements Snapshots {
         Completion<String> end = ending(name, completion);
         hand(parts.threads().store(), end, () -> {
             try {
+                if (Restoring.isAskedFor(parts.root(), name)) {
+                    end.onFailure(new IllegalStateException("snapshot '" + name
+                            + "' is to be restored at the next start; kv:restore --cancel takes that back"));
+                    return;
+                }
                 folders.delete(name);
                 end.onResult(name);
-            } catch (IOException e) {
+            } catch (IOException | CorruptDataException e) {
                 end.onFailure(new IOException("snapshot '" + name + "' was not deleted: " + e.getMessage(), e));
             }
         });
@@ -125,12 +132,23 @@ final class EngineSnapshots implements Snapshots {
     /** Bytes that only snapshots hold; any thread. */
     long heldBytes() {
         // Those of the store count already; each of the others once.
-        Set<String> counted = new HashSet<>(store.neededFiles());
+        Set<String> counted = neededFiles();
         return folders.lists().values().stream()
                 .flatMap(list -> list.files().entrySet().stream())
                 .filter(file -> counted.add(file.getKey()))
                 .mapToLong(file -> file.getValue())
                 .sum();
+    }
+
+    /** Paths of the files that the manifest names; any thread. */
+    private Set<String> neededFiles() {
+        Manifest now = store.manifest();
+        Set<String> needed = new HashSet<>();
+        now.tables().values().stream()
+                .flatMap(table -> table.sstables().stream())
+                .forEach(info -> needed.add("sstables/" + info.fileName()));
+        now.values().forEach(use -> needed.add(EngineParts.VALUES + "/" + use.fileName()));
+        return needed;
     }
 
     private void take(String name, RunningJob job, Completion<Snapshot> end) {
@@ -142,7 +160,7 @@ final class EngineSnapshots implements Snapshots {
         try {
             SnapshotList list = folders.create(name, store.snapshotSource(), job);
             job.succeeded();
-            end.onResult(snapshot(list, store.neededFiles()));
+            end.onResult(snapshot(list, neededFiles()));
         } catch (CancellationException e) {
             job.cancelled();
             end.onFailure(e);

@@ -6,6 +6,7 @@ import io.annulus.storage.job.RunningJob;
 import java.io.IOException;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Optional;
 
 /**
  * Frozen memtables to be written out, oldest first. When the machine lacks room or descriptors they wait where they are, and so
@@ -20,6 +21,9 @@ final class FlushQueue {
 
     /** Written by the store thread, read by all. */
     private volatile String lack = "";
+
+    /** One that is being written already, and was not added yet. */
+    private Optional<Flush> early = Optional.empty();
 
     private record Flush(FlushJob job, RunningJob progress) {}
 
@@ -36,8 +40,19 @@ final class FlushQueue {
         this.writer = writer;
     }
 
+    /** The progress of one that is written before it is added. */
+    RunningJob begin(FlushJob job) {
+        early = Optional.of(flush(job));
+        return early.get().progress();
+    }
+
     void add(FlushJob job) {
-        waiting.add(new Flush(job, jobs.begin("flush", job.entries(), "entries")));
+        waiting.add(early.filter(it -> it.job == job).orElseGet(() -> flush(job)));
+        early = early.filter(it -> it.job != job);
+    }
+
+    private Flush flush(FlushJob job) {
+        return new Flush(job, jobs.begin("flush", job.entries(), "entries"));
     }
 
     /** Writes out what waits; false when there is no room for it. */

@@ -60,6 +60,7 @@ final class LogTail {
     private long lastSequence;
     private long synced;
     private long firstOfSegment;
+    private long loggedBefore;
     private long memtableBytes;
     private boolean ended;
 
@@ -137,6 +138,7 @@ final class LogTail {
         writer = Optional.of(new SegmentWriter(next, logId, segment, lastSequence, synced));
         large = Optional.of(values.log(segment, parts.config().directBytes()));
         segmentBytes = 0;
+        loggedBefore = loggedBytes;
         lack = "";
     }
 
@@ -158,7 +160,9 @@ final class LogTail {
      */
     PendingWrite placed(PendingWrite write, boolean syncedFirst) throws IOException {
         Compression compression = write.table().options().compression();
-        return write.with(large.orElseThrow().placed(write.entry(), compression, syncedFirst));
+        StoredEntry placed = large.orElseThrow().placed(write.entry(), compression, syncedFirst);
+        placed.pointer().ifPresent(pointer -> write.table().counts().placed(pointer.length()));
+        return write.with(placed);
     }
 
     /** Makes large records durable that were placed and not appended; log thread, also while it has not taken it. */
@@ -297,16 +301,16 @@ final class LogTail {
 
     /** Writes what was gathered; where the log has failed, meanwhile or now, the next segment is closed empty. */
     private boolean isWrittenBefore(LogSegment next) throws IOException {
-        boolean isWritten = false;
+        if (fence.isRaised()) {
+            next.close();
+            return false;
+        }
         try {
-            if (!fence.isRaised()) {
-                write();
-                isWritten = true;
-            }
-            return isWritten;
-        } finally {
-            if (!isWritten) {
-                next.close();
+            write();
+            return true;
+        } catch (IOException | RuntimeException | Error e) {
+            try (next) {
+                throw e;
             }
         }
     }
@@ -370,9 +374,8 @@ final class LogTail {
     private void wrote() {
         SegmentWriter log = writer.orElseThrow();
         lastSequence = log.sequence();
-        long bytes = log.sizeBytes() + large.orElseThrow().sizeBytes();
-        loggedBytes += bytes - segmentBytes;
-        segmentBytes = bytes;
+        loggedBytes = loggedBefore + log.sizeBytes();
+        segmentBytes = log.sizeBytes() + large.orElseThrow().sizeBytes();
     }
 
     private void frame(PendingWrite write) {

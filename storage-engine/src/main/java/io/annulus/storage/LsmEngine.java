@@ -157,6 +157,8 @@ public final class LsmEngine implements StorageEngine {
             tables.put(spec.name(), table);
             // In this order, for those who look for all sorted tables.
             unopened.remove(opened.number());
+            // What a former life had begun, or had not come to.
+            EngineThreads.runUnlessEnded(parts.threads().store(), () -> store.compact(opened));
         } else if (!spec.options().equals(table.options())) {
             LsmTable kept = table;
             kept.keep(spec.options());
@@ -272,16 +274,6 @@ public final class LsmEngine implements StorageEngine {
         return pipeline.isEnded();
     }
 
-    /** Changes how many bytes all merges together take in each second at most, 0 for no bound; any thread. */
-    public void setCompactionBytesPerSecond(long rate) {
-        store.compactor().setBytesPerSecond(rate);
-    }
-
-    /** Ranges of tokens in which nothing is purged for now; any thread. */
-    public PurgePins purgePins() {
-        return store.compactor().pins();
-    }
-
     /** Closes the sorted tables; after all threads have ended. */
     public void releaseFiles() {
         store.releaseFiles();
@@ -310,18 +302,21 @@ public final class LsmEngine implements StorageEngine {
         return joins;
     }
 
+    /** What keeps writes or reads from being served comes first. */
     private String trouble() {
-        String known = pipeline.lack().isEmpty() ? store.trouble() : pipeline.lack();
+        String known = pipeline.lack().isEmpty() ? store.lack() : pipeline.lack();
         if (!known.isEmpty()) {
             return known;
         }
         return DiskRoom.lack(parts)
                 .or(() -> quarantine.ranges().stream().findFirst().map(QuarantinedRange::cause))
-                .orElse("");
+                .orElseGet(store::trouble);
     }
 
-    /** Whether writes or reads wait longer than they should for what merges keep busy; loop. */
-    /** Also while a memtable is written out, or as good as: what comes after that is held back by it. */
+    /**
+     * Whether writes or reads wait longer than they should for what merges keep busy; also while a memtable is written out, or as good
+     * as: what comes after that is held back by it. Loop.
+     */
     private boolean isForegroundPressed() {
         return memory.bytes() > parts.config().memtableBytes()
                 || pipeline.queuedWrites() > PRESSING_WRITES
@@ -375,6 +370,9 @@ public final class LsmEngine implements StorageEngine {
     private void scheduleAging() {
         if (!closed) {
             aging = parts.loop().schedule(parts.config().flushAgeNanos(), () -> {
+                List<LsmTable> open = List.copyOf(tables.values());
+                EngineThreads.runUnlessEnded(
+                        parts.threads().store(), () -> store.compactor().aged(open));
                 EngineThreads.runUnlessEnded(parts.threads().log(), pipeline::age);
                 scheduleAging();
             });

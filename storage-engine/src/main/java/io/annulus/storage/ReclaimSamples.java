@@ -40,9 +40,15 @@ final class ReclaimSamples {
 
     private static final int ENTRIES = 8;
 
+    /** No more are read at a place once they take so much: flushes wait meanwhile. */
+    private static final int PLACE_BYTES = 256 << 10;
+
     private final LsmTable table;
     private final LongSupplier wallMillis;
     private final Map<Pair, BitSet> found = new HashMap<>();
+
+    /** By file that points to large records, which are read once in an age: the share that had expired. */
+    private final Map<Long, Double> expiredOfLarge = new HashMap<>();
 
     /** Two files; the tokens of the older were looked up in the newer. */
     private record Pair(long older, long newer) {}
@@ -57,7 +63,13 @@ final class ReclaimSamples {
         Set<Long> numbers = new TreeSet<>();
         newestFirst.forEach(sstable -> numbers.add(sstable.info().number()));
         found.keySet().removeIf(pair -> !numbers.contains(pair.older) || !numbers.contains(pair.newer));
+        expiredOfLarge.keySet().retainAll(numbers);
         return new Estimate(newestFirst);
+    }
+
+    /** Time has passed, and more may have expired. */
+    void aged() {
+        expiredOfLarge.clear();
     }
 
     private BitSet found(SSTable older, SSTable newer) {
@@ -116,6 +128,12 @@ final class ReclaimSamples {
                 && wallMillis.getAsLong() < sstable.summary().firstExpiry()) {
             return 0;
         }
+        return sstable.info().values().isEmpty()
+                ? expiredOfSome(sstable, retention)
+                : expiredOfLarge.computeIfAbsent(sstable.info().number(), number -> expiredOfSome(sstable, retention));
+    }
+
+    private double expiredOfSome(SSTable sstable, Retention retention) {
         double bytes = 0;
         double kept = 0;
         for (StoredEntry entry : retention == Retention.EVERYTHING ? List.<StoredEntry>of() : some(sstable)) {
@@ -141,16 +159,19 @@ final class ReclaimSamples {
         }
     }
 
-    /** Some entries whose records are not in value files; none when blocks are damaged, which is noted. */
+    /** Some entries with their records; none when files are damaged, which is noted. */
     private static List<StoredEntry> some(SSTable sstable) {
         List<StoredEntry> entries = new ArrayList<>();
         try {
             for (Token token : sstable.sample(PLACES)) {
                 EntryCursor cursor = sstable.cursor(EntryKey.first(token));
-                for (int i = 0; i < ENTRIES && cursor.next(); i++) {
+                long bytes = 0;
+                for (int i = 0; i < ENTRIES && bytes < PLACE_BYTES && cursor.next(); i++) {
                     StoredEntry entry = cursor.entry();
-                    if (entry.kind().hasRecord() && entry.isInMemory()) {
-                        entries.add(entry);
+                    if (entry.kind().hasRecord()) {
+                        byte[] record = entry.record();
+                        entries.add(entry.holding(record));
+                        bytes += record.length;
                     }
                 }
             }

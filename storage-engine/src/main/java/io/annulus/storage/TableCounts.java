@@ -17,6 +17,11 @@ final class TableCounts {
         memtables.addAndGet(grown);
     }
 
+    /** A large record was written to the value file beside the log, which spares the flush that; log thread. */
+    void placed(long bytes) {
+        flushed.addAndGet(bytes);
+    }
+
     /** A memtable came from the log. */
     void replayed(long bytes) {
         memtables.addAndGet(bytes);
@@ -25,7 +30,7 @@ final class TableCounts {
     /** A memtable was written out; store thread. */
     void flushed(long memtableBytes, long bytes) {
         memtables.addAndGet(-memtableBytes);
-        flushed.lazySet(flushed.getPlain() + bytes);
+        flushed.addAndGet(bytes);
     }
 
     /** Sorted tables were merged; store thread. */

@@ -3,7 +3,6 @@ package io.annulus.storage;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Retention;
 import io.annulus.storage.compaction.Purge;
-import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
@@ -15,8 +14,8 @@ import java.util.Set;
 import java.util.function.LongSupplier;
 
 /**
- * What a merge of one table leaves out, given all else that may hold the key: memtables, sorted tables outside the merge by range
- * and filter (a damaged one may hold any key of its range), and ranges that are pinned. Sources are looked at when the merge comes
+ * What a merge of one table leaves out, given all else that may hold the key: memtables, and sorted tables outside the merge by range
+ * and filter (a damaged one may hold any key of its range). Sources are looked at when the merge comes
  * to the entry: what is written later finds the entry gone, as if it had been written after the merge. Thread of the merge.
  */
 final class TablePurge implements Purge {
@@ -24,14 +23,14 @@ final class TablePurge implements Purge {
     private final LsmTable table;
     private final Set<SSTable> inputs;
     private final long firstExpiry;
-    private final PurgePins pins;
+
     private final LongSupplier wallMillis;
 
-    TablePurge(LsmTable table, Collection<SSTable> inputs, PurgePins pins, LongSupplier wallMillis) {
+    TablePurge(LsmTable table, Collection<SSTable> inputs, LongSupplier wallMillis) {
         this.table = table;
         this.inputs = Set.copyOf(inputs);
         this.firstExpiry = Summary.of(inputs).firstExpiry();
-        this.pins = pins;
+
         this.wallMillis = wallMillis;
     }
 
@@ -40,7 +39,7 @@ final class TablePurge implements Purge {
         EntryKey place = entry.place();
         StoredEntry kept = entry;
         if (entry.kind().hidesOlder()) {
-            if (pins.isPinned(place.token()) || anOlderMayHold(place.token())) {
+            if (anOlderMayHold(place.token())) {
                 return Optional.of(entry);
             }
             if (!entry.kind().hasRecord()) {
@@ -55,7 +54,7 @@ final class TablePurge implements Purge {
         byte[] record = kept.record();
         Optional<byte[]> retained = retention.retained(place.token(), place.key(), record, wallMillis.getAsLong());
         boolean isWhole = retained.isPresent() && retained.get() == record;
-        if (isWhole || pins.isPinned(place.token()) || anotherMayHold(place)) {
+        if (isWhole || anotherMayHold(place)) {
             return Optional.of(kept.holding(record));
         }
         return retained.map(rest -> new StoredEntry(place, EntryKind.RECORD, rest));
@@ -81,11 +80,6 @@ final class TablePurge implements Purge {
                 return true;
             }
         }
-        for (Memtable memtable : view.frozen()) {
-            if (memtable.contains(place)) {
-                return true;
-            }
-        }
-        return view.active().contains(place);
+        return view.isInMemtable(place);
     }
 }

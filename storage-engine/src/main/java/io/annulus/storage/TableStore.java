@@ -73,6 +73,9 @@ final class TableStore {
     /** What an operator should know, one sentence; written by any thread, read by status. */
     private volatile String trouble = "";
 
+    /** Why the last flush left log segments; written by the store thread, read by status. */
+    private volatile Optional<String> staying = Optional.empty();
+
     /**
      * Memtables that were written out and are in no manifest.
      *
@@ -154,7 +157,7 @@ final class TableStore {
             return;
         }
         try {
-            prepared = Optional.of(written(job, entries -> {}));
+            prepared = Optional.of(written(job, flushes.begin(job)));
         } catch (ScarceException e) {
             // The flush tries again, and says what is lacking.
             return;
@@ -197,8 +200,7 @@ final class TableStore {
     private void writeOut(FlushJob job, RunningJob progress) throws IOException {
         Optional<Prepared> ready = prepared.filter(it -> it.job == job);
         prepared = prepared.filter(it -> it.job != job);
-        Prepared made = ready.isPresent() ? ready.get() : written(job, progress::advance);
-        ready.ifPresent(it -> progress.advance(job.entries()));
+        Prepared made = ready.isPresent() ? ready.get() : written(job, progress);
         try {
             install(job, made.sstables());
         } catch (ScarceException e) {
@@ -209,7 +211,9 @@ final class TableStore {
         compactor.flushed(job);
     }
 
-    private Prepared written(FlushJob job, LongConsumer advanced) throws IOException {
+    private Prepared written(FlushJob job, RunningJob progress) throws IOException {
+        // A second try writes the same entries.
+        LongConsumer advanced = entries -> progress.advance(Math.min(entries, progress.total() - progress.done()));
         List<SSTable> opened = new ArrayList<>();
         try {
             // Before a table points there: when that one is discarded, the log needs the values still.
@@ -278,17 +282,6 @@ final class TableStore {
                 .sum();
     }
 
-    /** Paths of the files that the manifest names; any thread. */
-    Set<String> neededFiles() {
-        Manifest now = manifest;
-        Set<String> needed = new HashSet<>();
-        now.tables().values().stream()
-                .flatMap(table -> table.sstables().stream())
-                .forEach(info -> needed.add("sstables/" + info.fileName()));
-        now.values().forEach(use -> needed.add(EngineParts.VALUES + "/" + use.fileName()));
-        return needed;
-    }
-
     /** Gives up what is under way; any thread. */
     void close() {
         closing = true;
@@ -331,8 +324,12 @@ final class TableStore {
 
     /** The last trouble, empty when there was none; any thread. */
     String trouble() {
-        String lack = flushes.lack();
-        return lack.isEmpty() ? trouble : lack;
+        return staying.orElse(trouble);
+    }
+
+    /** Why memtables wait to be written out, empty when none does; any thread. */
+    String lack() {
+        return flushes.lack();
     }
 
     /** The closed log segments, each with the sequence up to which it must reach; any thread. */
@@ -364,14 +361,14 @@ final class TableStore {
         for (int i = 0; i < written.size(); i++) {
             FlushJob.Unit unit = job.units().get(i);
             written.get(i).ifPresent(sstable -> unit.table().change(now -> now.withFlushed(unit.memtable(), sstable)));
-            long grown = written.get(i).map(it -> it.info().sizeBytes()).orElse(0L);
+            long grown = written.get(i).map(it -> it.info().writtenBytes()).orElse(0L);
             unit.table().counts().flushed(unit.memtable().bytes(), grown);
             memory.add(-unit.memtable().bytes());
         }
         if (job.segment() > 0) {
             segments.add(job.segment(), lastSequences, job.segmentBytes());
         }
-        segments.removeFlushed(manifest).ifPresent(this::trouble);
+        staying = segments.removeFlushed(manifest);
         count();
     }
 
@@ -428,7 +425,7 @@ final class TableStore {
             TableManifest changed = manifest.table(table.number(), table.name()).compacted(numbers, shards);
             replaceManifest(manifest.with(files.nextNumber(), 0, 0, List.of(changed)));
             table.change(now -> now.withCompacted(inputs, merged));
-            shards.forEach(it -> table.counts().compacted(it.sizeBytes()));
+            shards.forEach(it -> table.counts().compacted(it.writtenBytes()));
             releaseObsolete(inputs);
             count();
         } catch (ScarceException e) {
@@ -451,6 +448,8 @@ final class TableStore {
         EngineThreads.runThereOrHere(parts.threads().compaction(), () -> {
             try {
                 sstables.forEach(SSTable::releaseObsolete);
+                // Value files may have gone with them.
+                EngineThreads.runUnlessEnded(parts.threads().store(), this::count);
             } catch (Throwable e) {
                 fence.raise(e);
             } finally {

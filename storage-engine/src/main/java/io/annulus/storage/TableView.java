@@ -3,6 +3,7 @@ package io.annulus.storage;
 import io.annulus.api.ring.Token;
 import io.annulus.storage.compaction.AgeOrder;
 import io.annulus.storage.memtable.Memtable;
+import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.sstable.SSTable;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,6 +43,10 @@ record TableView(Memtable active, List<Memtable> frozen, List<SSTable> sstables)
         return new TableView(
                 active, frozen, AgeOrder.replaced(sstables, Set.copyOf(inputs), merged, (left, right) -> left.info()
                         .overlaps(right.info().first(), right.info().last())));
+    }
+
+    boolean isInMemtable(EntryKey place) {
+        return active.contains(place) || frozen.stream().anyMatch(memtable -> memtable.contains(place));
     }
 
     List<SSTable> overlapping(Token from, Token to) {

@@ -98,7 +98,7 @@ final class Versions {
     /** The runs that may have a key, by name and the newest first; those of lower rank than what newer ones have are among them. */
     static List<String> whereToLook(TableView view, Healed healed, EntryKey place) {
         List<String> places = new ArrayList<>();
-        if (view.active().contains(place) || view.frozen().stream().anyMatch(frozen -> frozen.contains(place))) {
+        if (view.isInMemtable(place)) {
             places.add("memtable");
         }
         for (SSTable table : view.sstables()) {

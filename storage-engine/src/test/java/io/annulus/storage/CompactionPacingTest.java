@@ -1,7 +1,6 @@
 package io.annulus.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.runtime.Cancellable;
@@ -19,7 +18,7 @@ class CompactionPacingTest {
 
     private final Timers loop = new Timers();
     private boolean isPressed;
-    private final CompactionPacing pacing = new CompactionPacing(loop, 0, () -> isPressed);
+    private CompactionPacing pacing = new CompactionPacing(loop, 0, () -> isPressed);
     private long merged;
 
     @Test
@@ -31,25 +30,13 @@ class CompactionPacingTest {
 
     @Test
     void allMergesTogetherKeepTheRate() {
-        pacing.setBytesPerSecond(10 * MIB);
+        pacing = new CompactionPacing(loop, 10 * MIB, () -> isPressed);
         for (int merge = 0; merge < 3; merge++) {
             goOn(false, 40);
         }
         loop.runAll();
         assertEquals(120 * MIB, merged);
         assertEquals(12.0, (double) loop.now / SECOND, 0.2);
-    }
-
-    @Test
-    void aRateThatIsLiftedCountsFromTheNextStepOn() {
-        pacing.setBytesPerSecond(MIB);
-        goOn(false, 100);
-        loop.runNext();
-        pacing.setBytesPerSecond(0);
-        loop.runAll();
-        assertEquals(100 * MIB, merged);
-        assertTrue(loop.now <= 2 * SECOND, () -> "took " + loop.now);
-        assertThrows(IllegalArgumentException.class, () -> pacing.setBytesPerSecond(-1));
     }
 
     @Test
@@ -74,7 +61,7 @@ class CompactionPacingTest {
         goOn(true, 64);
         loop.runAll();
         assertEquals(0, loop.now);
-        pacing.setBytesPerSecond(64 * MIB);
+        pacing = new CompactionPacing(loop, 64 * MIB, () -> isPressed);
         goOn(true, 64);
         loop.runAll();
         assertEquals(1.0, (double) loop.now / SECOND, 0.05);

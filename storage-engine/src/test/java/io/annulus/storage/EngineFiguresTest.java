@@ -9,14 +9,18 @@ import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.api.storage.TableSpec;
+import io.annulus.storage.proof.VersionedRecords;
 import io.annulus.storage.testkit.DirectoryEngine;
 import io.annulus.storage.testkit.SetRecords;
+import io.annulus.storage.testkit.SimulatedEngine;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The figures of a store whose every file can be seen. */
 class EngineFiguresTest {
@@ -68,6 +72,43 @@ class EngineFiguresTest {
         assertEquals(sorted, table.writeAmplification());
         assertTrue(store.engine().figures().loggedBytes() > user);
         assertTrue(store.engine().figures().writeAmplification() > sorted + 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {SimulatedEngine.SEPARATE_BYTES, SimulatedEngine.DIRECT_BYTES})
+    void recordsInValueFilesCountOnce(int recordBytes) {
+        Table large = store.engine().openTable(new TableSpec("large", new VersionedRecords()));
+        for (int i = 0; i < KEYS; i++) {
+            byte[] record = VersionedRecords.of(i, recordBytes);
+            large.append(Token.of(key(i)), key(i), record, Completion.of(done -> {}, EngineFiguresTest::fail));
+        }
+        store.world().settle();
+        long logged = bytes("log/");
+        flush();
+
+        StorageFigures figures = store.engine().figures();
+
+        long files = bytes("sstables/") + bytes("values/");
+        assertEquals(files, figures.disk().live() + figures.disk().obsolete());
+        assertEquals(files, table(figures, "large").liveBytes(), files * 0.01);
+        assertEquals(files, table(figures, "large").flushedBytes(), files * 0.01);
+        assertEquals(logged, figures.loggedBytes(), logged * 0.01);
+    }
+
+    @Test
+    void aFlushIsAJobWhileItWrites() {
+        fill("data");
+        List<Integer> jobs = new ArrayList<>();
+        store.disk().onChange(() -> {
+            if (bytes("sstables/") > 0) {
+                jobs.add(store.engine().jobs().size());
+            }
+        });
+
+        flush();
+
+        assertEquals(List.of(1), jobs.stream().distinct().toList());
+        assertEquals(KEYS, store.engine().jobs().get(0).done());
     }
 
     @Test

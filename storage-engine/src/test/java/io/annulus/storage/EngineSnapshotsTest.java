@@ -322,6 +322,54 @@ class EngineSnapshotsTest {
         assertTrue(original.disk().isFolder("snapshots/first"));
     }
 
+    @Test
+    void aSnapshotThatIsToBeRestoredIsNotDeleted() throws IOException {
+        write(original, 1);
+        create("first");
+        original.engine().snapshots().restore("first", false, recorded());
+        original.world().settle();
+
+        original.engine().snapshots().delete("first", recorded());
+        original.world().settle();
+
+        assertInstanceOf(IllegalStateException.class, outcomes.get(outcomes.size() - 1));
+        original.reopen();
+        assertTrue(read(original, 1).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"manifest", "identity", "system/ring"})
+    void nothingIsClearedForASnapshotThatCannotBeOpened(String file) throws IOException {
+        original.engine().system().write("ring", new byte[] {7}, recorded());
+        write(original, 1);
+        create("first");
+        original.engine().system().write("ring", new byte[] {8}, recorded());
+        write(original, 2);
+        original.engine().snapshots().restore("first", false, recorded());
+        original.world().settle();
+        original.disk().flip("snapshots/first/" + file, 9, 0);
+
+        assertThrows(StorageOpenException.class, original::reopen);
+
+        original.disk().delete("restore");
+        original.open();
+        assertTrue(read(original, 2).isPresent());
+    }
+
+    @Test
+    void aSnapshotThatCannotBeUsedHidesNoFullDisk() throws IOException {
+        create("first");
+        original.disk().delete("snapshots/first/snapshot");
+        original.disk().syncFolder("snapshots/first");
+        original.reopen();
+
+        original.disk().setUsableBytes(0);
+
+        assertTrue(
+                original.engine().status().cause().contains("make room"),
+                original.engine().status()::cause);
+    }
+
     private void refused(DirectoryEngine copy, String what) {
         long changes = copy.disk().changes();
         StorageOpenException refusal = assertThrows(StorageOpenException.class, copy::open);

@@ -55,6 +55,22 @@ class LeisureMergesTest {
         assertTrue(figures().spaceAmplification() < 1.3, () -> figures().toString());
     }
 
+    @Test
+    void itGoesWhenNoMemtableHasFilledForAnAge() throws IOException {
+        engine = SimulatedEngine.open(disk, world, 3_000_000);
+        fill(1);
+        fill(2);
+        engine = SimulatedEngine.openAfterPowerCut(disk, world);
+        table();
+        world.settle();
+        assertTrue(figures().spaceAmplification() > 1.8, () -> figures().toString());
+
+        world.ring();
+        world.settle();
+
+        assertTrue(figures().spaceAmplification() < 1.3, () -> figures().toString());
+    }
+
     /** Merges of pointers take little room, whatever they point to. */
     @Test
     void largeRecordsNeedNoRoomOfTheirOwn() throws IOException {

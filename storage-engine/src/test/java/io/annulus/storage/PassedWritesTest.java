@@ -1,6 +1,7 @@
 package io.annulus.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -15,6 +16,7 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
+import io.annulus.simulator.SimulatedRandom;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.log.CommitLog;
 import io.annulus.storage.log.LogSegment;
@@ -24,14 +26,17 @@ import io.annulus.storage.sstable.BlockCodec;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedDirectory;
+import io.annulus.storage.testkit.SimulatedEngine;
 import io.annulus.storage.testkit.SimulatedSegments;
 import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +44,9 @@ import org.junit.jupiter.api.Test;
 class PassedWritesTest {
 
     private static final byte[] PASSED = {1};
+
+    /** So many times each change is cut, with other bytes lost. */
+    private static final int LOSSES = 20;
 
     private final Random random = Seed.random("PassedWritesTest");
     private final StepWorld world = new StepWorld(random);
@@ -73,6 +81,71 @@ class PassedWritesTest {
         assertEquals(2, endedWhileBegun);
         assertEquals(0, engine.status().memtableBytes());
         assertTrue(reader.read(Token.of(PASSED), PASSED).isPresent());
+    }
+
+    /** What a cut leaves holds the writes up to some one, and all of them once the old segment is synced. */
+    @Test
+    void aPowerCutAtAnyChangeOfSuchARotationLeavesAStoreThatOpens() throws IOException {
+        open();
+        append(new byte[] {0});
+        world.settle();
+        List<SimulatedFiles> cuts = new ArrayList<>();
+        disk.onChange(() -> random.longs(LOSSES).forEach(seed -> cuts.add(disk.survivors(new SimulatedRandom(seed)))));
+
+        isRotating = true;
+        engine.flush();
+        world.settleLog();
+        int synced = cuts.size();
+        append(new byte[] {2});
+        world.settle();
+
+        assertTrue(synced > 0 && cuts.size() > synced);
+        for (int cut = 0; cut < cuts.size(); cut++) {
+            List<Integer> kept = keysIn(cuts.get(cut));
+            assertEquals(List.of(0, 1, 2).subList(0, kept.size()), kept, "cut " + cut);
+            assertTrue(cut < synced || kept.size() >= 2, "cut " + cut + " lost what was synced");
+        }
+    }
+
+    @Test
+    void aKillAtAnyChangeOfSuchARotationLosesNothingThatWasAcked() throws IOException {
+        for (int changes = 1; ; changes++) {
+            disk.wipe();
+            outcomes.clear();
+            events = PipelineFixture.events(cause -> assertFalse(disk.isPowered(), cause::toString));
+            isRotating = false;
+            open();
+            append(new byte[] {0});
+            world.settle();
+
+            disk.killAfter(changes);
+            isRotating = true;
+            engine.flush();
+            world.settle();
+            if (disk.isPowered()) {
+                assertTrue(changes > 1);
+                return;
+            }
+            world.crash();
+            disk.powerOn();
+
+            List<Integer> acked = List.of(0, 1).subList(0, Collections.frequency(outcomes, Durability.WRITTEN));
+            assertTrue(keysIn(disk).containsAll(acked), "killed after " + changes + " changes");
+        }
+    }
+
+    @Test
+    void writesThatMustBeSyncedShareASync() throws IOException {
+        durability = Durability.SYNCED;
+        open();
+
+        for (byte key = 0; key < 100; key++) {
+            append(new byte[] {key});
+        }
+        world.settle();
+
+        assertEquals(Collections.nCopies(100, Durability.SYNCED), outcomes);
+        assertEquals(1, seenBySyncs.size());
     }
 
     @Test
@@ -130,6 +203,16 @@ class PassedWritesTest {
         assertEquals(List.of(Durability.WRITTEN, Durability.WRITTEN), outcomes.subList(0, 2));
         assertInstanceOf(StorageFullException.class, outcomes.get(2));
         assertTrue(reader.read(Token.of(PASSED), PASSED).isPresent());
+    }
+
+    private List<Integer> keysIn(SimulatedFiles left) throws IOException {
+        LsmEngine next =
+                SimulatedEngine.open(left, new StepWorld(random), 1 << 20).engine();
+        next.openTable(new TableSpec("data", new SetRecords()));
+        return Stream.of(new byte[] {0}, PASSED, new byte[] {2})
+                .filter(key -> next.reader("data").read(Token.of(key), key).isPresent())
+                .map(key -> (int) key[0])
+                .toList();
     }
 
     private void open() throws IOException {

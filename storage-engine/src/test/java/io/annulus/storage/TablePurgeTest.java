@@ -2,7 +2,6 @@ package io.annulus.storage;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertSame;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Retention;
@@ -49,7 +48,7 @@ class TablePurgeTest {
     private final Directory directory = SimulatedDirectory.top(disk);
     private final BlockCodec codec = new BlockCodec(LZ4Factory.safeInstance());
     private final BlockStore blocks = new BlockStore(codec, new BlockCache(0), new ValueFiles(directory, codec));
-    private final PurgePins pins = new PurgePins();
+
     private long now = EXPIRY;
     private long nextFile = 1;
     private SSTable input;
@@ -118,19 +117,6 @@ class TablePurgeTest {
     }
 
     @Test
-    void aPinForbidsItUntilItIsClosed() {
-        PurgePins.Pin pin = pins.pin(place(4).token(), PLACE.token());
-        assertSame(RECORD, kept(RECORD, input).orElseThrow());
-        assertSame(REMOVAL, kept(REMOVAL, input).orElseThrow());
-        PurgePins.Pin elsewhere = pins.pin(place(6).token(), place(7).token());
-        pin.close();
-        pin.close();
-        assertEquals(Optional.empty(), kept(RECORD, input));
-        elsewhere.close();
-        assertThrows(IllegalArgumentException.class, () -> pins.pin(place(2).token(), place(1).token()));
-    }
-
-    @Test
     void whatRemainsOfARecordTakesItsPlaceByTheSameRule() throws IOException {
         byte[] rest = SetRecords.of(7);
         TableView alone = view(input);
@@ -171,7 +157,7 @@ class TablePurgeTest {
 
     private TablePurge purge(TableView view, TableOptions options) {
         LsmTable table = new LsmTable(1, new TableSpec("data", new SetRecords(), options), null, null, null, view);
-        return new TablePurge(table, List.of(input), pins, () -> now);
+        return new TablePurge(table, List.of(input), () -> now);
     }
 
     private static TableView view(SSTable... newestFirst) {

@@ -5,7 +5,7 @@ import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * A long piece of work of the engine, and how far it is: a flush, a compaction, a verification, a snapshot, a restore. Any
+ * A long piece of work of the engine, and how far it is: a flush, a compaction, a verification, a snapshot. Any
  * thread may call it. It begins running, and ends exactly once, in one of the last three states.
  */
 @ProviderType

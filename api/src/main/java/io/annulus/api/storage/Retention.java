@@ -6,9 +6,9 @@ import org.osgi.annotation.versioning.ConsumerType;
 
 /**
  * Says what compaction must keep of a record. What it lets go is let go only where no other source of the table (memtable, run
- * outside the merge, quarantined range, stream under way) can hold the key, and then it is gone for good on this node; where one
+ * outside the merge, quarantined range) can hold the key, and then it is gone for good on this node; where one
  * can, the record stays as it is. Called on the compaction threads, for records again and again; must be pure and fast, and must
- * not block.
+ * not block. Storage knows nothing of records on their way from other nodes: what keeps those from coming back must be retained.
  */
 @ConsumerType
 public interface Retention {

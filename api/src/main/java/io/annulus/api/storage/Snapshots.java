@@ -41,7 +41,8 @@ public interface Snapshots {
     void forgetRestore(Completion<String> completion);
 
     /**
-     * Deletes a snapshot; completes, with its name, when it is durably gone. On the loop.
+     * Deletes a snapshot; completes, with its name, when it is durably gone. Fails with {@link IllegalStateException} while it is to be
+     * restored. On the loop.
      *
      * @throws IllegalArgumentException when there is none of that name
      */

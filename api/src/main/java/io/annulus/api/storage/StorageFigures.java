@@ -10,15 +10,15 @@ import java.util.Objects;
  * @param disk what is on the disk
  * @param memory what is held in memory
  * @param reads what lookups cost
- * @param loggedBytes bytes that were written to the log
+ * @param loggedBytes bytes that were written to the log; large records beside it count with their tables
  */
 public record StorageFigures(List<TableFigures> tables, Disk disk, Memory memory, Reads reads, long loggedBytes) {
 
     /**
      * Bytes on the disk.
      *
-     * @param live of the sorted tables
-     * @param obsolete of files that were superseded, and wait for a reader or their deletion
+     * @param live of the sorted tables, and of the large records that they point to
+     * @param obsolete of files and large records that were superseded, and wait for a reader, a merge or their deletion
      * @param log of the commit log
      * @param snapshots of files that only snapshots hold
      * @param usable that may still be written

@@ -8,13 +8,13 @@ import java.util.Objects;
  * @param name of the table
  * @param sstables number of its sorted tables
  * @param records of its sorted tables
- * @param liveBytes of its sorted tables
+ * @param liveBytes of its sorted tables, and of the large records that they point to
  * @param bottomBytes of those below which there are no older ones: about what is left when nothing is superseded
  * @param memtableBytes of its memtables
  * @param indexBytes of the indexes and filters of its sorted tables, which stay in memory
  * @param userBytes of keys and records that were written to it
- * @param flushedBytes of sorted tables that were written from memtables
- * @param compactedBytes of sorted tables that were written by compaction
+ * @param flushedBytes of sorted tables and large records that were written for memtables
+ * @param compactedBytes of sorted tables and large records that were written by compaction
  */
 public record TableFigures(
         String name,
@@ -50,7 +50,7 @@ public record TableFigures(
         return records.entries();
     }
 
-    /** Bytes of sorted tables written for each byte that a user wrote; 0 while nobody wrote. */
+    /** Bytes of sorted tables and large records written for each byte that a user wrote; 0 while nobody wrote. */
     public double writeAmplification() {
         return userBytes == 0 ? 0 : (double) (flushedBytes + compactedBytes) / userBytes;
     }

@@ -118,12 +118,14 @@ public final class Compaction implements Closeable {
         return new MergeCursor(cursors, join);
     }
 
+    /** Returns how many bytes were read for it. */
     private long take(StoredEntry entry) throws IOException {
         // A pointer moves on without its record, which is checked whenever it is read.
         if (entry.kind().hasRecord() && entry.isInMemory()) {
             join.verify(entry.record());
         }
         Optional<StoredEntry> kept = purge.kept(entry);
+        boolean isRead = kept.isEmpty() || kept.get().isInMemory();
         if (kept.isPresent()) {
             Token token = entry.place().token();
             if (shard < shards.size() - 1 && token.compareTo(shards.get(shard).last()) > 0) {
@@ -139,8 +141,11 @@ public final class Compaction implements Closeable {
             StoredEntry placed = values.orElseThrow().placed(kept.get()).ranked(join);
             summary.add(placed);
             writer.add(placed);
+            isRead |= !placed.pointer().equals(entry.pointer());
         }
-        return entry.place().key().length + (long) entry.storedBytes();
+        long separate =
+                isRead && entry.pointer().isPresent() ? entry.pointer().get().length() : 0;
+        return separate + entry.place().key().length + entry.storedBytes();
     }
 
     private void beginShard() throws IOException {

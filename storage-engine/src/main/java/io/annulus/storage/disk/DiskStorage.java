@@ -181,11 +181,6 @@ public final class DiskStorage implements StorageEngine, AutoCloseable {
         engine.flush();
     }
 
-    /** Changes how many bytes all merges together take in each second at most, 0 for no bound; any thread. */
-    public void setCompactionBytesPerSecond(long rate) {
-        engine.setCompactionBytesPerSecond(rate);
-    }
-
     /** Whether all that was written is in sorted tables, and none is being written or merged; any thread. */
     public boolean isSettled() {
         return engine.isSettled();

@@ -1,9 +1,11 @@
 package io.annulus.storage.snapshot;
 
+import io.annulus.api.storage.CorruptDataException;
 import io.annulus.storage.StorageOpenException;
 import io.annulus.storage.file.CheckedFile;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.identity.Identity;
+import io.annulus.storage.manifest.Manifest;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -44,6 +46,13 @@ public final class Restoring {
         CheckedFile.replace(root, FILE, wish);
     }
 
+    /** Whether a snapshot is to be restored at the next opening. */
+    public static boolean isAskedFor(Directory root, String name) throws IOException {
+        return CheckedFile.read(root, FILE)
+                .filter(wish -> name(wish).equals(name))
+                .isPresent();
+    }
+
     /** Takes such a wish back, if there is one. */
     public static void forget(Directory root) throws IOException {
         root.delete(FILE);
@@ -61,7 +70,7 @@ public final class Restoring {
             return;
         }
         byte[] asked = wish.get();
-        String name = new String(asked, 1, asked.length - 1, StandardCharsets.UTF_8);
+        String name = name(asked);
         Directory snapshot = root.sub(SnapshotFolders.FOLDER).sub(name);
         check(snapshot, name);
         if ((asked[0] & BEGUN) == 0) {
@@ -91,6 +100,10 @@ public final class Restoring {
         forget(root);
     }
 
+    private static String name(byte[] wish) {
+        return new String(wish, 1, wish.length - 1, StandardCharsets.UTF_8);
+    }
+
     private static SnapshotList list(Directory snapshot, String name) throws IOException {
         return SnapshotList.read(snapshot)
                 .orElseThrow(() ->
@@ -98,7 +111,26 @@ public final class Restoring {
                                 + " is none; put it back, or delete the file '" + FILE + "' in the data directory"));
     }
 
+    /** Reads the small files, without which no store opens; damage in sorted tables and value files is quarantined later. */
     private static void check(Directory snapshot, String name) throws IOException {
+        try {
+            checkSizes(snapshot, name);
+            Identity.read(snapshot);
+            Manifest.read(snapshot);
+            Directory system = snapshot.sub(SnapshotFolders.SYSTEM);
+            for (String value : system.list()) {
+                CheckedFile.read(system, value);
+            }
+        } catch (CorruptDataException e) {
+            throw new StorageOpenException(
+                    "snapshot '" + name + "' is to be restored, and is damaged (" + e.getMessage()
+                            + "); put a sound copy in its place, or delete the file '" + FILE
+                            + "' in the data directory and take another",
+                    e);
+        }
+    }
+
+    private static void checkSizes(Directory snapshot, String name) throws IOException {
         SnapshotList list = list(snapshot, name);
         SortedMap<String, Long> found = Folders.sizes(snapshot);
         found.remove(SnapshotList.FILE);

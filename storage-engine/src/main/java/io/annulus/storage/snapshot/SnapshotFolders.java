@@ -23,7 +23,7 @@ public final class SnapshotFolders {
     /** Where they are in a data directory. */
     public static final String FOLDER = "snapshots";
 
-    private static final String SYSTEM = "system";
+    static final String SYSTEM = "system";
     private static final String LOG = "log";
 
     private final Directory root;

@@ -55,6 +55,15 @@ public record SSTableInfo(
         return sizeBytes + values.stream().mapToLong(ValueUse::bytes).sum();
     }
 
+    /** Its bytes, and those of the large records that were written with it, to the value file of its number. */
+    public long writtenBytes() {
+        return sizeBytes
+                + values.stream()
+                        .filter(use -> use.file() == number)
+                        .mapToLong(ValueUse::bytes)
+                        .sum();
+    }
+
     /** Whether a token lies between the first and the last. */
     public boolean covers(Token token) {
         return token.compareTo(first) >= 0 && token.compareTo(last) <= 0;

@@ -13,6 +13,7 @@ import io.annulus.storage.merge.ValueSource;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -236,6 +237,16 @@ public final class ValueFiles implements ValueSource {
     public long sizeBytes(long number) {
         Held held = open.get(number);
         return held == null ? 0 : held.file.sizeBytes();
+    }
+
+    /** Bytes that nothing points to in the files that tables point to, given what all of them do; any thread. */
+    public long garbageBytes(Collection<ValueUse> uses) {
+        long files = uses.stream()
+                .mapToLong(ValueUse::file)
+                .distinct()
+                .map(this::sizeBytes)
+                .sum();
+        return Math.max(0, files - uses.stream().mapToLong(ValueUse::bytes).sum());
     }
 
     /** Bytes of all open files; any thread. */
