@@ -2,6 +2,7 @@ package io.annulus.storage.log;
 
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.storage.file.Lz4;
 import io.annulus.storage.file.Varint;
 import io.annulus.storage.merge.EntryKey;
 import java.lang.invoke.MethodHandles;
@@ -12,7 +13,6 @@ import java.util.Arrays;
 import java.util.Optional;
 import java.util.zip.CRC32C;
 import net.jpountz.lz4.LZ4Factory;
-import net.jpountz.lz4.LZ4SafeDecompressor;
 
 /** Writes and reads frames of one segment; the format is in the description of this package. One thread at a time. */
 final class FrameFormat {
@@ -34,7 +34,7 @@ final class FrameFormat {
     private final long segment;
     private final byte[] prefix;
     private final CRC32C crc = new CRC32C();
-    private final LZ4SafeDecompressor lz4 = LZ4Factory.fastestInstance().safeDecompressor();
+    private final Lz4 lz4 = new Lz4(LZ4Factory.fastestInstance());
 
     /**
      * The format of a segment.

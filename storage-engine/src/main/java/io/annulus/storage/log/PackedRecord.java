@@ -1,10 +1,10 @@
 package io.annulus.storage.log;
 
+import io.annulus.storage.file.Lz4;
 import io.annulus.storage.file.Varint;
 import java.nio.ByteBuffer;
 import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Exception;
-import net.jpountz.lz4.LZ4SafeDecompressor;
 
 /**
  * A record as a frame holds it packed: its length (a number as in the head) and a block of LZ4. Of who writes the log.
@@ -91,7 +91,7 @@ final class PackedRecord {
      *
      * @throws IllegalArgumentException when it is none
      */
-    static byte[] unpack(LZ4SafeDecompressor lz4, byte[] from, int at, int length) {
+    static byte[] unpack(Lz4 lz4, byte[] from, int at, int length) {
         int end = at + length;
         long plain = Varint.get(from, at, end);
         int block = at + Varint.bytes(Math.max(0, plain));
@@ -100,7 +100,7 @@ final class PackedRecord {
         }
         byte[] record = new byte[(int) plain];
         try {
-            int unpacked = lz4.decompress(from, block, end - block, record, 0);
+            int unpacked = lz4.unpack(ByteBuffer.wrap(from), block, end - block, record, record.length);
             if (unpacked != plain) {
                 throw new IllegalArgumentException("a packed record gives " + unpacked + " bytes instead of " + plain);
             }

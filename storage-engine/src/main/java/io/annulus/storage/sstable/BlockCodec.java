@@ -1,11 +1,10 @@
 package io.annulus.storage.sstable;
 
 import io.annulus.api.storage.Compression;
+import io.annulus.storage.file.Lz4;
 import io.annulus.storage.value.Packing;
 import java.nio.ByteBuffer;
-import net.jpountz.lz4.LZ4Compressor;
 import net.jpountz.lz4.LZ4Factory;
-import net.jpountz.lz4.LZ4SafeDecompressor;
 
 /** Packs and unpacks blocks: compressed where that saves an eighth or more, else the plain bytes; any thread. */
 public final class BlockCodec implements Packing {
@@ -19,8 +18,7 @@ public final class BlockCodec implements Packing {
     /** What is larger gets a buffer of its own, which the thread does not keep. */
     private static final int MOST_BUFFER_BYTES = 512 << 10;
 
-    private final LZ4Compressor compressor;
-    private final LZ4SafeDecompressor decompressor;
+    private final Lz4 lz4;
     private final Zstd zstd = new Zstd();
 
     /** Packed blocks are read into it; outside the heap, so that the system writes there and LZ4 reads there. */
@@ -35,8 +33,7 @@ public final class BlockCodec implements Packing {
 
     /** A codec on an implementation of LZ4. */
     public BlockCodec(LZ4Factory lz4) {
-        this.compressor = lz4.fastCompressor();
-        this.decompressor = lz4.safeDecompressor();
+        this.lz4 = new Lz4(lz4);
     }
 
     @Override
@@ -44,8 +41,8 @@ public final class BlockCodec implements Packing {
         return switch (compression) {
             case NONE -> plain(plain, length);
             case LZ4 -> {
-                byte[] block = array(packed, HEADER_BYTES + compressor.maxCompressedLength(length));
-                int size = compressor.compress(plain, 0, length, block, HEADER_BYTES);
+                byte[] block = array(packed, HEADER_BYTES + lz4.maxPackedBytes(length));
+                int size = lz4.pack(plain, length, block, HEADER_BYTES);
                 yield shorter(LZ4, block, size, plain, length);
             }
             case ZSTD -> {
@@ -145,9 +142,7 @@ public final class BlockCodec implements Packing {
             zstd.unpack(block, HEADER_BYTES, ByteBuffer.wrap(plain, 0, length));
             return length;
         }
-        int unpacked = codec == LZ4
-                ? decompressor.decompress(block, HEADER_BYTES, packed, ByteBuffer.wrap(plain), 0, length)
-                : -1;
+        int unpacked = codec == LZ4 ? lz4.unpack(block, HEADER_BYTES, packed, plain, length) : -1;
         if (unpacked != length) {
             throw new IllegalArgumentException("codec " + codec + ", length " + length + " of a block");
         }

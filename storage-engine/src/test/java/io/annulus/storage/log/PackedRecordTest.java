@@ -4,10 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.storage.file.Lz4;
 import io.annulus.storage.testkit.Seed;
 import java.util.Random;
 import net.jpountz.lz4.LZ4Factory;
-import net.jpountz.lz4.LZ4SafeDecompressor;
 import org.junit.jupiter.api.Test;
 
 class PackedRecordTest {
@@ -15,7 +15,7 @@ class PackedRecordTest {
     private final Random random = Seed.random("PackedRecordTest");
     private final PackedRecord packed =
             new PackedRecord(LZ4Factory.fastestInstance().fastCompressor());
-    private final LZ4SafeDecompressor lz4 = LZ4Factory.fastestInstance().safeDecompressor();
+    private final Lz4 lz4 = new Lz4(LZ4Factory.fastestInstance());
 
     @Test
     void whatRepeatsItselfIsPackedAndComesBack() {
