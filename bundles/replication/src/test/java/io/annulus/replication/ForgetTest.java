@@ -148,6 +148,20 @@ class ForgetTest {
         assertEquals(List.of("a"), four.heldValues(four.owner(KEY, 0), KEY));
     }
 
+    /** T26: what is being copied to a new owner may be older than the tombstone. */
+    @Test
+    void whileRangesMoveTheyStay() {
+        Cluster four = new Cluster(
+                1, 4, 3, List.of(Cluster.settings(KeyspaceMode.LAST_WRITE_WINS)), Cluster.CONFIG.with(SOON));
+        four.await(four.host(0).keyspace().delete(KEY, WriteOptions.acks(3)));
+        four.adopt(four.ringOf(0).copyingTo(four.members().subList(1, 4)));
+
+        four.runMillis(3 * KEEP_MILLIS);
+
+        assertTrue(
+                IntStream.range(0, 3).allMatch(i -> four.held(four.host(i), KEY).isPresent()));
+    }
+
     @Test
     void oldWriteIdsAreRefused() {
         WriteId id = first.keyspace().newWriteId(KEY);
