@@ -61,7 +61,10 @@ final class StorageMetrics {
                     each(TableFigures::entries)),
             gauge("annulus_table_tombstones", "Of these, deletes.", each(table -> table.records()
                     .tombstones())),
-            gauge("annulus_table_bytes", "Bytes of sorted tables.", each(TableFigures::liveBytes)),
+            gauge(
+                    "annulus_table_bytes",
+                    "Bytes of sorted tables and of their large values.",
+                    each(TableFigures::liveBytes)),
             counter("annulus_table_user_bytes", "Bytes of keys and records written.", each(TableFigures::userBytes)),
             counter("annulus_table_flushed_bytes", "Bytes written from memtables.", each(TableFigures::flushedBytes)),
             counter(

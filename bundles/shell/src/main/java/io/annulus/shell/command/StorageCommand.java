@@ -84,8 +84,8 @@ public final class StorageCommand extends ListAction {
         StorageFigures.Memory memory = figures.memory();
         StorageFigures.Reads reads = figures.reads();
         out.println("storage  " + word(status.state()) + (status.cause().isEmpty() ? "" : ": " + status.cause()));
-        out.println("disk     " + Spans.size(disk.live()) + " in SSTables, " + Spans.size(disk.log()) + " of log, "
-                + Spans.size(disk.obsolete()) + " waiting to be deleted, " + Spans.size(disk.snapshots())
+        out.println("disk     " + Spans.size(disk.live()) + " of data, " + Spans.size(disk.log()) + " of log, "
+                + Spans.size(disk.obsolete()) + " superseded, " + Spans.size(disk.snapshots())
                 + " held by snapshots alone; " + Spans.size(disk.usable()) + " free");
         out.println("memory   " + Spans.size(memory.memtables()) + " in memtables, " + Spans.size(memory.cache())
                 + " in the block cache, " + Spans.size(memory.indexes()) + " in indexes and filters");

@@ -21,6 +21,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
                 "Shows how many deletes this node remembers on its disk, and what keeps them from being forgotten: that takes all"
                         + " owners.")
 public final class TombstonesCommand extends ListAction {
+    /** A tombstone is a key and what was seen of it, however large the values beside it are. */
+    private static final long MOST_TOMBSTONE_BYTES = 256;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
@@ -54,7 +56,8 @@ public final class TombstonesCommand extends ListAction {
     /** Their part of the table, as if all records were of one size. */
     private static long bytes(TableFigures table) {
         long entries = Math.max(1, table.entries());
-        return table.liveBytes() / entries * table.records().tombstones();
+        return Math.min(MOST_TOMBSTONE_BYTES, table.liveBytes() / entries)
+                * table.records().tombstones();
     }
 
     private static Map<String, Object> fields(TombstoneStatus status, List<TableFigures> tables) {

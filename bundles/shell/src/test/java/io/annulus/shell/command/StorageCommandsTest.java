@@ -27,7 +27,7 @@ class StorageCommandsTest {
 
         assertTrue(printed.startsWith("""
                         storage  open: the disk is nearly full
-                        disk     4.0 KiB in SSTables, 2.0 KiB of log, 1.0 KiB waiting to be deleted, 512 bytes held by \
+                        disk     4.0 KiB of data, 2.0 KiB of log, 1.0 KiB superseded, 512 bytes held by \
                         snapshots alone; 1.0 MiB free
                         memory   512 bytes in memtables, 8.0 KiB in the block cache, 256 bytes in indexes and filters
                         writes   1.5 KiB logged, 6.50 bytes to the disk for each that was written
