@@ -38,6 +38,11 @@ import java.util.stream.Collectors;
  * compaction threads, and wait in between on the loop.
  */
 final class Compactor {
+    /** After so many flush ages a purge that was in vain is tried again: six hours, unless they are configured otherwise. */
+    private static final int RETRY_AGES = 36;
+
+    /** One was in vain that kept more of its bytes. */
+    private static final double VAIN_SHARE = 0.75;
 
     private final EngineParts parts;
     private final Fence fence;
@@ -69,6 +74,11 @@ final class Compactor {
     /** Sorted tables from this number on were made since then. */
     private long youngFrom;
 
+    /** Numbers of what purges made that were in vain, since other runs may hold the keys. */
+    private final Set<Long> unpurgeable = new HashSet<>();
+
+    private long ages;
+
     /** By table: what its merges would leave out. */
     private final Map<LsmTable, ReclaimSamples> samples = new HashMap<>();
 
@@ -80,7 +90,12 @@ final class Compactor {
 
     /** A merge under way; one that can wait is given up when memtables fill, for it may be as large as its table. */
     private record Merge(
-            LsmTable table, Compaction compaction, boolean isUrgent, boolean canWait, RunningJob progress) {}
+            LsmTable table,
+            Compaction compaction,
+            boolean isUrgent,
+            boolean canWait,
+            boolean isPurge,
+            RunningJob progress) {}
 
     Compactor(
             EngineParts parts,
@@ -110,7 +125,10 @@ final class Compactor {
         isAtLeisure |= !wasFull;
         wasFull = false;
         youngFrom = store.files().nextNumber();
-        samples.values().forEach(ReclaimSamples::aged);
+        if (++ages % RETRY_AGES == 0) {
+            unpurgeable.clear();
+        }
+        samples.values().forEach(sampled -> sampled.aged(youngFrom));
         unpurged.addAll(tables);
         due.addAll(tables);
         beginDue();
@@ -136,19 +154,18 @@ final class Compactor {
         running.clear();
     }
 
+    /** Tables take turns: one with many merges to make keeps no other from its own. */
     private void beginDue() {
-        for (LsmTable table : List.copyOf(due)) {
-            while (running.size() < parts.config().compaction().threads()) {
-                Optional<Merge> merge =
-                        fence.isRaised() || closing || stopped.contains(table) ? Optional.empty() : next(table);
-                if (merge.isEmpty()) {
-                    due.remove(table);
-                    if (running.stream().noneMatch(other -> other.table() == table)) {
-                        unpurged.remove(table);
-                    }
-                    break;
-                }
+        while (!due.isEmpty() && running.size() < parts.config().compaction().threads()) {
+            LsmTable table = due.iterator().next();
+            due.remove(table);
+            Optional<Merge> merge =
+                    fence.isRaised() || closing || stopped.contains(table) ? Optional.empty() : next(table);
+            if (merge.isPresent()) {
+                due.add(table);
                 begin(merge.get());
+            } else if (running.stream().noneMatch(other -> other.table() == table)) {
+                unpurged.remove(table);
             }
         }
     }
@@ -175,11 +192,12 @@ final class Compactor {
         List<SortedFile> files = files(sstables, it -> isFree(it, era), SSTableInfo::sizeBytes);
         Optional<Choice> pressing = strategy.choose(files, reclaim);
         boolean canWait = pressing.isEmpty() && isAtLeisure;
-        Optional<Choice> choice = pressing.or(() -> canWait
-                        ? LeisureChoice.of(files(sstables, it -> isFree(it, era), SSTableInfo::heldBytes), reclaim)
-                        : Optional.empty())
-                .or(() -> unpurged.contains(table) ? purging(sstables, era, reclaim) : Optional.empty())
-                .or(() -> fullestOf(garbage, sstables, era));
+        Optional<Choice> merging = pressing.or(() -> canWait
+                ? LeisureChoice.of(files(sstables, it -> isFree(it, era), SSTableInfo::heldBytes), reclaim)
+                : Optional.empty());
+        Optional<Choice> purging =
+                merging.isEmpty() && unpurged.contains(table) ? purging(sstables, era, reclaim) : Optional.empty();
+        Optional<Choice> choice = merging.or(() -> purging).or(() -> fullestOf(garbage, sstables, era));
         if (choice.isEmpty()) {
             return Optional.empty();
         }
@@ -209,7 +227,7 @@ final class Compactor {
         // Garbage in value files would grow faster than a merge that gives way takes it out.
         boolean isUrgent = choice.get().runs() > strategy.urgentRuns() || !isAtLeisure && copied > sorted;
         RunningJob progress = jobs.begin("compaction of " + table.name(), compaction.inputEntries(), "entries");
-        return Optional.of(new Merge(table, compaction, isUrgent, canWait, progress));
+        return Optional.of(new Merge(table, compaction, isUrgent, canWait, purging.isPresent(), progress));
     }
 
     private boolean mayBegin(LsmTable table, List<SSTable> sstables, List<SortedFile> files, Choice choice) {
@@ -236,7 +254,9 @@ final class Compactor {
 
     /** Not of what was made in this age: a merge may have had to keep what has expired. */
     private Optional<Choice> purging(List<SSTable> sstables, Era era, Reclaim reclaim) {
-        Predicate<SSTable> isOffered = it -> isFree(it, era) && it.info().number() < youngFrom;
+        Predicate<SSTable> isOffered = it -> isFree(it, era)
+                && it.info().number() < youngFrom
+                && !unpurgeable.contains(it.info().number());
         return PurgeChoice.of(files(sstables, isOffered, SSTableInfo::heldBytes), reclaim);
     }
 
@@ -335,10 +355,22 @@ final class Compactor {
                     merge.compaction().inputs(),
                     merge.compaction().outputs())) {
                 fence.refusal().ifPresentOrElse(merge.progress()::failed, merge.progress()::succeeded);
+                noteIfInVain(merge);
                 due.add(merge.table());
             } else {
                 store.tryAgain(merge.table());
             }
+        }
+    }
+
+    private void noteIfInVain(Merge merge) {
+        List<SSTableInfo> outputs = merge.compaction().outputs();
+        long before = merge.compaction().inputs().stream()
+                .mapToLong(input -> input.info().heldBytes())
+                .sum();
+        if (merge.isPurge()
+                && outputs.stream().mapToLong(SSTableInfo::heldBytes).sum() > VAIN_SHARE * before) {
+            outputs.forEach(output -> unpurgeable.add(output.number()));
         }
     }
 

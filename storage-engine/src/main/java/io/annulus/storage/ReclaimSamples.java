@@ -47,8 +47,10 @@ final class ReclaimSamples {
     private final LongSupplier wallMillis;
     private final Map<Pair, BitSet> found = new HashMap<>();
 
-    /** By file that points to large records, which are read once in an age: the share that had expired. */
-    private final Map<Long, Double> expiredOfLarge = new HashMap<>();
+    /** By file, the share that had expired: read once in an age of those that are old, or point to large records. */
+    private final Map<Long, Double> expiredShares = new HashMap<>();
+
+    private long youngFrom;
 
     /** Two files; the tokens of the older were looked up in the newer. */
     private record Pair(long older, long newer) {}
@@ -63,13 +65,14 @@ final class ReclaimSamples {
         Set<Long> numbers = new TreeSet<>();
         newestFirst.forEach(sstable -> numbers.add(sstable.info().number()));
         found.keySet().removeIf(pair -> !numbers.contains(pair.older) || !numbers.contains(pair.newer));
-        expiredOfLarge.keySet().retainAll(numbers);
+        expiredShares.keySet().retainAll(numbers);
         return new Estimate(newestFirst);
     }
 
-    /** Time has passed, and more may have expired. */
-    void aged() {
-        expiredOfLarge.clear();
+    /** Time has passed, and more may have expired; files from a number on are yet to be made. */
+    void aged(long nextFile) {
+        youngFrom = nextFile;
+        expiredShares.clear();
     }
 
     private BitSet found(SSTable older, SSTable newer) {
@@ -128,9 +131,9 @@ final class ReclaimSamples {
                 && wallMillis.getAsLong() < sstable.summary().firstExpiry()) {
             return 0;
         }
-        return sstable.info().values().isEmpty()
+        return sstable.info().number() >= youngFrom && sstable.info().values().isEmpty()
                 ? expiredOfSome(sstable, retention)
-                : expiredOfLarge.computeIfAbsent(sstable.info().number(), number -> expiredOfSome(sstable, retention));
+                : expiredShares.computeIfAbsent(sstable.info().number(), number -> expiredOfSome(sstable, retention));
     }
 
     private double expiredOfSome(SSTable sstable, Retention retention) {

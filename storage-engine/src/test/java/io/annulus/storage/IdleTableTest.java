@@ -44,6 +44,7 @@ class IdleTableTest {
     private final SimulatedFiles disk = Seed.disk(random);
     private final StepWorld world = new StepWorld(random);
     private SimulatedEngine engine;
+    private TableSpec spec = new TableSpec("data", new VersionedRecords(), EXPIRING);
     private long version;
 
     @BeforeEach
@@ -107,6 +108,26 @@ class IdleTableTest {
         assertEquals(KEYS, figures().entries());
     }
 
+    @Test
+    void aPurgeThatWasInVainIsNotMadeAgainInEachAge() throws IOException {
+        spec = new TableSpec("data", new VersionedRecords(), EXPIRING.withTuning(-8));
+        writeRun(SMALL_BYTES);
+        writeRun(SMALL_BYTES);
+        String newer = disk.contents().floorKey("sstables/~");
+        disk.flip(newer, disk.contents().get(newer).length - 1, 0);
+        engine = SimulatedEngine.openAfterPowerCut(disk, world);
+        table();
+        world.settle();
+        world.setWallMillis(EXPIRY);
+
+        for (int ages = 0; ages < 10; ages++) {
+            age();
+        }
+
+        assertEquals(1, merges().size());
+        assertEquals(2 * KEYS, figures().entries(), "the damaged table may hold any of the keys");
+    }
+
     /** Between two steps a merge keeps its rate, looks at the room on the disk, and may be given up. */
     @Test
     void largeRecordsThatAMergeReadsCountTowardItsSteps() {
@@ -153,7 +174,7 @@ class IdleTableTest {
     }
 
     private Table table() {
-        return engine.engine().openTable(new TableSpec("data", new VersionedRecords(), EXPIRING));
+        return engine.engine().openTable(spec);
     }
 
     private List<Job> merges() {

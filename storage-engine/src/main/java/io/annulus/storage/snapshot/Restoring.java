@@ -37,7 +37,7 @@ public final class Restoring {
      * @param isLatest whether the ring is to count what it holds as all that the node ever acknowledged
      */
     public static void ask(Directory root, String name, boolean isLatest) throws IOException {
-        check(root.sub(SnapshotFolders.FOLDER).sub(name), name);
+        check(root.sub(SnapshotFolders.FOLDER).sub(name), name, "take another");
         requireRoom(root, root.sub(SnapshotFolders.FOLDER).sub(name), name);
         byte[] text = name.getBytes(StandardCharsets.UTF_8);
         byte[] wish = new byte[1 + text.length];
@@ -72,8 +72,14 @@ public final class Restoring {
         byte[] asked = wish.get();
         String name = name(asked);
         Directory snapshot = root.sub(SnapshotFolders.FOLDER).sub(name);
-        check(snapshot, name);
-        if ((asked[0] & BEGUN) == 0) {
+        boolean isBegun = (asked[0] & BEGUN) != 0;
+        check(
+                snapshot,
+                name,
+                isBegun
+                        ? "start with an empty data directory"
+                        : "delete the file '" + FILE + "' in the data directory");
+        if (!isBegun) {
             requireRoom(root, snapshot, name);
             // What is copied from now on takes room itself, until it is deleted and copied again.
             asked[0] |= BEGUN;
@@ -112,7 +118,7 @@ public final class Restoring {
     }
 
     /** Reads the small files, without which no store opens; damage in sorted tables and value files is quarantined later. */
-    private static void check(Directory snapshot, String name) throws IOException {
+    private static void check(Directory snapshot, String name, String otherMend) throws IOException {
         try {
             checkSizes(snapshot, name);
             Identity.read(snapshot);
@@ -124,8 +130,7 @@ public final class Restoring {
         } catch (CorruptDataException e) {
             throw new StorageOpenException(
                     "snapshot '" + name + "' is to be restored, and is damaged (" + e.getMessage()
-                            + "); put a sound copy in its place, or delete the file '" + FILE
-                            + "' in the data directory and take another",
+                            + "); put a sound copy in its place, or " + otherMend,
                     e);
         }
     }
