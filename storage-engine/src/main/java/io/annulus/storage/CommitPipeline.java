@@ -103,7 +103,7 @@ final class CommitPipeline {
         scheduleSync();
         if (write.durability() == Durability.SYNCED) {
             write.table().syncing(1);
-            enqueue(queue, write);
+            enqueue(queue, draining.get() ? placing.packedAhead(write) : write);
         } else if (!write.table().isHeldBack(() -> parts.loop().execute(() -> submit(write))) && !wroteAtOnce(write)) {
             enqueue(passed, write);
         }

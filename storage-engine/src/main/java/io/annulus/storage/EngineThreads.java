@@ -11,14 +11,21 @@ import java.util.concurrent.RejectedExecutionException;
  * @param compaction merges sorted tables, on one thread or more
  * @param system writes the values of the node itself
  * @param reads reads sorted tables
- * @param turns of these and of callers' threads that read
+ * @param packing packs large records that wait for the log
+ * @param turns of the read threads and of callers' threads that read
  */
 public record EngineThreads(
-        Executor log, Executor store, Executor compaction, Executor system, Executor reads, ReadTurns turns) {
+        Executor log,
+        Executor store,
+        Executor compaction,
+        Executor system,
+        Executor reads,
+        Executor packing,
+        ReadTurns turns) {
 
-    /** Threads that never compete for processors. */
+    /** Threads that never compete for processors, and of which those that read also pack. */
     public EngineThreads(Executor log, Executor store, Executor compaction, Executor system, Executor reads) {
-        this(log, store, compaction, system, reads, ReadTurns.unlimited());
+        this(log, store, compaction, system, reads, reads, ReadTurns.unlimited());
     }
 
     /** Runs a task on a thread, or, if that has ended already, here. */

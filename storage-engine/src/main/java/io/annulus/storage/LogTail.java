@@ -160,7 +160,7 @@ final class LogTail {
      */
     PendingWrite placed(PendingWrite write, boolean syncedFirst) throws IOException {
         Compression compression = write.table().options().compression();
-        StoredEntry placed = large.orElseThrow().placed(write.entry(), compression, syncedFirst);
+        StoredEntry placed = large.orElseThrow().placed(write.entry(), compression, write.ahead(), syncedFirst);
         placed.pointer().ifPresent(pointer -> write.table().counts().placed(pointer.length()));
         return write.with(placed);
     }

@@ -4,6 +4,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
 import io.annulus.storage.log.SegmentWriter;
 import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.value.PackedAhead;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -16,8 +17,22 @@ import java.util.Queue;
  * @param entry what is written
  * @param durability what must have become of it before it is acknowledged
  * @param completion told on the loop what became of it
+ * @param ahead its large record, where another thread was asked to pack it
  */
-record PendingWrite(LsmTable table, StoredEntry entry, Durability durability, Completion<Durability> completion) {
+record PendingWrite(
+        LsmTable table,
+        StoredEntry entry,
+        Durability durability,
+        Completion<Durability> completion,
+        Optional<PackedAhead> ahead) {
+    PendingWrite(LsmTable table, StoredEntry entry, Durability durability, Completion<Durability> completion) {
+        this(table, entry, durability, completion, Optional.empty());
+    }
+
+    /** The same write, whose record may be packed while it waits. */
+    PendingWrite with(PackedAhead packed) {
+        return new PendingWrite(table, entry, durability, completion, Optional.of(packed));
+    }
 
     /** The same write of an entry as it was placed. */
     PendingWrite with(StoredEntry placed) {

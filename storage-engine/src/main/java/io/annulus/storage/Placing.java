@@ -1,7 +1,9 @@
 package io.annulus.storage;
 
+import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.file.ScarceException;
+import io.annulus.storage.value.PackedAhead;
 import io.annulus.storage.value.ValueLog;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -32,6 +34,19 @@ final class Placing {
         this.fence = fence;
         this.tail = tail;
         this.reserve = new DiskReserve(parts, fence);
+    }
+
+    /** A write that has to wait for a sync: a large record is packed meanwhile. Loop, without the end of the log. */
+    PendingWrite packedAhead(PendingWrite write) {
+        Compression compression = write.table().options().compression();
+        if (compression == Compression.NONE
+                || ValueLog.bytesOf(write.entry(), parts.config().directBytes()) == 0) {
+            return write;
+        }
+        PackedAhead ahead =
+                new PackedAhead(parts.codec(), compression, write.entry().record());
+        EngineThreads.runUnlessEnded(parts.threads().packing(), ahead);
+        return write.with(ahead);
     }
 
     /** Writes that are to be synced; log thread, which lets go of the end of the log for as long as it syncs large records. */
@@ -84,6 +99,8 @@ final class Placing {
             return new Placed(writes, refusal);
         }
         try {
+            // Beside the packing thread: to follow it from record to record would pack each of them twice.
+            writes.forEach(write -> write.ahead().ifPresent(PackedAhead::run));
             List<PendingWrite> placed = new ArrayList<>(writes.size());
             boolean isAnyBeside = false;
             for (PendingWrite write : writes) {

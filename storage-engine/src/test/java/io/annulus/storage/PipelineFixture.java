@@ -1,6 +1,18 @@
 package io.annulus.storage;
 
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.storage.StoreIdentity;
+import io.annulus.simulator.SimulatedFiles;
+import io.annulus.storage.file.Directory;
+import io.annulus.storage.log.CommitLog;
+import io.annulus.storage.sstable.BlockCodec;
+import io.annulus.storage.testkit.SimulatedDirectory;
+import io.annulus.storage.testkit.SimulatedEngine;
+import io.annulus.storage.testkit.SimulatedSegments;
+import java.io.IOException;
 import java.util.function.Consumer;
+import net.jpountz.lz4.LZ4Factory;
 
 /** What tests of the way of a write have in common. */
 final class PipelineFixture {
@@ -20,6 +32,18 @@ final class PipelineFixture {
                 EngineConfig.SEPARATE_BYTES,
                 EngineConfig.DIRECT_BYTES,
                 new CompactionConfig(1, 1 << 20, 0));
+    }
+
+    /** An engine on a new disk in memory. */
+    static LsmEngine open(SimulatedFiles disk, EventLoop loop, EngineThreads threads, EngineConfig config)
+            throws IOException {
+        Directory root = SimulatedDirectory.top(disk);
+        CommitLog log = SimulatedSegments.log(root);
+        BlockCodec codec = new BlockCodec(LZ4Factory.safeInstance());
+        return LsmEngine.open(
+                new EngineParts(root, log, codec, loop, threads, config, failingEvents(), () -> 0),
+                new StoreIdentity(new NodeId("n1"), SimulatedEngine.STORE_ID, 7, 1),
+                Recovery.read(root, log, codec, SimulatedEngine.STORE_ID, false));
     }
 
     /** Fails the test at whatever an operator would be told. */

@@ -4,22 +4,15 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageFullException;
-import io.annulus.api.storage.StoreIdentity;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.log.CommitLog;
-import io.annulus.storage.sstable.BlockCodec;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedDirectory;
-import io.annulus.storage.testkit.SimulatedSegments;
 import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -28,7 +21,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.LongStream;
-import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -55,9 +47,7 @@ class WritePacingTest {
     @BeforeEach
     void open() throws IOException {
         System.out.println("WritePacingTest runs with -Dannulus.seed=" + SEED);
-        Directory root =
-                SimulatedDirectory.top(new SimulatedFiles(world.random().fork("files")));
-        CommitLog log = SimulatedSegments.log(root);
+
         EngineThreads threads = new EngineThreads(
                 node.thread("log", () -> world.random().between(LOG_NANOS / 2, 3 * LOG_NANOS / 2)),
                 // Once to write a memtable out, and once to let it count.
@@ -65,19 +55,11 @@ class WritePacingTest {
                 node.thread("compaction", () -> 1),
                 node.thread("system", () -> 1),
                 node.thread("read", () -> 1));
-        EngineParts parts = new EngineParts(
-                root,
-                log,
-                new BlockCodec(LZ4Factory.safeInstance()),
+        LsmEngine engine = PipelineFixture.open(
+                new SimulatedFiles(world.random().fork("files")),
                 node.loop(),
                 threads,
-                PipelineFixture.config(MEMTABLE_BYTES),
-                PipelineFixture.failingEvents(),
-                node.time()::wallMillis);
-        LsmEngine engine = LsmEngine.open(
-                parts,
-                new StoreIdentity(new NodeId("n1"), 42, 7, 1),
-                Recovery.read(root, log, parts.codec(), 42, false));
+                PipelineFixture.config(MEMTABLE_BYTES));
         node.run(() -> table = engine.openTable(new TableSpec("data", new SetRecords())));
         world.runFor(Duration.ofSeconds(1));
     }

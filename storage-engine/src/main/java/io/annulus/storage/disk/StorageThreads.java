@@ -22,6 +22,7 @@ final class StorageThreads {
     private final ExecutorService store = Executors.newSingleThreadExecutor(named("kv-store"));
     private final ExecutorService compaction;
     private final ExecutorService system = Executors.newSingleThreadExecutor(named("kv-store-system"));
+    private final ExecutorService packing = Executors.newSingleThreadExecutor(named("kv-log-packing"));
     private final ExecutorService reads;
     /** In the order in which they end. */
     private final List<ExecutorService> ended;
@@ -30,12 +31,12 @@ final class StorageThreads {
     StorageThreads(int readThreads, int compactionThreads) {
         this.reads = pool("kv-store-read-", readThreads);
         this.compaction = pool("kv-store-compaction-", compactionThreads);
-        this.ended = List.of(log, compaction, store, system, reads);
+        this.ended = List.of(log, packing, compaction, store, system, reads);
     }
 
     EngineThreads engineThreads() {
         ReadTurns turns = new ReadTurns(PROCESSORS, Thread::yield);
-        return new EngineThreads(log, store, compaction, system, reads, turns);
+        return new EngineThreads(log, store, compaction, system, reads, packing, turns);
     }
 
     /**

@@ -7,6 +7,7 @@ import io.annulus.storage.file.ScarceException;
 import io.annulus.storage.merge.StoredEntry;
 import java.io.Closeable;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.util.Collection;
 import java.util.Optional;
 
@@ -65,20 +66,25 @@ public final class ValueLog implements Closeable {
      * The entry as the log is to keep it: a large record is written to the value file, and stays in memory too.
      *
      * @param compression of a large record
+     * @param ahead the record, where another thread may have packed it
      * @param syncedFirst whether {@link #syncPlaced} comes before the log points there
      * @throws ScarceException when there is no room or descriptor for it: then nothing counts, and it may be tried again
      */
-    public StoredEntry placed(StoredEntry entry, Compression compression, boolean syncedFirst) throws IOException {
+    public StoredEntry placed(
+            StoredEntry entry, Compression compression, Optional<PackedAhead> ahead, boolean syncedFirst)
+            throws IOException {
         if (isGivenUp || bytesOf(entry, directBytes) == 0) {
             return entry;
         }
         if (writer.isEmpty()) {
             begin();
         }
+        ByteBuffer packed = ahead.flatMap(PackedAhead::take)
+                .orElseGet(() -> packing.pack(compression, entry.record(), entry.record().length));
         // Before and after the write: a sync that fails meanwhile is to see it, and one that does not is not to hide
         // it.
         need(syncedFirst);
-        StoredEntry placed = entry.storedAt(writer.get().add(compression, entry.place(), entry.record()));
+        StoredEntry placed = entry.storedAt(writer.get().add(entry.place(), packed));
         need(syncedFirst);
         return placed;
     }
