@@ -86,7 +86,7 @@ final class CommitPipeline {
         this.flusher = flusher;
         this.tail = tail;
         this.placing = new Placing(parts, fence, tail);
-        this.waiting = new WaitingWrites(config);
+        this.waiting = new WaitingWrites(parts.loop(), config);
         this.pacing = new WritePacing(parts.loop(), config);
         this.first = new FirstSegment(parts, fence, tail);
         this.rotations = new Retries(
@@ -192,9 +192,9 @@ final class CommitPipeline {
         return tail.isEnded() && !refusedLate;
     }
 
-    /** Writes that wait for the log, and those whose acknowledgements are held back; loop. */
-    int queuedWrites() {
-        return waiting.count();
+    /** Whether writes wait long, or many of them; loop. */
+    boolean isPressed() {
+        return waiting.isPressed();
     }
 
     /** What waits here; loop. */

@@ -6,7 +6,7 @@ import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets merges go on step by step: no faster than a rate, and more slowly while writes or reads wait in long queues, or memtables
+ * Lets merges go on step by step: no faster than a rate, and more slowly while writes or reads wait long or in long queues, or memtables
  * are written out. Owned by the loop.
  *
  * <p>One step of all merges is let go after the other, each after the time that the step before it takes at the rate, so that no

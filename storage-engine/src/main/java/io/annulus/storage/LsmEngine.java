@@ -43,11 +43,6 @@ public final class LsmEngine implements StorageEngine {
     /** The log is begun with the first write, or after this: not while the first readers wait for the processor. */
     private static final long BEGIN_NANOS = 200_000_000;
 
-    /** Above so many writes or reads that wait merges slow down: some batches, and what few threads read in a millisecond. */
-    private static final int PRESSING_WRITES = 1024;
-
-    private static final int PRESSING_READS = 256;
-
     private final EngineParts parts;
     private final StoreIdentity identity;
     private final Fence fence;
@@ -318,9 +313,7 @@ public final class LsmEngine implements StorageEngine {
      * as: what comes after that is held back by it. Loop.
      */
     private boolean isForegroundPressed() {
-        return memory.bytes() > parts.config().memtableBytes()
-                || pipeline.queuedWrites() > PRESSING_WRITES
-                || reads.waiting() > PRESSING_READS;
+        return memory.bytes() > parts.config().memtableBytes() || pipeline.isPressed() || reads.isPressed();
     }
 
     private LsmTable newTable(TableSpec spec) {

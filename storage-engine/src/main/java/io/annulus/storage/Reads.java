@@ -20,6 +20,9 @@ import java.util.concurrent.RejectedExecutionException;
  */
 final class Reads {
 
+    /** Above so many that wait merges slow down: what few threads read in a millisecond. */
+    private static final int PRESSING = 256;
+
     /** Work on files. */
     @FunctionalInterface
     interface Work<T> {
@@ -32,6 +35,9 @@ final class Reads {
     private final BlockLoads loads;
     private final ReadCounts counts = new ReadCounts();
 
+    /** Without scans, which take long by themselves, and for which no caller waits. */
+    private final Backlog lookups;
+
     /** Owned by the loop. */
     private int waiting;
 
@@ -43,6 +49,7 @@ final class Reads {
         this.threads = parts.threads().reads();
         this.limit = parts.config().queuedReads();
         this.loads = new BlockLoads(loop, threads);
+        this.lookups = new Backlog(loop);
     }
 
     /** What lookups cost; any thread. */
@@ -63,7 +70,9 @@ final class Reads {
             completion.onFailure(new StorageFullException(waiting + " reads wait already; try again later"));
         } else {
             waiting++;
+            lookups.begin();
             lookup.requestMissing(loads, () -> {
+                lookups.end();
                 waiting--;
                 done++;
                 if (!lookup.isComplete()) {
@@ -75,9 +84,9 @@ final class Reads {
         }
     }
 
-    /** Reads that wait for files; loop. */
-    int waiting() {
-        return waiting;
+    /** Whether lookups wait long for files, or many reads do; loop. */
+    boolean isPressed() {
+        return lookups.isLate() || waiting > PRESSING;
     }
 
     /** Those that wait for files; loop. */
@@ -91,13 +100,20 @@ final class Reads {
             outcome(lookup::record, completion).run();
             return;
         }
-        Completion<Optional<byte[]>> end = Completion.of(completion::onResult, failure -> {
-            if (failure instanceof ValueGoneException) {
-                again.run();
-            } else {
-                completion.onFailure(failure);
-            }
-        });
+        Completion<Optional<byte[]>> end = Completion.of(
+                found -> {
+                    lookups.end();
+                    completion.onResult(found);
+                },
+                failure -> {
+                    lookups.end();
+                    if (failure instanceof ValueGoneException) {
+                        again.run();
+                    } else {
+                        completion.onFailure(failure);
+                    }
+                });
+        lookups.begin();
         submit(List.of(), lookup::record, end);
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Stage;
 import java.util.List;
 import java.util.Optional;
@@ -7,14 +8,19 @@ import java.util.Optional;
 /** What waits for the log, or for its acknowledgement that is held back: bounded in number and bytes. Owned by the loop. */
 final class WaitingWrites {
 
+    /** Above so many that wait merges slow down: some batches. */
+    private static final int PRESSING = 1024;
+
     private final EngineConfig config;
+    private final Backlog backlog;
     private long bytes;
     private int writes;
     private long ended;
     private long refused;
 
-    WaitingWrites(EngineConfig config) {
+    WaitingWrites(EventLoop loop, EngineConfig config) {
         this.config = config;
+        this.backlog = new Backlog(loop);
     }
 
     /**
@@ -38,6 +44,7 @@ final class WaitingWrites {
     void add(long size) {
         writes++;
         bytes += size;
+        backlog.begin();
     }
 
     /** A write is in the log, and its acknowledgement is held back. */
@@ -48,6 +55,7 @@ final class WaitingWrites {
     /** The log is done with a write. */
     void logged(long size) {
         bytes -= size;
+        backlog.end();
     }
 
     /** A write that waited has ended. */
@@ -61,8 +69,9 @@ final class WaitingWrites {
         ended++;
     }
 
-    int count() {
-        return writes;
+    /** Whether they wait long for the log, or many of them for anything. */
+    boolean isPressed() {
+        return backlog.isLate() || writes > PRESSING;
     }
 
     List<Stage> stages() {

@@ -46,6 +46,7 @@ class IdleTableTest {
     private SimulatedEngine engine;
     private TableSpec spec = new TableSpec("data", new VersionedRecords(), EXPIRING);
     private long version;
+    private int keys = KEYS;
 
     @BeforeEach
     void open() throws IOException {
@@ -128,6 +129,30 @@ class IdleTableTest {
         assertEquals(2 * KEYS, figures().entries(), "the damaged table may hold any of the keys");
     }
 
+    @Test
+    void tablesTakeTurns() {
+        for (String name : List.of("one", "other")) {
+            spec = new TableSpec(name, new VersionedRecords(), EXPIRING);
+            keys = Byte.MAX_VALUE;
+            writeRun(2 * SMALL_BYTES);
+            writeRun(2 * SMALL_BYTES);
+        }
+        world.setWallMillis(EXPIRY);
+        world.ring();
+        List<Job> before = merges();
+        while (before.containsAll(merges())) {
+            assertTrue(world.step(), "nothing is merged");
+        }
+
+        assertEquals(
+                List.of("compaction of one", "compaction of other"),
+                merges().stream()
+                        .filter(job -> !before.contains(job))
+                        .map(Job::name)
+                        .sorted()
+                        .toList());
+    }
+
     /** Between two steps a merge keeps its rate, looks at the room on the disk, and may be given up. */
     @Test
     void largeRecordsThatAMergeReadsCountTowardItsSteps() {
@@ -160,7 +185,7 @@ class IdleTableTest {
     }
 
     private void fill(int bytes) {
-        for (byte i = 0; i < KEYS; i++) {
+        for (byte i = 0; i < keys; i++) {
             byte[] key = {i};
             byte[] record = VersionedRecords.of(++version, bytes);
             table().append(Token.of(key), key, record, Completion.of(done -> {}, Assertions::fail));
