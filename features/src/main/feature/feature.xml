@@ -247,7 +247,8 @@ compare.seconds = 86400
 scrub.seconds = 1209600
     </config>
     <config name="annulus.keyspace-default">
-# A keyspace, the same on every node. A change closes it and opens it again; its data stays.
+# A keyspace, the same on every node. A change of other keys than compression, filterBits and tuning
+# closes it and opens it again; its data stays.
 # For another keyspace copy this file to annulus.keyspace-NAME.cfg, on every node.
 
 # Name of the keyspace: 1 to 63 letters, digits, '-' or '_', beginning with a letter; empty: NAME of the file annulus.keyspace-NAME.cfg.

@@ -224,6 +224,29 @@ public final class Replication {
     }
 
     /**
+     * Changes compression, filters, tuning and source of a keyspace while its handles and operations go on. Any thread.
+     *
+     * @param served as {@link #openKeyspace} gave it
+     * @return completes on the event loop; false, with nothing changed, when the keyspace is closed or anything else differs
+     */
+    public CompletableFuture<Boolean> retuneKeyspace(Keyspace served, KeyspaceDefinition next) {
+        return CompletableFuture.supplyAsync(() -> retune((StoreKeyspace) served, next), environment.loop()::execute);
+    }
+
+    private boolean retune(StoreKeyspace served, KeyspaceDefinition next) {
+        KeyspaceSettings settings = next.settings();
+        Optional<KeyspaceState> state = core.keyspace(settings.name());
+        if (state.isEmpty() || !served.mayBeRetunedTo(next)) {
+            return false;
+        }
+        Table table = environment.storage().openTable(settings.table(environment.versioning()));
+        core.addKeyspace(new KeyspaceState(settings, table, state.get().readTimes()));
+        served.retune(settings);
+        annulus.add(served, next.source());
+        return true;
+    }
+
+    /**
      * Takes a merge function into use, from any thread.
      *
      * @throws IllegalArgumentException when it breaks a law of merging: it is not used then

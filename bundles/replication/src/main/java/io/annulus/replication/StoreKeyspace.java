@@ -29,6 +29,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
+import java.util.concurrent.atomic.AtomicReference;
 
 /**
  * The face of a keyspace: checks what the consumer passes in, and hands it to the event loop. Keys are copied, since memtable
@@ -40,7 +41,10 @@ final class StoreKeyspace implements Keyspace {
     private static final int UPDATE_TRIES = 4;
 
     private final Operations operations;
-    private final KeyspaceSettings settings;
+
+    /** Shared by all handles; set by the event loop, read by their threads. */
+    private final AtomicReference<KeyspaceSettings> settings;
+
     private final Executor callbacks;
     private final Merging merging;
     private final TypedKeys typed;
@@ -48,7 +52,7 @@ final class StoreKeyspace implements Keyspace {
 
     StoreKeyspace(Operations operations, KeyspaceSettings settings, Environment environment, Merging merging) {
         this.operations = operations;
-        this.settings = settings;
+        this.settings = new AtomicReference<>(settings);
         this.callbacks = environment.runtime().callbacks();
         this.merging = merging;
         this.typed = new TypedKeys(
@@ -65,12 +69,25 @@ final class StoreKeyspace implements Keyspace {
         this.callbacks = other.callbacks;
         this.merging = other.merging;
         this.typed = other.typed;
-        this.access = operations.clients().open(client, settings.name());
+        this.access = operations.clients().open(client, settings().name());
     }
 
     /** A handle for one more consumer, with a share of its own in what the node can do. */
     StoreKeyspace another(Client client) {
         return new StoreKeyspace(this, client);
+    }
+
+    /** Whether another definition differs in nothing that operations under way rely on. */
+    boolean mayBeRetunedTo(KeyspaceDefinition next) {
+        KeyspaceSettings now = settings();
+        return next.merge().equals(merge())
+                && next.settings().durability() == now.durability()
+                && next.settings().with(now.storage()).equals(now);
+    }
+
+    /** All handles tell of other settings from now on; event loop. */
+    void retune(KeyspaceSettings next) {
+        settings.set(next);
     }
 
     /** Its consumer is gone; see {@link Access#close}. */
@@ -88,11 +105,11 @@ final class StoreKeyspace implements Keyspace {
         checkKey(key);
         Objects.requireNonNull(options, "options");
         checkLevels(options, key);
-        int timeout = options.timeoutMillis() == 0 ? settings.timeoutMillis() : options.timeoutMillis();
+        int timeout = options.timeoutMillis() == 0 ? settings().timeoutMillis() : options.timeoutMillis();
         StoreStage<ReadResult> stage = new StoreStage<>(callbacks);
         byte[] own = key.clone();
         GetCommand command = new GetCommand(Token.of(own), own, options, timeout);
-        operations.get(settings.name(), access, command, stage);
+        operations.get(settings().name(), access, command, stage);
         return merging.isAsked() ? stage.mapped(merging::merged) : stage;
     }
 
@@ -101,12 +118,14 @@ final class StoreKeyspace implements Keyspace {
         checkKey(key);
         Objects.requireNonNull(value, "value");
         checkWrite(key, options);
-        if (value.length > settings.maxValueBytes()) {
+        if (value.length > settings().maxValueBytes()) {
             StoreStage<WriteResult> refused = new StoreStage<>(callbacks);
             refused.completeExceptionally(new LimitExceededException(
-                    "value of " + value.length + " bytes is above the " + settings.maxValueBytes()
-                            + " that keyspace '" + settings.name()
-                            + "' allows; store less, or raise maxValueBytes in annulus.keyspace-" + settings.name()
+                    "value of " + value.length + " bytes is above the "
+                            + settings().maxValueBytes()
+                            + " that keyspace '" + settings().name()
+                            + "' allows; store less, or raise maxValueBytes in annulus.keyspace-"
+                            + settings().name()
                             + ".cfg on every node",
                     Receipt.none(options.acks())));
             return refused;
@@ -122,9 +141,9 @@ final class StoreKeyspace implements Keyspace {
             throw new IllegalArgumentException(
                     "a delete has no time to live, and the options name " + options.ttlMillis() + " ms; leave it out");
         }
-        if (settings.mode() == KeyspaceMode.CAUSAL && options.context().isNone()) {
+        if (settings().mode() == KeyspaceMode.CAUSAL && options.context().isNone()) {
             throw new IllegalArgumentException("a delete without a context would remove nothing in causal keyspace '"
-                    + settings.name() + "'; read the key and pass the context of the answer");
+                    + settings().name() + "'; read the key and pass the context of the answer");
         }
         return write(key, Optional.empty(), options);
     }
@@ -165,7 +184,7 @@ final class StoreKeyspace implements Keyspace {
         checkFresh(read);
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
         operations.change(
-                settings, access, key.length, write, typed.change(key.clone(), type, change, read, write), stage);
+                settings(), access, key.length, write, typed.change(key.clone(), type, change, read, write), stage);
         return stage;
     }
 
@@ -180,7 +199,7 @@ final class StoreKeyspace implements Keyspace {
     @Override
     public WriteId newWriteId(byte[] key) {
         checkKey(key);
-        return operations.writeIds().next(settings.name(), key);
+        return operations.writeIds().next(settings().name(), key);
     }
 
     @Override
@@ -189,14 +208,15 @@ final class StoreKeyspace implements Keyspace {
         Objects.requireNonNull(id, "id");
         StoreStage<WriteFate> stage = new StoreStage<>(callbacks);
         byte[] own = key.clone();
-        GetCommand command = new GetCommand(Token.of(own), own, ReadOptions.defaults(), settings.timeoutMillis());
-        operations.outcome(settings.name(), access, command, id, stage);
+        GetCommand command = new GetCommand(
+                Token.of(own), own, ReadOptions.defaults(), settings().timeoutMillis());
+        operations.outcome(settings().name(), access, command, id, stage);
         return stage;
     }
 
     @Override
     public KeyspaceSettings settings() {
-        return settings;
+        return settings.get();
     }
 
     /** What rests on an old answer replaces nothing that was written since, and gathers siblings. */
@@ -264,7 +284,7 @@ final class StoreKeyspace implements Keyspace {
 
     private CompletionStage<WriteResult> write(byte[] key, Optional<byte[]> value, WriteOptions options) {
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
-        operations.put(settings, access, new PutRequest(key.clone(), value, options), stage);
+        operations.put(settings(), access, new PutRequest(key.clone(), value, options), stage);
         return stage;
     }
 
@@ -285,11 +305,11 @@ final class StoreKeyspace implements Keyspace {
 
     /** More than the configured N can be asked for where the ring gives the keyspace more. */
     private void checkCount(String letter, int asked, byte[] key) {
-        if (asked > settings.copies()) {
-            int copies = Math.max(settings.copies(), operations.mostCopies(settings, key));
+        if (asked > settings().copies()) {
+            int copies = Math.max(settings().copies(), operations.mostCopies(settings(), key));
             if (asked > copies) {
                 throw new IllegalArgumentException(letter + " = " + asked + " is above the N = " + copies
-                        + " of keyspace '" + settings.name() + "'; ask for 1 to " + copies);
+                        + " of keyspace '" + settings().name() + "'; ask for 1 to " + copies);
             }
         }
     }

@@ -3,14 +3,17 @@ package io.annulus.replication;
 import static io.annulus.replication.Cluster.bytes;
 import static io.annulus.replication.Cluster.text;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Client;
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.KeyspaceStorage;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
@@ -22,6 +25,8 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.storage.Compression;
+import io.annulus.api.storage.Durability;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -173,6 +178,38 @@ final class StoreKeyspaceTest {
         cluster.await(host.replication.openKeyspace(cluster.settings));
         assertTrue(host.replication.annulus().keyspace("ks").isPresent());
         cluster.settle();
+    }
+
+    @Test
+    void handlesAndWritesGoOnWhileAKeyspaceIsRetuned() {
+        Replication replication = cluster.owner(KEY, 0).replication;
+        Keyspace handle = replication.newHandle(keyspace, new Client("shop", "1.0.0", 7));
+        KeyspaceSettings tuned = cluster.settings.with(new KeyspaceStorage(Durability.SYNCED, Compression.ZSTD, 16, 4));
+        CompletionStage<?> underWay = handle.put(KEY, KEY);
+
+        assertTrue(retune(new KeyspaceDefinition(tuned, "", "a file")));
+
+        cluster.await(underWay);
+        assertTrue(cluster.await(handle.get(KEY)).value().isPresent());
+        assertEquals(tuned, handle.settings());
+        assertEquals(List.of(tuned), replication.annulus().keyspaces());
+        assertEquals("a file", replication.annulus().keyspaceSources().get("ks"));
+    }
+
+    @Test
+    void whatOperationsRelyOnIsNotRetuned() {
+        KeyspaceSettings settings = cluster.settings;
+        assertFalse(retune(new KeyspaceDefinition(settings.with(Durability.MEMORY), "", "")));
+        assertFalse(retune(new KeyspaceDefinition(settings, "union", "")));
+        assertFalse(retune(new KeyspaceDefinition(KeyspaceSettings.of("ks", settings.mode(), 1), "", "")));
+        assertEquals(settings, keyspace.settings());
+
+        cluster.await(cluster.owner(KEY, 0).replication.closeKeyspace("ks"));
+        assertFalse(retune(new KeyspaceDefinition(settings, "", "")));
+    }
+
+    private boolean retune(KeyspaceDefinition next) {
+        return cluster.await(cluster.owner(KEY, 0).replication.retuneKeyspace(keyspace, next));
     }
 
     /** Records of one mode are no records of the other. */

@@ -1,41 +1,25 @@
 package io.annulus.replication.osgi;
 
-import io.annulus.api.Client;
-import io.annulus.api.Keyspace;
 import io.annulus.api.ring.RingService;
-import io.annulus.api.ring.RingState;
-import io.annulus.api.ring.RingState.Standing;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
-import java.util.Dictionary;
-import java.util.Hashtable;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ArrayBlockingQueue;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import org.osgi.annotation.bundle.Capability;
-import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.ServiceFactory;
-import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Deactivate;
+import org.osgi.service.component.annotations.Modified;
 import org.osgi.service.component.annotations.Reference;
 import org.osgi.service.metatype.annotations.Designate;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/**
- * One keyspace for each factory configuration {@code annulus.keyspace-NAME}: offers {@link Keyspace} under
- * {@code kv.keyspace=NAME} while the node has a ring to serve it in.
- */
+/** One {@link OfferedKeyspace} for each factory configuration {@code annulus.keyspace-NAME}. */
 @Component(
         immediate = true,
         service = {},
@@ -50,18 +34,10 @@ public final class KeyspaceComponent {
     private final BundleContext context;
     private final Replication replication;
     private final RingService rings;
-    private final String place;
-    private final Keyspace keyspace;
-    private final List<Cancellable> listening;
+    private final NodeRuntime runtime;
 
-    /**
-     * Where services are registered and taken back as the ring changes. Consumers are activated there, and may wait for answers of the store meanwhile,
-     * which the threads for callbacks bring.
-     */
-    private final ThreadPoolExecutor offering;
-
-    private ServiceRegistration<Keyspace> registration;
-    private boolean closed;
+    /** Empty while the configuration is refused; of the framework's threads, one at a time. */
+    private volatile Optional<OfferedKeyspace> offered = Optional.empty();
 
     @Activate
     public KeyspaceComponent(
@@ -74,114 +50,38 @@ public final class KeyspaceComponent {
         this.context = context;
         this.replication = replication;
         this.rings = rings;
-        KeyspaceSource source = KeyspaceSource.of(properties, Stream.of(context.getBundles()));
-        this.place = source.place();
-        this.keyspace = ConfigTexts.logged(() -> open(KeyspaceConfig.Reader.definition(config, source)));
-        this.offering = offering(keyspace.settings().name());
-        this.listening = List.of(
-                replication.listenWithdrawn(() -> offering.execute(this::refresh)),
-                LoopCalls.call(runtime.loop(), () -> rings.listen(state -> offering.execute(this::refresh))));
-        refresh();
+        this.runtime = runtime;
+        configure(config, properties);
     }
 
-    /**
-     * One thread, which lives only while there is something to do. One look at the ring may wait for another to end: it sees what others
-     * that come meanwhile would, so these are left out, as are those that come after the end.
-     */
-    private static ThreadPoolExecutor offering(String name) {
-        ThreadPoolExecutor executor = new ThreadPoolExecutor(
-                1,
-                1,
-                1,
-                TimeUnit.SECONDS,
-                new ArrayBlockingQueue<>(1),
-                task -> {
-                    Thread thread = new Thread(null, task, "kv-offers-" + name, 0, false);
-                    thread.setDaemon(true);
-                    return thread;
-                },
-                new ThreadPoolExecutor.DiscardPolicy());
-        executor.allowCoreThreadTimeOut(true);
-        return executor;
-    }
-
-    /** @throws IllegalArgumentException when it is configured twice, or its data is of another mode */
-    private Keyspace open(KeyspaceDefinition definition) {
+    /** A failure is logged, not thrown: Felix tells a component with this method of no correction once its activation has failed. */
+    @Modified
+    void configure(KeyspaceConfig config, Map<String, Object> properties) {
         try {
-            return LoopCalls.await(replication.openKeyspace(definition).toCompletableFuture());
-        } catch (IllegalStateException e) {
-            throw e.getCause() instanceof IllegalArgumentException refusal ? refusal : e;
+            follow(KeyspaceConfig.Reader.definition(
+                    config, KeyspaceSource.of(properties, Stream.of(context.getBundles()))));
+        } catch (IllegalArgumentException e) {
+            LOG.error("{}", e.getMessage());
+            close();
+        } catch (RuntimeException e) {
+            LOG.error(
+                    "{} has not taken effect; mend the cause, then change it again or restart the node",
+                    properties.get("service.pid"),
+                    e);
+        }
+    }
+
+    private void follow(KeyspaceDefinition definition) {
+        if (offered.isEmpty() || !offered.get().retune(definition)) {
+            close();
+            offered = Optional.of(new OfferedKeyspace(context, replication, rings, runtime, definition));
         }
     }
 
     @Deactivate
     void close() {
-        listening.forEach(Cancellable::cancel);
-        offering.shutdown();
-        synchronized (this) {
-            closed = true;
-            withdraw();
-        }
-        LoopCalls.await(replication.closeKeyspace(keyspace.settings().name()).toCompletableFuture());
-    }
-
-    /** Registers or unregisters as the ring says; never on the loop, since the framework calls listeners in here. */
-    private synchronized void refresh() {
-        RingState state = rings.state();
-        boolean serving = !closed
-                && !replication.isWithdrawn()
-                && state.ring().isPresent()
-                && state.standing() != Standing.CONFLICT;
-        if (!serving) {
-            withdraw();
-        } else if (registration == null) {
-            Dictionary<String, Object> properties = new Hashtable<>();
-            properties.put("kv.keyspace", keyspace.settings().name());
-            properties.put("kv.mode", keyspace.settings().mode().name());
-            registration = context.registerService(Keyspace.class, new Handles(), properties);
-        }
-    }
-
-    /**
-     * Gives each bundle a handle of its own, so that a greedy one does not keep others from the store, and what a stopped one has under way
-     * ends with it.
-     */
-    private final class Handles implements ServiceFactory<Keyspace> {
-
-        /** None for a bundle that was written for the other mode: it would misread what it finds. */
-        @Override
-        public Keyspace getService(Bundle bundle, ServiceRegistration<Keyspace> service) {
-            String mode = keyspace.settings().mode().text();
-            Optional<BundledKeyspace> other = BundledKeyspace.of(bundle).stream()
-                    .filter(brought -> brought.name().equals(keyspace.settings().name()))
-                    .filter(brought -> !brought.mode().equals(mode))
-                    .findFirst();
-            if (other.isPresent()) {
-                LOG.error(
-                        "{} is not given the keyspace '{}': it brings it along as {}, and {} makes it {}; the mode cannot change, so"
-                                + " give one of them another name",
-                        KeyspaceSource.of(bundle),
-                        other.get().name(),
-                        other.get().mode(),
-                        place,
-                        mode);
-                return null;
-            }
-            Client client =
-                    new Client(bundle.getSymbolicName(), bundle.getVersion().toString(), bundle.getBundleId());
-            return replication.newHandle(keyspace, client);
-        }
-
-        @Override
-        public void ungetService(Bundle bundle, ServiceRegistration<Keyspace> service, Keyspace handle) {
-            LoopCalls.awaitBriefly(replication.closeHandle(handle), 2, "Calls of bundle " + bundle);
-        }
-    }
-
-    private void withdraw() {
-        if (registration != null) {
-            registration.unregister();
-            registration = null;
-        }
+        Optional<OfferedKeyspace> open = offered;
+        offered = Optional.empty();
+        open.ifPresent(OfferedKeyspace::close);
     }
 }

@@ -16,7 +16,9 @@ import org.osgi.service.metatype.annotations.ObjectClassDefinition;
  */
 @ObjectClassDefinition(
         name = "Annulus keyspace",
-        description = "A keyspace, the same on every node. A change closes it and opens it again; its data stays.")
+        description =
+                "A keyspace, the same on every node. A change of other keys than compression, filterBits and tuning"
+                        + " closes it and opens it again; its data stays.")
 @interface KeyspaceConfig {
 
     @AttributeDefinition(

@@ -24,6 +24,8 @@ public final class Rules {
 
     private static final Set<String> SAME_EVERYWHERE = Set.of("name", "mode", "merge", "copies", "reads", "writes");
 
+    private static final Set<String> UNNOTICED = Set.of("compression", "filterBits", "tuning");
+
     private Rules() {}
 
     /**
@@ -49,6 +51,6 @@ public final class Rules {
                     "with another tombstone.hours on one node alone deleted values may come back; edit etc/" + name
                             + ".cfg on every node");
         }
-        return cost;
+        return isKeyspace && UNNOTICED.contains(key) ? "" : cost;
     }
 }

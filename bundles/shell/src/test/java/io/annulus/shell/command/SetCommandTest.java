@@ -81,6 +81,17 @@ class SetCommandTest {
     }
 
     @Test
+    void aKeyspaceIsTunedWithoutAQuestion() throws Exception {
+        String name = "annulus.keyspace-users";
+        all.put(name, Map.of("tuning", "0", "maxSiblings", "64"));
+
+        set(name, "tuning", "4").run(node.node(), out);
+
+        assertEquals("4", all.get(name).get("tuning"));
+        assertTrue(refusal(set(name, "maxSiblings", "8")).contains("the keyspace is closed"));
+    }
+
+    @Test
     void changesAreEndedWhenAskedFor() throws Exception {
         set("annulus.repair", "bytes.per.second", "200").run(node.node(), out);
         bytes.reset();

@@ -12,11 +12,15 @@ import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.features;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
+import io.annulus.api.storage.StorageEngine;
+import io.annulus.api.storage.TableFigures;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
@@ -35,6 +39,7 @@ import org.ops4j.pax.exam.spi.reactors.PerClass;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
+import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 
 /** Bundles that bring their keyspaces along: the examples, used as their README files say, and others made here. */
@@ -42,7 +47,11 @@ import org.osgi.framework.ServiceReference;
 @ExamReactorStrategy(PerClass.class)
 public class ConsumerIT {
 
+    private static final int ZEROS = 100_000;
     private static final Path FILE = Path.of(System.getProperty("karaf.etc", ""), "annulus.keyspace-orders.cfg");
+
+    @Inject
+    private StorageEngine storage;
 
     @Inject
     private SessionFactory sessions;
@@ -117,18 +126,77 @@ public class ConsumerIT {
                         UTF_8));
 
         Bundle stranger = install("stranger", "\"mode\": \"causal\"");
-        ServiceReference<Keyspace> orders = bundles.getServiceReferences(Keyspace.class, "(kv.keyspace=orders)")
-                .iterator()
-                .next();
+        ServiceReference<Keyspace> orders = awaitService("orders");
         assertNotNull(shop.getBundleContext().getService(orders));
         assertNull(stranger.getBundleContext().getService(orders));
+    }
+
+    @Test
+    public void keyspaceIsRetunedUnderItsConsumers() throws Exception {
+        configure("tuned", "compression = none");
+        ServiceReference<Keyspace> service = awaitService("tuned");
+        Keyspace handle = bundles.getService(service);
+        assertTrue(bytesWrittenForZeros(handle) > ZEROS);
+
+        configure("tuned", "compression = zstd\nfilterBits = 16\ntuning = 4");
+        await(() -> handle.settings().storage().tuning() == 4);
+
+        assertEquals(List.of(service), services("tuned"));
+        assertTrue(bytesWrittenForZeros(handle) < ZEROS / 10);
+    }
+
+    @Test
+    public void refusedKeyspaceIsServedOnceItsFileIsCorrected() throws Exception {
+        Path log = Path.of(System.getProperty("karaf.log"), "karaf.log");
+        for (int wrong : List.of(98, 99)) {
+            configure("mended", "tuning = " + wrong);
+            await(() -> Files.readString(log).contains("tuning = '" + wrong + "' is not -8 to 8")
+                    && services("mended").isEmpty());
+
+            configure("mended", "tuning = 1");
+            assertEquals(
+                    1,
+                    bundles.getService(awaitService("mended"))
+                            .settings()
+                            .storage()
+                            .tuning());
+        }
+    }
+
+    /** The file is never seen half written. */
+    private static void configure(String keyspace, String lines) throws IOException {
+        Path whole = Files.writeString(FILE.resolveSibling(keyspace + ".tmp"), lines + "\n");
+        Files.move(whole, FILE.resolveSibling("annulus.keyspace-" + keyspace + ".cfg"), StandardCopyOption.ATOMIC_MOVE);
+    }
+
+    private ServiceReference<Keyspace> awaitService(String keyspace) throws Exception {
+        await(() -> !services(keyspace).isEmpty());
+        return services(keyspace).get(0);
+    }
+
+    private List<ServiceReference<Keyspace>> services(String keyspace) throws InvalidSyntaxException {
+        return List.copyOf(bundles.getServiceReferences(Keyspace.class, "(kv.keyspace=" + keyspace + ")"));
+    }
+
+    private long bytesWrittenForZeros(Keyspace keyspace) throws Exception {
+        long before = bytesWritten(keyspace);
+        keyspace.put(("after " + before).getBytes(UTF_8), new byte[ZEROS])
+                .toCompletableFuture()
+                .get(30, TimeUnit.SECONDS);
+        return bytesWritten(keyspace) - before;
+    }
+
+    private long bytesWritten(Keyspace keyspace) {
+        return storage.figures().tables().stream()
+                .filter(table -> table.name().equals(keyspace.settings().name()))
+                .mapToLong(TableFigures::flushedBytes)
+                .sum();
     }
 
     /** The keyspace, once it comes from there. */
     private Keyspace awaitOrders(String source, int timeoutMillis) throws Exception {
         await(() -> source.equals(annulus.keyspaceSources().get("orders"))
-                && !bundles.getServiceReferences(Keyspace.class, "(kv.keyspace=orders)")
-                        .isEmpty());
+                && !services("orders").isEmpty());
         Keyspace orders = annulus.keyspace("orders").orElseThrow();
         assertEquals(timeoutMillis, orders.settings().timeoutMillis());
         return orders;

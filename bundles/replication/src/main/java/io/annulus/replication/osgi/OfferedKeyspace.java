@@ -1,0 +1,179 @@
+package io.annulus.replication.osgi;
+
+import io.annulus.api.Client;
+import io.annulus.api.Keyspace;
+import io.annulus.api.ring.RingService;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.replication.KeyspaceDefinition;
+import io.annulus.replication.Replication;
+import java.util.Dictionary;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.ArrayBlockingQueue;
+import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.TimeUnit;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceFactory;
+import org.osgi.framework.ServiceRegistration;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * An open keyspace, offered as {@link Keyspace} under {@code kv.keyspace=NAME} while the node has a ring to serve it in. Opened, retuned and
+ * closed by one thread of the framework at a time, which waits for the loop.
+ */
+final class OfferedKeyspace {
+
+    private static final Logger LOG = LoggerFactory.getLogger(OfferedKeyspace.class);
+
+    private final BundleContext context;
+    private final Replication replication;
+    private final RingService rings;
+
+    private final Keyspace keyspace;
+    private final List<Cancellable> listening;
+
+    /**
+     * Where services are registered and taken back as the ring changes. Consumers are activated there, and may wait for answers of the store meanwhile,
+     * which the threads for callbacks bring.
+     */
+    private final ThreadPoolExecutor offering;
+
+    /** Set by who retunes it, read by who asks for the service. */
+    private volatile KeyspaceDefinition definition;
+
+    private ServiceRegistration<Keyspace> registration;
+    private boolean closed;
+
+    /** @throws IllegalArgumentException when it is configured twice, or its data is of another mode */
+    OfferedKeyspace(
+            BundleContext context,
+            Replication replication,
+            RingService rings,
+            NodeRuntime runtime,
+            KeyspaceDefinition definition) {
+        this.context = context;
+        this.replication = replication;
+        this.rings = rings;
+        this.definition = definition;
+        this.keyspace = open();
+        this.offering = offering(keyspace.settings().name());
+        this.listening = List.of(
+                replication.listenWithdrawn(() -> offering.execute(this::refresh)),
+                LoopCalls.call(runtime.loop(), () -> rings.listen(state -> offering.execute(this::refresh))));
+        refresh();
+    }
+
+    /**
+     * One thread, which lives only while there is something to do. One look at the ring may wait for another to end: it sees what others
+     * that come meanwhile would, so these are left out, as are those that come after the end.
+     */
+    private static ThreadPoolExecutor offering(String name) {
+        ThreadPoolExecutor executor = new ThreadPoolExecutor(
+                1,
+                1,
+                1,
+                TimeUnit.SECONDS,
+                new ArrayBlockingQueue<>(1),
+                task -> {
+                    Thread thread = new Thread(null, task, "kv-offers-" + name, 0, false);
+                    thread.setDaemon(true);
+                    return thread;
+                },
+                new ThreadPoolExecutor.DiscardPolicy());
+        executor.allowCoreThreadTimeOut(true);
+        return executor;
+    }
+
+    private Keyspace open() {
+        try {
+            return LoopCalls.await(replication.openKeyspace(definition).toCompletableFuture());
+        } catch (IllegalStateException e) {
+            throw e.getCause() instanceof IllegalArgumentException refusal ? refusal : e;
+        }
+    }
+
+    /** Goes on under another definition; false, with nothing changed, where it has to be closed for that. */
+    boolean retune(KeyspaceDefinition next) {
+        boolean isRetuned = LoopCalls.await(replication.retuneKeyspace(keyspace, next));
+        if (isRetuned) {
+            definition = next;
+        }
+        return isRetuned;
+    }
+
+    void close() {
+        listening.forEach(Cancellable::cancel);
+        offering.shutdown();
+        synchronized (this) {
+            closed = true;
+            withdraw();
+        }
+        LoopCalls.await(replication.closeKeyspace(keyspace.settings().name()).toCompletableFuture());
+    }
+
+    /** Registers or unregisters as the ring says; never on the loop, since the framework calls listeners in here. */
+    private synchronized void refresh() {
+        RingState state = rings.state();
+        boolean serving = !closed
+                && !replication.isWithdrawn()
+                && state.ring().isPresent()
+                && state.standing() != Standing.CONFLICT;
+        if (!serving) {
+            withdraw();
+        } else if (registration == null) {
+            Dictionary<String, Object> properties = new Hashtable<>();
+            properties.put("kv.keyspace", keyspace.settings().name());
+            properties.put("kv.mode", keyspace.settings().mode().name());
+            registration = context.registerService(Keyspace.class, new Handles(), properties);
+        }
+    }
+
+    /**
+     * Gives each bundle a handle of its own, so that a greedy one does not keep others from the store, and what a stopped one has under way
+     * ends with it.
+     */
+    private final class Handles implements ServiceFactory<Keyspace> {
+
+        /** None for a bundle that was written for the other mode: it would misread what it finds. */
+        @Override
+        public Keyspace getService(Bundle bundle, ServiceRegistration<Keyspace> service) {
+            String mode = keyspace.settings().mode().text();
+            Optional<BundledKeyspace> other = BundledKeyspace.of(bundle).stream()
+                    .filter(brought -> brought.name().equals(keyspace.settings().name()))
+                    .filter(brought -> !brought.mode().equals(mode))
+                    .findFirst();
+            if (other.isPresent()) {
+                LOG.error(
+                        "{} is not given the keyspace '{}': it brings it along as {}, and {} makes it {}; the mode cannot change, so"
+                                + " give one of them another name",
+                        KeyspaceSource.of(bundle),
+                        other.get().name(),
+                        other.get().mode(),
+                        definition.source(),
+                        mode);
+                return null;
+            }
+            Client client =
+                    new Client(bundle.getSymbolicName(), bundle.getVersion().toString(), bundle.getBundleId());
+            return replication.newHandle(keyspace, client);
+        }
+
+        @Override
+        public void ungetService(Bundle bundle, ServiceRegistration<Keyspace> service, Keyspace handle) {
+            LoopCalls.awaitBriefly(replication.closeHandle(handle), 2, "Calls of bundle " + bundle);
+        }
+    }
+
+    private void withdraw() {
+        if (registration != null) {
+            registration.unregister();
+            registration = null;
+        }
+    }
+}
