@@ -14,13 +14,15 @@ import peers.storage.Data;
 import peers.storage.Engine;
 
 /**
- * No engine, but what one has to do at least for a read of a large value that is packed on the disk: a map of offsets, {@code pread},
+ * No engine, but what one has to do at least for a read of a large value that is packed on the disk: a map of offsets, {@code pread}
+ * ({@code -Dfloor.mapped=true}: a mapping of the first 2 GiB),
  * LZ4, a copy, and one CRC32C ({@code -Dfloor.unchecked=true}: none). Its cache costs nothing and cannot be bettered: it is filled between
  * the rows, with the keys that the harness is going to ask for most. Only its rows of reads mean anything. It spares itself the
  * copy that keeps native code off the heap, and so needs the flags that README.md names. Any thread.
  */
 public final class ReadFloor implements Engine {
     private static final boolean IS_CHECKED = !Boolean.getBoolean("floor.unchecked");
+    private static final boolean IS_MAPPED = Boolean.getBoolean("floor.mapped");
     private static final int MOST_BYTES = 128 << 10;
     private static final int UNCACHED = -1;
 
@@ -36,6 +38,7 @@ public final class ReadFloor implements Engine {
     private final ThreadLocal<byte[]> arrays = ThreadLocal.withInitial(() -> new byte[MOST_BYTES]);
     private FileChannel file;
     private byte[] cache;
+    private ByteBuffer mapped = ByteBuffer.allocate(0);
 
     private record Value(long offset, int packedBytes, int bytes, int crc, int cachedAt) {
         Value at(int place) {
@@ -87,6 +90,9 @@ public final class ReadFloor implements Engine {
     @Override
     public void flush() throws IOException {
         file.force(false);
+        if (IS_MAPPED) {
+            mapped = file.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(Integer.MAX_VALUE, file.size()));
+        }
         emptyCache();
         int filled = 0;
         for (long rank = 0; rank < VALUES.size(); rank++) {
@@ -106,11 +112,19 @@ public final class ReadFloor implements Engine {
     }
 
     private byte[] read(Value value) throws IOException {
-        ByteBuffer packed = buffers.get().clear().limit(value.packedBytes);
-        file.read(packed, value.offset);
+        ByteBuffer packed = packed(value);
         byte[] plain = arrays.get();
         lz4.safeDecompressor().decompress(packed, 0, value.packedBytes, ByteBuffer.wrap(plain), 0, value.bytes);
         return plain;
+    }
+
+    private ByteBuffer packed(Value value) throws IOException {
+        if (value.offset + value.packedBytes <= mapped.limit()) {
+            return mapped.slice((int) value.offset, value.packedBytes);
+        }
+        ByteBuffer packed = buffers.get().clear().limit(value.packedBytes);
+        file.read(packed, value.offset);
+        return packed;
     }
 
     private static void emptyCache() {
