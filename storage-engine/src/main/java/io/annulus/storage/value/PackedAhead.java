@@ -16,7 +16,7 @@ public final class PackedAhead implements Runnable {
     /** Taken by who comes first, the packing thread or the writing one; so a task that was overtaken holds no bytes. */
     private final AtomicReference<byte[]> plain;
 
-    /** Set by the packing thread, read by the writing one. */
+    /** Set by the packing thread, taken by the writing one. */
     private volatile Optional<ByteBuffer> packed = Optional.empty();
 
     /** Of a record that nobody changes. */
@@ -35,9 +35,11 @@ public final class PackedAhead implements Runnable {
         }
     }
 
-    /** The packed form if it is ready; nothing is begun after this. */
+    /** The packed form if it is ready, once; nothing is begun after this. */
     public Optional<ByteBuffer> take() {
         plain.set(null);
-        return packed;
+        Optional<ByteBuffer> ready = packed;
+        packed = Optional.empty();
+        return ready;
     }
 }
