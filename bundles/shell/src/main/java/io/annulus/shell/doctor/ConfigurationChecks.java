@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 
 /** The files in Karaf's etc. */
@@ -62,16 +63,21 @@ final class ConfigurationChecks {
                         "rename it to annulus.keyspace-NAME.cfg"));
     }
 
-    /** There is a mistake in it, or its keyspace has another mode than it says. */
+    /** There is a mistake in it, another file has made its keyspace, or its keyspace has another mode than it says. */
     private static Stream<Fault> keyspaceRefused(Patient patient) {
         return patient.annulus().stream().flatMap(annulus -> patient.files().stream()
                 .filter(file -> file.pid().startsWith(KnownKeys.KEYSPACE))
-                .filter(file -> !annulus.keyspaceSources()
-                        .containsKey(file.value("name", file.pid().substring(KnownKeys.KEYSPACE.length()))))
+                .filter(file -> !isTaken(file, annulus.keyspaceSources()))
                 .flatMap(file -> Fault.error(
                         "the node refuses the keyspace of etc/" + file.name(),
                         "nobody can use it on this node, and copies that belong here are missing",
                         "log:display says what is wrong; correct the file")));
+    }
+
+    /** A source is no file while {@code kv:set} has changed it for a while. */
+    private static boolean isTaken(ConfigurationFile file, Map<String, String> sources) {
+        String source = sources.get(file.value("name", file.pid().substring(KnownKeys.KEYSPACE.length())));
+        return source != null && (source.equals(file.name()) || !source.endsWith(".cfg"));
     }
 
     private static Stream<Fault> seeds(Patient patient) {

@@ -84,6 +84,12 @@ class DoctorTest {
     }
 
     @Test
+    void aCopiedFileThatNamesTheSameKeyspaceIsFound() {
+        plant("keyspace-refused", () -> host.texts.put("/karaf/etc/annulus.keyspace-copy.cfg", "name = default\n"));
+        assertFound();
+    }
+
+    @Test
     void faultsOfTheConfigurationAreFound() {
         plant(
                 "unknown-keys",
