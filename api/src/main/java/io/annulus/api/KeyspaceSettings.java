@@ -92,6 +92,11 @@ public record KeyspaceSettings(
                 name, mode, copies, reads, writes, sloppy, timeoutMillis, maxValueBytes, maxSiblings, other);
     }
 
+    /** Whether others differ in nothing but compression, filters and tuning, which concern the storage engine alone. */
+    public boolean servesAs(KeyspaceSettings other) {
+        return durability() == other.durability() && with(other.storage).equals(other);
+    }
+
     /** What must have become of a write on a replica before that acknowledges it; receipts name it. */
     public Durability durability() {
         return storage.durability();

@@ -15,7 +15,7 @@ final class ServedKeyspaces {
     /**
      * One of them.
      *
-     * @param settings what holds for it now
+     * @param settings what holds for it now, but for compression, filters and tuning
      * @param table its records
      */
     record Served(KeyspaceSettings settings, Table table) {
@@ -63,7 +63,7 @@ final class ServedKeyspaces {
 
     private void open(KeyspaceSettings settings) {
         Served before = served.get(settings.name());
-        if (before == null || !before.settings().equals(settings)) {
+        if (before == null || !before.settings().servesAs(settings)) {
             served.put(
                     settings.name(),
                     new Served(settings, environment.storage().openTable(settings.table(environment.versioning()))));

@@ -83,7 +83,13 @@ final class Movers {
 
     private void wire(SimulatedNode node) {
         rings.get(node).restart();
-        Repair repair = new Repair(new RepairEnvironment(
+        Repair repair = new Repair(environment(node));
+        repairs.put(node, repair);
+        repair.start();
+    }
+
+    RepairEnvironment environment(SimulatedNode node) {
+        return new RepairEnvironment(
                 node,
                 node.messenger(),
                 new TestMembership(world),
@@ -92,9 +98,7 @@ final class Movers {
                 versioning,
                 () -> served.get(node),
                 () -> tombstones,
-                config));
-        repairs.put(node, repair);
-        repair.start();
+                config);
     }
 
     /** Gives a node a record of a key, as a write would. */

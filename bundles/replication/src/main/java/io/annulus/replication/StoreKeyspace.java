@@ -79,10 +79,7 @@ final class StoreKeyspace implements Keyspace {
 
     /** Whether another definition differs in nothing that operations under way rely on. */
     boolean mayBeRetunedTo(KeyspaceDefinition next) {
-        KeyspaceSettings now = settings();
-        return next.merge().equals(merge())
-                && next.settings().durability() == now.durability()
-                && next.settings().with(now.storage()).equals(now);
+        return next.merge().equals(merge()) && next.settings().servesAs(settings());
     }
 
     /** All handles tell of other settings from now on; event loop. */

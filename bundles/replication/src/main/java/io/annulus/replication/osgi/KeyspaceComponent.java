@@ -65,7 +65,7 @@ public final class KeyspaceComponent {
             close();
         } catch (RuntimeException e) {
             LOG.error(
-                    "{} has not taken effect; mend the cause, then change it again or restart the node",
+                    "{} may not have taken effect; mend the cause, and restart the node",
                     properties.get("service.pid"),
                     e);
         }

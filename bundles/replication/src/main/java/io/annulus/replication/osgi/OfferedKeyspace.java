@@ -66,7 +66,8 @@ final class OfferedKeyspace {
         this.listening = List.of(
                 replication.listenWithdrawn(() -> offering.execute(this::refresh)),
                 LoopCalls.call(runtime.loop(), () -> rings.listen(state -> offering.execute(this::refresh))));
-        refresh();
+        // Not here: the component is locked meanwhile, and consumers may take long to be activated.
+        offering.execute(this::refresh);
     }
 
     /**
