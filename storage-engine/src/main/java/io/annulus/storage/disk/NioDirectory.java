@@ -25,10 +25,13 @@ final class NioDirectory implements Directory {
 
     private final Path path;
     private final Syncer syncer;
+    private final FreeSpace freeSpace;
 
     NioDirectory(Path path, Syncer syncer) {
         this.path = path;
         this.syncer = syncer;
+        // One system call; Files.getFileStore would read the list of mounts each time.
+        this.freeSpace = new FreeSpace(() -> path.toFile().getUsableSpace(), System::nanoTime);
     }
 
     @Override
@@ -155,8 +158,7 @@ final class NioDirectory implements Directory {
 
     @Override
     public long usableBytes() {
-        // One system call; Files.getFileStore would read the list of mounts each time.
-        return path.toFile().getUsableSpace();
+        return freeSpace.bytes();
     }
 
     /** Makes a directory and those around it, and the names of all that were made durable. */
