@@ -4,6 +4,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
+import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
@@ -49,10 +50,10 @@ public final class Memtable {
         EntryKey place = entry.place();
         TokenArc arc = arcForWrite(place.token());
         int floor = arc.floorForWrite(place);
+        boolean outranksAll = entry.kind().hasRecord() && arc.admitRank(entry.rank(join));
         long index = 0;
         if (arc.isAt(floor, place)) {
-            StoredEntry merged = entry.kind().hidesOlder() ? entry : entry.over(entry(floor, place), join);
-            nodes.setRecord(floor, records.add(merged));
+            nodes.setRecord(floor, records.add(over(floor, entry, outranksAll, join)));
         } else {
             index = arc.insert(floor, place, records.add(entry));
             count++;
@@ -68,6 +69,7 @@ public final class Memtable {
         if (arc.isAt(floor, place)) {
             return false;
         }
+        arc.admitRank(RecordJoin.NO_RANK);
         grown(arc.insert(floor, place, records.add(entry)));
         count++;
         return true;
@@ -112,6 +114,19 @@ public final class Memtable {
     /** Entries from a place on, in order; any thread. What is put meanwhile behind the cursor's entry is met. */
     public EntryCursor cursor(EntryKey from) {
         return new Cursor(from);
+    }
+
+    /** A record that outranks all others of its arc wins the join, so the old record is not copied or read. */
+    private StoredEntry over(int node, StoredEntry entry, boolean outranksAll, RecordJoin join) {
+        if (entry.kind().hidesOlder()) {
+            return entry;
+        }
+        EntryKind older = RecordArena.kind(nodes.record(node));
+        if (outranksAll && older.hasRecord()) {
+            join.verify(entry.record());
+            return entry.with(older);
+        }
+        return entry.over(entry(node, entry.place()), join);
     }
 
     private TokenArc arcForWrite(Token token) {

@@ -86,7 +86,7 @@ final class RecordArena {
         return word;
     }
 
-    private static EntryKind kind(long word) {
+    static EntryKind kind(long word) {
         return EntryKind.of((int) word & (1 << KIND_BITS) - 1);
     }
 

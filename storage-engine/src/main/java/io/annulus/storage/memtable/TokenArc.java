@@ -1,5 +1,6 @@
 package io.annulus.storage.memtable;
 
+import io.annulus.api.version.RecordJoin;
 import io.annulus.storage.merge.EntryKey;
 import java.util.Map;
 import java.util.Optional;
@@ -39,12 +40,22 @@ final class TokenArc {
     /** Owned by the writer. */
     private int count;
 
+    /** No record in the arc has a greater rank; the maximum once there is one without a rank. Owned by the writer. */
+    private long mostRank = RecordJoin.NO_RANK;
+
     /** An arc whose tokens have so many bits in common, with so many shortcuts to begin with, a power of two. */
     TokenArc(NodeArena nodes, int arcBits, int shortcuts) {
         this.shortcuts = new AtomicIntegerArray(shortcuts);
         this.nodes = nodes;
         this.arcBits = arcBits;
         this.head = nodes.addHead();
+    }
+
+    /** Notes the rank of a record that is being put, and returns whether it exceeds all earlier ones; writer. */
+    boolean admitRank(long rank) {
+        boolean isGreatest = rank > mostRank;
+        mostRank = rank == RecordJoin.NO_RANK ? Long.MAX_VALUE : Math.max(mostRank, rank);
+        return isGreatest;
     }
 
     /** The head of the list, which is before all places. */
