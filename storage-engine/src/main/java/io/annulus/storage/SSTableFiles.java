@@ -3,6 +3,7 @@ package io.annulus.storage;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.file.ScarceException;
+import io.annulus.storage.file.TrickleSyncedFile;
 import io.annulus.storage.manifest.Manifest;
 import io.annulus.storage.manifest.TableManifest;
 import io.annulus.storage.merge.EntryCursor;
@@ -173,7 +174,7 @@ final class SSTableFiles {
     private SSTableInfo write(FlushJob.Unit unit, SSTableSpec spec, String name) throws IOException {
         LsmTable table = unit.table();
         try (ValueSink values = values(spec, Set.of());
-                OutputFile file = directory.create(name)) {
+                OutputFile file = new TrickleSyncedFile(directory.create(name))) {
             SSTableWriter writer = new SSTableWriter(spec, file, blocks.codec());
             EntryCursor entries = unit.memtable().cursor();
             Summarizer summary = new Summarizer(table.join(), Summary.UNKNOWN);

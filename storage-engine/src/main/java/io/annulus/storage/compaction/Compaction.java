@@ -3,6 +3,7 @@ package io.annulus.storage.compaction;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.storage.file.OutputFile;
+import io.annulus.storage.file.TrickleSyncedFile;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.MergeCursor;
 import io.annulus.storage.merge.StoredEntry;
@@ -151,7 +152,7 @@ public final class Compaction implements Closeable {
     private void beginShard() throws IOException {
         SSTableSpec spec = spec();
         name = SSTableInfo.fileName(spec.number());
-        OutputFile created = target.directory().create(name);
+        OutputFile created = new TrickleSyncedFile(target.directory().create(name));
         file = Optional.of(created);
         values = Optional.of(target.values().apply(spec));
         writer = new SSTableWriter(spec, created, target.codec());

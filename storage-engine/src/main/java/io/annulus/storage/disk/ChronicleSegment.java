@@ -41,8 +41,9 @@ final class ChronicleSegment implements LogSegment {
     private static final long TIMEOUT_MILLIS = 500;
 
     /** Larger batches would write much twice to wait less for the journal. */
-    private static final int SMALL_BATCH_BYTES = 16 << 10;
+    private static final int SMALL_BATCH_BYTES = 4 << 10;
 
+    private static final int MEAN_OF_BATCHES = 16;
     private static final int PAGE_BYTES = 4 << 10;
     private static final int ZEROS_BYTES = 256 << 10;
     private static final ByteBuffer ZERO_PAGE =
@@ -63,6 +64,9 @@ final class ChronicleSegment implements LogSegment {
     private Bytes<?> bytes;
     private long excerptStart;
     private long zeroedUpTo;
+
+    /** A moving average, so that an occasional small batch among large ones causes no zeros. */
+    private int meanBatchBytes;
 
     // Of the log thread.
     /** The folder, until the name of the file in it is synced: opened early, so that a lack of descriptors is told early. */
@@ -132,7 +136,8 @@ final class ChronicleSegment implements LogSegment {
     }
 
     private void writeZerosAhead(long position, int length) throws IOException {
-        if (length <= SMALL_BATCH_BYTES && position + length > zeroedUpTo) {
+        meanBatchBytes += (length - meanBatchBytes) / MEAN_OF_BATCHES;
+        if (Math.max(length, meanBatchBytes) <= SMALL_BATCH_BYTES && position + length > zeroedUpTo) {
             long from = Math.max(zeroedUpTo, pageAfter(position));
             // One by one: a page of a larger piece would count, and be written, with all of the piece.
             for (zeroedUpTo = from; zeroedUpTo < from + ZEROS_BYTES; zeroedUpTo += PAGE_BYTES) {
