@@ -7,8 +7,8 @@ import java.util.Arrays;
 public enum TrafficClass {
     /** Who is alive, the ring, the clocks: little, and never late. */
     CONTROL(1, 64 << 10, 128 << 10, 256),
-    /** What clients wait for. */
-    REQUEST(2, Integer.MAX_VALUE, 128 << 10, 256),
+    /** Requests and their replies. Few are taken per turn, so that the first replies leave while later requests are handled. */
+    REQUEST(2, Integer.MAX_VALUE, 128 << 10, 32),
     /** Copies, comparisons, and all that is too long to go between requests. */
     BULK(3, Integer.MAX_VALUE, 64 << 10, 8);
 

@@ -43,6 +43,12 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     /** Most tasks of one source in one turn. */
     static final int BATCH = 256;
 
+    /**
+     * Most tasks of outside callers in one turn. Their messages leave when the turn ends, so a short turn lets the replicas
+     * work on some requests while this node starts the next ones.
+     */
+    private static final int CALLER_BATCH = 32;
+
     private static final int COMPLETIONS_CHUNK = 1024;
     private static final int REPORTS_PER_PERIOD = 10;
     private static final long REPORT_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
@@ -223,8 +229,8 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     /** Returns the work done by the pollables. They run last, so they have seen the effects of this turn's tasks. */
     private int turn() {
         monitor.step();
-        drain(completions);
-        int taken = drain(outside);
+        drain(completions, BATCH);
+        int taken = drain(outside, CALLER_BATCH);
         done += taken;
         timers.expire(time.nanos(), BATCH, timerRunner);
         int work = 0;
@@ -242,9 +248,9 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
         }
     }
 
-    private int drain(Queue<Runnable> queue) {
+    private int drain(Queue<Runnable> queue, int most) {
         int done = 0;
-        while (done < BATCH && !stopped) {
+        while (done < most && !stopped) {
             Runnable task = queue.poll();
             if (task == null) {
                 break;
