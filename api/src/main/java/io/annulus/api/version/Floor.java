@@ -15,7 +15,9 @@ public record Floor(long timestamp, List<Dot> dots) {
     public static final Floor NONE = new Floor(0, List.of());
 
     public Floor {
-        dots = dots.stream().sorted().distinct().toList();
+        dots = dots.size() <= 1
+                ? List.copyOf(dots)
+                : dots.stream().sorted().distinct().toList();
     }
 
     /** Whether nothing was seen. */

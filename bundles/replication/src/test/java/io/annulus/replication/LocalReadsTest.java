@@ -21,6 +21,7 @@ import io.annulus.api.OperationFigures;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
+import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.Session;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
@@ -63,6 +64,33 @@ class LocalReadsTest {
         assertEquals(slow.receipt(), fast.receipt());
         assertEquals(slow.context(), fast.context());
         assertEquals("a", text(fast.values().get(0)));
+    }
+
+    @Test
+    void everyKeyGetsTheReceiptOfItsOwnOwners() {
+        int local = 0;
+        for (int i = 0; i < 1_500; i++) {
+            byte[] key = bytes("key " + i);
+            CompletableFuture<ReadResult> read =
+                    keyspace.get(key, ReadOptions.one()).toCompletableFuture();
+            if (read.isDone()) {
+                local++;
+                List<String> owners = Stream.of(0, 1, 2)
+                        .map(position -> cluster.owner(key, position)
+                                .membership
+                                .self()
+                                .node()
+                                .name())
+                        .toList();
+                assertEquals(
+                        owners,
+                        cluster.await(read).receipt().replicas().stream()
+                                .map(ReplicaAnswer::node)
+                                .toList());
+            }
+            cluster.await(read);
+        }
+        assertTrue(local > 500, local + " reads were local");
     }
 
     @Test

@@ -1,12 +1,10 @@
 package io.annulus.replication.keyspace;
 
 import io.annulus.api.Context;
-import io.annulus.api.Guarantee;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.TimeSource;
@@ -17,16 +15,12 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.replication.context.Placement;
 import io.annulus.replication.fence.WriteIds;
-import io.annulus.replication.quorum.ReadQuorum;
-import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadResults;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +41,7 @@ public final class LocalReads {
      *
      * @param keyspace the keyspace that may be read
      * @param table its table
+     * @param receipts passed on from lease to lease
      * @param ring the lease is void under any other ring state
      * @param nanos monotonic time of the grant
      * @param wallMillis wall time of the grant, which reveals a suspended machine
@@ -55,6 +50,7 @@ public final class LocalReads {
     private record Lease(
             KeyspaceState keyspace,
             MemoryReads table,
+            LocalReceipts receipts,
             RingState ring,
             long nanos,
             long wallMillis,
@@ -103,11 +99,15 @@ public final class LocalReads {
                 && !local.isChecking()
                 && node.membership().isCurrent()) {
             long wall = time.wallMillis();
+            Lease last = leases.get(keyspace.name());
+            LocalReceipts receipts =
+                    last != null && last.keyspace() == keyspace ? last.receipts() : new LocalReceipts(node, keyspace);
             leases.put(
                     keyspace.name(),
                     new Lease(
                             keyspace,
                             table,
+                            receipts,
                             ring,
                             time.nanos(),
                             wall,
@@ -134,7 +134,7 @@ public final class LocalReads {
         if (!isValid || !mayServe(access, command)) {
             return Optional.empty();
         }
-        Optional<Receipt> receipt = receipt(lease, command);
+        Optional<Receipt> receipt = lease.receipts().of(command, isAlone(lease.ring()));
         if (receipt.isEmpty() || !stack.hasRoom()) {
             return Optional.empty();
         }
@@ -171,27 +171,6 @@ public final class LocalReads {
     /** The node's own reads on the loop expect a later completion. */
     private boolean mayServe(Access access, GetCommand command) {
         return !node.loop().onLoop() && node.loop().fault().isEmpty() && access.wouldEnter(command.key().length);
-    }
-
-    /**
-     * The receipt of a read that only this node answers; empty if that is not enough. A witness that restarts can start a
-     * directory check during a lease, so an overlap is claimed only in a ring without other members.
-     */
-    private Optional<Receipt> receipt(Lease lease, GetCommand command) {
-        Optional<Placement> placement = node.ring().placeAgain(lease.keyspace(), command.token());
-        if (placement.isEmpty() || !placement.get().isReader(node.self())) {
-            return Optional.empty();
-        }
-        ReadQuorum quorum = command.quorum(lease.keyspace(), placement.get());
-        List<RingMember> owners = placement.get().readers();
-        for (int i = 0; i < owners.size(); i++) {
-            if (node.isSelf(owners.get(i))) {
-                quorum.answered(i, true);
-            }
-        }
-        boolean isEnough = quorum.verdict() == Verdict.REACHED
-                && (quorum.guarantee() == Guarantee.EVENTUAL || isAlone(lease.ring()));
-        return isEnough ? Optional.of(quorum.receipt(placement.get().epoch())) : Optional.empty();
     }
 
     /**

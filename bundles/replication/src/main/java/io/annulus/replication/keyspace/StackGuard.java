@@ -10,7 +10,7 @@ final class StackGuard {
     private static final int MAX_FRAMES = 512;
 
     /** Walking the stack costs as much as several reads, so a thread does it only once in this many. */
-    private static final int READS_PER_CHECK = 64;
+    private static final int READS_PER_CHECK = 128;
 
     /** Reads since the thread's last passed check. The value is a JDK type, so it retains no class loader. */
     private final ThreadLocal<int[]> reads = ThreadLocal.withInitial(() -> new int[1]);

@@ -54,7 +54,7 @@ public record GetCommand(Token token, byte[] key, ReadOptions options, int timeo
     }
 
     /** R in a placement; what is named is no more than there are copies, as {@link Placement#check} sees to. */
-    int required(Placement placement) {
+    public int required(Placement placement) {
         ReplicaSet read = placement.replicas().read();
         int asked =
                 switch (options.level()) {

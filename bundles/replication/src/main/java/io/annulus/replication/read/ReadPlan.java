@@ -21,6 +21,9 @@ final class ReadPlan {
 
     private static final long MARGIN_NANOS = 2_000_000;
 
+    /** Stands for the latency of the fastest other owner when there is none. */
+    private static final long NO_LATENCY = Long.MAX_VALUE / 4;
+
     private final NodeContext node;
     private final ReplicaTimes times;
     private final HotKeys hotKeys;
@@ -45,25 +48,40 @@ final class ReadPlan {
 
     boolean isSlow(RingMember owner, List<RingMember> owners) {
         long now = node.now();
-        return times.expectedNanos(owner.node(), now) > slowNanos(owners, now);
+        long leastNanos = NO_LATENCY;
+        for (RingMember other : owners) {
+            if (!node.isSelf(other) && node.isReachable(other)) {
+                leastNanos = Math.min(leastNanos, times.expectedNanos(other.node(), now));
+            }
+        }
+        return isSlow(times.expectedNanos(owner.node(), now), leastNanos);
     }
 
-    /** A stable insertion sort by rank. */
+    /** A stable insertion sort by rank. Each owner's status and latency are looked up once, because every read comes here. */
     private int[] order(List<RingMember> owners, int first) {
         long now = node.now();
-        long slowNanos = slowNanos(owners, now);
+        MemberStatus[] statuses = new MemberStatus[owners.size()];
+        long[] expectedNanos = new long[owners.size()];
+        long leastNanos = NO_LATENCY;
+        int self = -1;
+        for (int i = 0; i < statuses.length; i++) {
+            RingMember owner = owners.get(i);
+            self = self < 0 && node.isSelf(owner) ? i : self;
+            statuses[i] = i == self ? MemberStatus.UP : node.membership().statusOf(owner.node());
+            expectedNanos[i] = times.expectedNanos(owner.node(), now);
+            if (i != self && statuses[i] != MemberStatus.DOWN) {
+                leastNanos = Math.min(leastNanos, expectedNanos[i]);
+            }
+        }
         int[] order = new int[owners.size()];
         int[] ranks = new int[owners.size()];
         int count = 0;
         for (int i = 0; i < order.length; i++) {
             int next = (first + i) % order.length;
-            RingMember owner = owners.get(next);
-            MemberStatus status =
-                    node.isSelf(owner) ? MemberStatus.UP : node.membership().statusOf(owner.node());
-            if (status == MemberStatus.DOWN) {
+            if (statuses[next] == MemberStatus.DOWN) {
                 continue;
             }
-            int rank = rank(owner, status, now, slowNanos);
+            int rank = rank(owners.get(next), statuses[next], next == self, isSlow(expectedNanos[next], leastNanos));
             int at = count++;
             for (; at > 0 && ranks[at - 1] > rank; at--) {
                 order[at] = order[at - 1];
@@ -75,25 +93,17 @@ final class ReadPlan {
         return count == order.length ? order : Arrays.copyOf(order, count);
     }
 
-    /** The latency above which one of these owners is slow. */
-    private long slowNanos(List<RingMember> owners, long now) {
-        long least = Long.MAX_VALUE / 4;
-        for (RingMember owner : owners) {
-            if (!node.isSelf(owner) && node.isReachable(owner)) {
-                least = Math.min(least, times.expectedNanos(owner.node(), now));
-            }
-        }
-        return 2 * least + MARGIN_NANOS;
+    private static boolean isSlow(long expectedNanos, long leastNanos) {
+        return expectedNanos > 2 * leastNanos + MARGIN_NANOS;
     }
 
-    private int rank(RingMember owner, MemberStatus status, long now, long slowNanos) {
+    private int rank(RingMember owner, MemberStatus status, boolean isSelf, boolean isSlow) {
         if (status != MemberStatus.UP) {
             return 3;
         }
-        boolean self = node.isSelf(owner);
-        if (times.expectedNanos(owner.node(), now) > slowNanos || !self && maintenance.isIn(owner.node())) {
+        if (isSlow || !isSelf && maintenance.isIn(owner.node())) {
             return 2;
         }
-        return self ? 0 : 1;
+        return isSelf ? 0 : 1;
     }
 }

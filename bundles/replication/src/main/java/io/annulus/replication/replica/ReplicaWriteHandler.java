@@ -145,7 +145,7 @@ final class ReplicaWriteHandler {
     private void observe(KeyspaceState keyspace, WriteRequest request) {
         if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
 
-            node.clock().observe(versioning.view(request.record()).timestamp());
+            node.clock().observe(versioning.floor(request.record()).timestamp());
         }
     }
 
