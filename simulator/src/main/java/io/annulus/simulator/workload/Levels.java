@@ -8,6 +8,8 @@ import io.annulus.simulator.history.Level;
 /** Draws how many replicas an operation asks for. Shared by all clients of a run. */
 final class Levels {
 
+    private static final int DISTINCT_TIMEOUTS = 64;
+
     private final int copies;
     private final int reads;
     private final int writes;
@@ -17,6 +19,7 @@ final class Levels {
     private boolean altered;
     private boolean lossy;
     private boolean kept;
+    private int updates;
 
     /**
      * Every level.
@@ -102,6 +105,14 @@ final class Levels {
     /** The same, or a majority where it asks more: so many owners are left whatever the faults were. */
     WriteOptions ofMajorityAtMost(WriteOptions options) {
         return replicasOf(options) <= majority() ? options : options.withLevel(WriteOptions.Level.QUORUM);
+    }
+
+    /**
+     * Gives the read of an update a timeout that differs from those of recent updates, so that the node does not combine
+     * them. The history records each call of an update's function as a read and a write of its own.
+     */
+    ReadOptions uncombined(ReadOptions options, int timeoutMillis) {
+        return options.withTimeoutMillis(Math.max(1, timeoutMillis - updates++ % DISTINCT_TIMEOUTS));
     }
 
     /** What a read asks for. */

@@ -174,7 +174,10 @@ final class MixedClient {
         void start() {
             mine = loop.turn();
             update = Optional.of(this);
-            ReadOptions read = parts.levels().ofMajorityAtMost(readOptions());
+            ReadOptions read = parts.levels()
+                    .uncombined(
+                            parts.levels().ofMajorityAtMost(readOptions()),
+                            keyspace.settings().timeoutMillis());
             session.ask(
                     node,
                     Function.GET,
