@@ -59,6 +59,9 @@ public interface Keyspace {
      * Reads a key, merges what is there and writes the merge in its place; repeats, at most four times in all, while the
      * coordinator saw siblings afterwards. It is not a compare-and-set: concurrent updates may still leave siblings, and in
      * a last-write-wins keyspace the later one wins. The context of the options must be none, since the read brings it.
+     *
+     * <p>Concurrent updates of one causal key with equal options and no session may share a read and a write. Each function
+     * then receives the result of the previous one, and its own result is stored only together with that one.
      */
     CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write);
 

@@ -309,7 +309,7 @@ public final class Replication {
         StoreKeyspace keyspace = new StoreKeyspace(
                         path.operations,
                         path.clients,
-                        environment.runtime(),
+                        node,
                         settings,
                         new Merging(definition.merge(), merges),
                         environment.config().maxInFlight())

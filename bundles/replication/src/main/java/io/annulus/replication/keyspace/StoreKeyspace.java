@@ -1,14 +1,11 @@
 package io.annulus.replication.keyspace;
 
-import io.annulus.api.AnnulusException;
-import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.Client;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.Merge;
-import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
@@ -17,8 +14,6 @@ import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.NodeRuntime;
-import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
@@ -26,13 +21,13 @@ import io.annulus.api.type.Reading;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.Clients;
 import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.type.TypedReads;
 import io.annulus.spi.health.Callbacks;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 
@@ -42,8 +37,6 @@ import java.util.concurrent.atomic.AtomicReference;
  * completed. Any thread; never blocks.
  */
 public final class StoreKeyspace implements Keyspace {
-
-    private static final int UPDATE_TRIES = 4;
 
     private final Operations operations;
     private final Clients clients;
@@ -55,13 +48,14 @@ public final class StoreKeyspace implements Keyspace {
     private final Merging merging;
     private final TypedKeys typed;
     private final Access access;
-    private final TimeSource time;
+    private final NodeContext node;
+    private final Updates updates;
 
     /** The handle through which the node itself reads and writes; consumers get theirs from it. */
     public StoreKeyspace(
             Operations operations,
             Clients clients,
-            NodeRuntime runtime,
+            NodeContext node,
             KeyspaceSettings settings,
             Merging merging,
             int maxWaitingChanges) {
@@ -69,10 +63,11 @@ public final class StoreKeyspace implements Keyspace {
         this.operations = operations;
         this.settings = new AtomicReference<>(settings);
         this.merging = merging;
-        this.time = runtime.time();
-        this.typed = new TypedKeys(this, runtime, merging.isAsked(), maxWaitingChanges);
+        this.node = node;
+        this.typed = new TypedKeys(this, node.runtime(), merging.isAsked(), maxWaitingChanges);
         this.access = clients.own(settings.name(), Callbacks.NODE);
         this.callbacks = access.callbacks();
+        this.updates = new Updates(this, node, callbacks);
     }
 
     private StoreKeyspace(StoreKeyspace other, Access access) {
@@ -82,8 +77,9 @@ public final class StoreKeyspace implements Keyspace {
         this.callbacks = access.callbacks();
         this.merging = other.merging;
         this.typed = other.typed;
-        this.time = other.time;
+        this.node = other.node;
         this.access = access;
+        this.updates = new Updates(this, node, callbacks);
     }
 
     /** A handle for one more consumer, with a share of its own in what the node can do. */
@@ -142,13 +138,7 @@ public final class StoreKeyspace implements Keyspace {
         checkWrite(key, options);
         if (value.length > settings().maxValueBytes()) {
             StoreStage<WriteResult> refused = new StoreStage<>(callbacks);
-            refused.completeExceptionally(new LimitExceededException(
-                    "The value of " + value.length + " bytes exceeds the limit of "
-                            + settings().maxValueBytes() + " bytes for keyspace '"
-                            + settings().name()
-                            + "'. The write was not applied. Store a smaller value, or raise maxValueBytes in"
-                            + " annulus.keyspace-" + settings().name() + ".cfg on every node.",
-                    Receipt.none(options.acks())));
+            refused.completeExceptionally(tooLarge(value, options));
             return refused;
         }
         return write(key, Optional.of(value), options);
@@ -184,17 +174,19 @@ public final class StoreKeyspace implements Keyspace {
         checkWrite(key, write);
         Objects.requireNonNull(read, "read");
         checkFresh(read);
+        checkLevels(read, key);
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
-        long millis = UPDATE_TRIES * ((long) orDefault(read.timeoutMillis()) + orDefault(write.timeoutMillis()));
-        UpdateDeadline deadline = new UpdateDeadline(time, millis, stage);
+        long millis =
+                PendingUpdate.MAX_TRIES * ((long) orDefault(read.timeoutMillis()) + orDefault(write.timeoutMillis()));
+        UpdateDeadline deadline = new UpdateDeadline(node.runtime().time(), millis, stage);
         stage.whileStarved(deadline::check);
-        update(key.clone(), deadline.guarding(merge), read, write, UPDATE_TRIES).whenComplete((result, failure) -> {
-            if (failure == null) {
-                stage.complete(result);
-            } else {
-                stage.completeExceptionally(causeOf(failure));
-            }
-        });
+        UpdateRequest request = new UpdateRequest(key.clone(), read, write);
+        PendingUpdate update = new PendingUpdate(deadline.guarding(merge), stage);
+        if (mayCombine(request)) {
+            updates.startOrQueue(request, update);
+        } else {
+            updates.start(request, update);
+        }
         return stage;
     }
 
@@ -267,51 +259,45 @@ public final class StoreKeyspace implements Keyspace {
         }
     }
 
-    private CompletionStage<WriteResult> update(
-            byte[] key, Merge merge, ReadOptions read, WriteOptions write, int tries) {
-        return get(key, read)
-                .thenComposeAsync(
-                        seen -> {
-                            List<byte[]> values = seen.values();
-                            Optional<byte[]> merged = merge.apply(values);
-                            WriteOptions replacing = write.withContext(seen.context());
-                            return merged.isPresent()
-                                    ? put(key, merged.get(), replacing)
-                                    : write(key, merged, replacing.withTtlMillis(0));
-                        },
-                        callbacks)
-                .thenComposeAsync(
-                        result -> result.siblings() > 1 && tries > 1
-                                ? update(key, merge, read, write, tries - 1)
-                                        .exceptionally(StoreKeyspace::failedAfterAWrite)
-                                : done(result),
-                        callbacks);
-    }
-
-    /** The tries before were written: whatever became of the last one, the update as a whole may be seen. */
-    private static WriteResult failedAfterAWrite(Throwable failure) {
-        Throwable cause = causeOf(failure);
-        if (cause instanceof AnnulusException known && known.effect() == Effect.NOT_APPLIED) {
-            throw new OutcomeUnknownException(
-                    "The update was written, but merging it with concurrent siblings failed."
-                            + " Read the key, or repeat the update. The merge attempt failed with: "
-                            + known.getMessage(),
-                    known.receipt());
+    /**
+     * Last-write-wins updates leave no siblings. A session or an atomic read must see only stored values, and a short
+     * timeout leaves no time to wait. Admission control must see each update that it would count or refuse.
+     */
+    private boolean mayCombine(UpdateRequest request) {
+        ReadOptions read = request.read();
+        WriteOptions write = request.write();
+        for (Optional<ReadOptions> each = Optional.of(read);
+                each.isPresent();
+                each = each.get().fallback()) {
+            if (each.get().level() == ReadOptions.Level.ATOMIC) {
+                return false;
+            }
         }
-        throw new CompletionException(cause);
+        return settings().mode() == KeyspaceMode.CAUSAL
+                && read.session().isEmpty()
+                && write.session().isEmpty()
+                && Math.min(orDefault(read.timeoutMillis()), orDefault(write.timeoutMillis())) > Updates.MAX_WAIT_MILLIS
+                && access.wouldEnter(request.key().length);
     }
 
-    private static Throwable causeOf(Throwable failure) {
-        return failure instanceof CompletionException ? failure.getCause() : failure;
+    /** @throws LimitExceededException if the value is too large for this keyspace */
+    void checkSize(byte[] value, WriteOptions options) {
+        if (value.length > settings().maxValueBytes()) {
+            throw tooLarge(value, options);
+        }
     }
 
-    private CompletionStage<WriteResult> done(WriteResult result) {
-        StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
-        stage.complete(result);
-        return stage;
+    private LimitExceededException tooLarge(byte[] value, WriteOptions options) {
+        return new LimitExceededException(
+                "The value of " + value.length + " bytes exceeds the limit of "
+                        + settings().maxValueBytes() + " bytes for keyspace '"
+                        + settings().name()
+                        + "'. The write was not applied. Store a smaller value, or raise maxValueBytes in"
+                        + " annulus.keyspace-" + settings().name() + ".cfg on every node.",
+                Receipt.none(options.acks()));
     }
 
-    private CompletionStage<WriteResult> write(byte[] key, Optional<byte[]> value, WriteOptions options) {
+    CompletionStage<WriteResult> write(byte[] key, Optional<byte[]> value, WriteOptions options) {
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
         operations.put(settings(), access, new PutRequest(key.clone(), value, options), stage);
         return stage;

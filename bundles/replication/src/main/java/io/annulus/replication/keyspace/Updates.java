@@ -1,0 +1,200 @@
+package io.annulus.replication.keyspace;
+
+import io.annulus.api.Receipt;
+import io.annulus.api.StoreClosedException;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Underway;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.BiConsumer;
+
+/**
+ * Runs the updates of one keyspace handle. Any thread.
+ *
+ * <p>Concurrent updates of one causal key would read the same context, leave siblings and repeat. While a round is
+ * running, further updates with the same request therefore wait and share the next round. An update that finds no
+ * running round starts at once. The updates in and behind a stalled round run separately.
+ *
+ * <p>This object's monitor guards the queues. It is never held while a consumer's code runs.
+ */
+final class Updates implements Executor {
+
+    /** The longest wait for one round. A round that two consecutive checks find running has stalled. */
+    static final int MAX_WAIT_MILLIS = 100;
+
+    /** The maximum number of updates that wait for one round. Further ones run separately. */
+    static final int MAX_WAITING = 1_024;
+
+    private static final int CHECK_MILLIS = MAX_WAIT_MILLIS / 2;
+
+    /** The running round of a request and the updates that wait for it. */
+    private static final class Queue {
+        private final UpdateRound round;
+        private final List<PendingUpdate> waiting = new ArrayList<>();
+        private boolean wasChecked;
+
+        Queue(UpdateRound round) {
+            this.round = round;
+        }
+    }
+
+    private final StoreKeyspace keyspace;
+    private final NodeContext node;
+    private final Executor callbacks;
+    private final StallCheck check = new StallCheck();
+
+    /** Admission control bounds the number of rounds. */
+    private final Map<UpdateRequest, Queue> queues = new LinkedHashMap<>();
+
+    /** Whether the stall check is queued or scheduled. It starts when an update has to wait. */
+    private boolean isChecking;
+
+    Updates(StoreKeyspace keyspace, NodeContext node, Executor callbacks) {
+        this.keyspace = keyspace;
+        this.node = node;
+        this.callbacks = callbacks;
+    }
+
+    /** Starts an update that waits for no other. A refusal completes its stage on this thread. */
+    void start(UpdateRequest request, PendingUpdate update) {
+        new UpdateRound(keyspace, this, request, List.of(update)).start();
+    }
+
+    /** Starts an update, or queues it behind the running round of its request. */
+    void startOrQueue(UpdateRequest request, PendingUpdate update) {
+        UpdateRound round = null;
+        boolean startsCheck = false;
+        synchronized (this) {
+            Queue queue = queues.get(request);
+            if (queue == null || queue.waiting.size() == MAX_WAITING) {
+                round = new UpdateRound(keyspace, this, request, List.of(update));
+                queues.putIfAbsent(request, new Queue(round));
+            } else {
+                queue.waiting.add(update);
+                startsCheck = !isChecking;
+                isChecking = true;
+            }
+        }
+        if (round != null) {
+            round.start();
+        } else if (startsCheck && !node.loop().tryExecute(check::schedule)) {
+            release(takeAll(), this::runSeparately);
+        }
+    }
+
+    /**
+     * Starts the round that follows another.
+     *
+     * @param unfinished the updates of the ended round that need another try
+     */
+    void ended(UpdateRound round, List<PendingUpdate> unfinished) {
+        UpdateRequest request = round.request();
+        List<PendingUpdate> separate = new ArrayList<>(unfinished);
+        UpdateRound next = null;
+        synchronized (this) {
+            Queue queue = queues.get(request);
+            if (queue != null && queue.round == round) {
+                List<PendingUpdate> members = new ArrayList<>(unfinished);
+                members.removeIf(update -> !update.mayCombine());
+                separate.removeIf(PendingUpdate::mayCombine);
+                members.addAll(queue.waiting);
+                if (members.isEmpty()) {
+                    queues.remove(request);
+                } else {
+                    next = new UpdateRound(keyspace, this, request, members);
+                    queues.put(request, new Queue(next));
+                }
+            }
+        }
+        runSeparately(request, separate);
+        if (next != null) {
+            execute(next::start);
+        }
+    }
+
+    /** Gives each update its own round and its own task, because a refusal runs the consumer's callbacks. */
+    void runSeparately(UpdateRequest request, List<PendingUpdate> updates) {
+        updates.forEach(update -> execute(() -> start(request, update)));
+    }
+
+    /** Runs a task on a callback thread. After the node has closed, it runs on this thread so that its stages complete. */
+    @Override
+    public void execute(Runnable task) {
+        try {
+            callbacks.execute(task);
+        } catch (RejectedExecutionException closed) {
+            task.run();
+        }
+    }
+
+    private synchronized List<Queue> takeAll() {
+        List<Queue> all = List.copyOf(queues.values());
+        queues.clear();
+        isChecking = false;
+        return all;
+    }
+
+    private static void release(List<Queue> removed, BiConsumer<UpdateRequest, List<PendingUpdate>> receiver) {
+        for (Queue queue : removed) {
+            receiver.accept(queue.round.request(), queue.round.split());
+            receiver.accept(queue.round.request(), queue.waiting);
+        }
+    }
+
+    /** Releases the updates that wait for a stalled round, and fails them when the node closes. Owned by the event loop. */
+    private final class StallCheck extends Underway {
+
+        private Cancellable timer = () -> {};
+
+        void schedule() {
+            if (node.isClosed()) {
+                abandon();
+            } else {
+                node.begin(this);
+                timer = node.after(CHECK_MILLIS, this::releaseStalled);
+            }
+        }
+
+        @Override
+        public void abandon() {
+            node.ended(this);
+            timer.cancel();
+            release(
+                    takeAll(),
+                    (request, updates) -> updates.forEach(update -> update.fail(
+                            new StoreClosedException(
+                                    "The node is stopping. The update was not applied; use another node.",
+                                    Receipt.none(0)),
+                            Updates.this)));
+        }
+
+        private void releaseStalled() {
+            List<Queue> stalled = new ArrayList<>();
+            boolean continues;
+            synchronized (Updates.this) {
+                for (Iterator<Queue> each = queues.values().iterator(); each.hasNext(); ) {
+                    Queue queue = each.next();
+                    if (queue.wasChecked) {
+                        each.remove();
+                        stalled.add(queue);
+                    }
+                    queue.wasChecked = true;
+                }
+                continues = !queues.isEmpty();
+                isChecking = continues;
+            }
+            if (continues) {
+                schedule();
+            } else {
+                node.ended(this);
+            }
+            release(stalled, Updates.this::runSeparately);
+        }
+    }
+}
