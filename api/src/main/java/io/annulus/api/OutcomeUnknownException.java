@@ -23,8 +23,8 @@ public final class OutcomeUnknownException extends AnnulusException {
 
     /**
      * The id to try the same write again with, or to ask {@link Keyspace#outcome} for. Always there for a write that had one. Of other
-     * writes it is there if the node that coordinated the write says how it went, and no stand-in took part. Of several
-     * {@linkplain Keyspace#update updates} that shared a write, only the last has it.
+     * writes it is there if the node that coordinated the write says how it went, and no stand-in took part. The id of an
+     * {@linkplain Keyspace#update update} is only for {@link Keyspace#outcome}, because the caller cannot repeat its write.
      */
     public Optional<WriteId> writeId() {
         return writeId == null ? Optional.empty() : writeId;

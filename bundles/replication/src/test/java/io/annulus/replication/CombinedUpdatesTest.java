@@ -197,17 +197,17 @@ class CombinedUpdatesTest {
     }
 
     @Test
-    void onlyTheCallerWhoseValueWasSentGetsTheWriteId() {
+    void everyCallerOfASharedWriteCanResolveItsOutcome() {
         CompletionStage<WriteResult> earlier = updates("ab").get(1);
         CompletionStage<WriteResult> last = keyspace.update(KEY, values -> {
             cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteReply));
             return append("c").apply(values);
         });
-        assertEquals(
-                Optional.empty(),
-                cluster.failure(OutcomeUnknownException.class, earlier).writeId());
         WriteId id =
                 cluster.failure(OutcomeUnknownException.class, last).writeId().orElseThrow();
+        assertEquals(
+                Optional.of(id),
+                cluster.failure(OutcomeUnknownException.class, earlier).writeId());
         cluster.world.network().deliverOnly((from, message) -> true);
         assertEquals(WriteFate.APPLIED, cluster.await(keyspace.outcome(KEY, id)));
         assertEquals(List.of("-abc"), values());
@@ -254,6 +254,17 @@ class CombinedUpdatesTest {
         cluster.runMillis(60);
         assertEquals(List.of("a", "b"), calls);
         assertFalse(stalled.toCompletableFuture().isDone());
+    }
+
+    @Test
+    void theUpdatesBehindAStalledOneStayCombined() {
+        cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteReply));
+        List<CompletionStage<WriteResult>> waiting =
+                updates("a" + "b".repeat(200)).subList(1, 201);
+        cluster.runMillis(60);
+        cluster.world.network().deliverOnly((from, message) -> true);
+        waiting.forEach(stage -> assertEquals(1, cluster.await(stage).siblings()));
+        assertEquals(List.of("-ab"), values());
     }
 
     @Test

@@ -5,7 +5,7 @@ import java.util.function.LongSupplier;
 
 /**
  * The usable space of a file system. The commit log asks for it before every batch, so a result is reused briefly while there is so much
- * space that no disk could fill it in that time. Any thread.
+ * space that writes cannot fill it in that time. Any thread.
  */
 final class FreeSpace {
 

@@ -3,7 +3,6 @@ package io.annulus.replication.keyspace;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.Context;
-import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
@@ -228,20 +227,8 @@ final class UpdateRound {
             return;
         }
         for (PendingUpdate update : applied) {
-            update.fail(isLast(update, applied) ? cause : withoutWriteId(cause), executorOf(update, applied));
+            update.fail(cause, executorOf(update, applied));
         }
-    }
-
-    /** The id names the last update's value. Another caller's retry with it would write a second value under one dot. */
-    private static Throwable withoutWriteId(Throwable cause) {
-        return cause instanceof OutcomeUnknownException unknown
-                        && unknown.writeId().isPresent()
-                ? new OutcomeUnknownException(
-                        "The update was combined with a later update of the key, so it has no write id."
-                                + " Read the key to find out whether it was applied. The write failed with: "
-                                + unknown.getMessage(),
-                        unknown.receipt())
-                : cause;
     }
 
     /** Only the last caller's callbacks run on this thread, when no other caller depends on it any more. */

@@ -6,7 +6,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import java.util.ArrayList;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +18,8 @@ import java.util.function.BiConsumer;
  *
  * <p>Concurrent updates of one causal key would read the same context, leave siblings and repeat. While a round is
  * running, further updates with the same request therefore wait and share the next round. An update that finds no
- * running round starts at once. The updates in and behind a stalled round run separately.
+ * running round starts at once. The updates in and behind a stalled round move to a new round, and run
+ * separately if that stalls too.
  *
  * <p>This object's monitor guards the queues. It is never held while a consumer's code runs.
  */
@@ -37,10 +37,12 @@ final class Updates implements Executor {
     private static final class Queue {
         private final UpdateRound round;
         private final List<PendingUpdate> waiting = new ArrayList<>();
+        private final boolean followsStall;
         private boolean wasChecked;
 
-        Queue(UpdateRound round) {
+        Queue(UpdateRound round, boolean followsStall) {
             this.round = round;
+            this.followsStall = followsStall;
         }
     }
 
@@ -74,7 +76,7 @@ final class Updates implements Executor {
             Queue queue = queues.get(request);
             if (queue == null || queue.waiting.size() == MAX_WAITING) {
                 round = new UpdateRound(keyspace, this, request, List.of(update));
-                queues.putIfAbsent(request, new Queue(round));
+                queues.putIfAbsent(request, new Queue(round, false));
             } else {
                 queue.waiting.add(update);
                 startsCheck = !isChecking;
@@ -94,21 +96,26 @@ final class Updates implements Executor {
      * @param unfinished the updates of the ended round that need another try
      */
     void ended(UpdateRound round, List<PendingUpdate> unfinished) {
+        advance(round, unfinished, false);
+    }
+
+    /** Replaces a round with one for its unfinished updates and those that wait for it. */
+    private void advance(UpdateRound round, List<PendingUpdate> unfinished, boolean hasStalled) {
         UpdateRequest request = round.request();
         List<PendingUpdate> separate = new ArrayList<>(unfinished);
         UpdateRound next = null;
         synchronized (this) {
             Queue queue = queues.get(request);
             if (queue != null && queue.round == round) {
-                List<PendingUpdate> members = new ArrayList<>(unfinished);
-                members.removeIf(update -> !update.mayCombine());
-                separate.removeIf(PendingUpdate::mayCombine);
-                members.addAll(queue.waiting);
-                if (members.isEmpty()) {
-                    queues.remove(request);
-                } else {
+                queues.remove(request);
+                separate.addAll(queue.waiting);
+                List<PendingUpdate> members = hasStalled && queue.followsStall
+                        ? List.of()
+                        : separate.stream().filter(PendingUpdate::mayCombine).toList();
+                if (!members.isEmpty()) {
+                    separate.removeIf(PendingUpdate::mayCombine);
                     next = new UpdateRound(keyspace, this, request, members);
-                    queues.put(request, new Queue(next));
+                    queues.put(request, new Queue(next, hasStalled));
                 }
             }
         }
@@ -175,14 +182,12 @@ final class Updates implements Executor {
         }
 
         private void releaseStalled() {
-            List<Queue> stalled = new ArrayList<>();
+            List<UpdateRound> stalled = new ArrayList<>();
             boolean continues;
             synchronized (Updates.this) {
-                for (Iterator<Queue> each = queues.values().iterator(); each.hasNext(); ) {
-                    Queue queue = each.next();
+                for (Queue queue : queues.values()) {
                     if (queue.wasChecked) {
-                        each.remove();
-                        stalled.add(queue);
+                        stalled.add(queue.round);
                     }
                     queue.wasChecked = true;
                 }
@@ -194,7 +199,7 @@ final class Updates implements Executor {
             } else {
                 node.ended(this);
             }
-            release(stalled, Updates.this::runSeparately);
+            stalled.forEach(round -> advance(round, round.split(), true));
         }
     }
 }
