@@ -13,7 +13,7 @@ import org.slf4j.LoggerFactory;
 /** Knows whether a loop is dead or stuck, and tells listeners. The loop counts its steps here; the watchdog inspects; any thread reads. */
 final class LoopMonitor {
 
-    /** A loop that has been in one task this long is stuck. */
+    /** A loop that has been in one task this long, or has overslept by this much, is stuck. */
     static final long STUCK_MILLIS = 5_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(LoopMonitor.class);
@@ -31,6 +31,7 @@ final class LoopMonitor {
     private volatile Optional<LoopFault> stall = Optional.empty();
 
     private long seenSteps;
+    private long sinceStepMillis;
     private long stalledMillis;
     private String place = "";
 
@@ -67,10 +68,16 @@ final class LoopMonitor {
         return () -> listeners.remove(listener);
     }
 
-    /** Runs on the watchdog's thread. A sleeping loop takes no steps but is not stuck. */
-    void inspect(long elapsedMillis, boolean isAsleep) {
+    /**
+     * Runs on the watchdog's thread.
+     *
+     * @param allowedMillis how long after its last step the loop may sleep; only time beyond that counts as a stall
+     */
+    void inspect(long elapsedMillis, long allowedMillis) {
         long now = steps.get();
-        stalledMillis = now == seenSteps && !isAsleep && thread.isAlive() ? stalledMillis + elapsedMillis : 0;
+        sinceStepMillis = now == seenSteps && thread.isAlive() ? sinceStepMillis + elapsedMillis : 0;
+        // A long sleep that has just been ended by a wake-up adds only this period.
+        stalledMillis = Math.min(stalledMillis + elapsedMillis, Math.max(0, sinceStepMillis - allowedMillis));
         seenSteps = now;
         if (stalledMillis >= STUCK_MILLIS) {
             if (stall.isEmpty()) {

@@ -4,6 +4,7 @@ import io.annulus.api.runtime.Pollable;
 import io.annulus.spi.loop.BlockingPollable;
 import java.lang.invoke.VarHandle;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.BooleanSupplier;
@@ -27,6 +28,9 @@ final class LoopSleep {
     /** Set by the loop before it sleeps. Cleared by the loop or by the producer that wakes it. */
     private final AtomicReference<BlockingPollable> sleeper = new AtomicReference<>();
 
+    /** The timeout of the latest sleep. The loop writes it before {@link #sleeper}, and the watchdog reads it after. */
+    private final AtomicLong latestTimeoutNanos = new AtomicLong();
+
     LoopSleep(Thread loop) {
         parking = new Parking(loop);
     }
@@ -46,6 +50,7 @@ final class LoopSleep {
                 nanos = Math.min(nanos, POLL_NANOS);
             }
         }
+        latestTimeoutNanos.lazySet(nanos);
         sleeper.set(chosen);
         VarHandle.fullFence();
         try {
@@ -71,6 +76,11 @@ final class LoopSleep {
     /** Whether the loop sleeps and no producer has tried to wake it. Any thread. */
     boolean isAsleep() {
         return sleeper.get() != null;
+    }
+
+    /** The total time that the current sleep may last, or 0 if the loop should be awake. Any thread. */
+    long allowedMillis() {
+        return isAsleep() ? TimeUnit.NANOSECONDS.toMillis(latestTimeoutNanos.get()) : 0;
     }
 
     /** The sleeper of a loop that has no source of I/O events. */

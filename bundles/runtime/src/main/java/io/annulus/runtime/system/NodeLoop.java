@@ -164,7 +164,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
 
     /** Checks whether the loop is stuck, and returns whether it has a fault. Runs on the watchdog's thread. */
     boolean inspect(long elapsedMillis) {
-        monitor.inspect(elapsedMillis, sleep.isAsleep());
+        monitor.inspect(elapsedMillis, hasTasks() ? 0 : sleep.allowedMillis());
         return fault().isPresent();
     }
 
@@ -290,7 +290,12 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
 
     /** Covers every change after which another thread calls {@link #wake}. */
     private boolean hasWork() {
-        return stopped || !completions.isEmpty() || !outside.isEmpty() || pollables.get() != polled;
+        return stopped || hasTasks() || pollables.get() != polled;
+    }
+
+    /** Any thread. */
+    private boolean hasTasks() {
+        return !completions.isEmpty() || !outside.isEmpty();
     }
 
     private void rest() {

@@ -8,10 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.runtime.Waits;
 import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.health.LoopFault;
+import io.annulus.spi.loop.BlockingPollable;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -62,6 +64,49 @@ class StuckThreadsTest {
             loop.inspect(1);
             assertEquals(Optional.empty(), loop.fault());
         }
+    }
+
+    @Test
+    void aLoopIsStuckWhenItSleepsPastATimer() {
+        try (NodeLoop loop = new NodeLoop(new SystemTime(), 16)) {
+            loop.execute(() -> loop.schedule(TimeUnit.HOURS.toNanos(1), () -> {}));
+            startAndOversleep(loop, () -> {});
+            assertFalse(loop.inspect(TimeUnit.MINUTES.toMillis(58)));
+            assertTrue(loop.inspect(TimeUnit.MINUTES.toMillis(3)));
+        }
+    }
+
+    @Test
+    void aLoopIsStuckWhenItSleepsWhileATaskWaits() {
+        try (NodeLoop loop = new NodeLoop(new SystemTime(), 16)) {
+            // A task from the loop's own thread causes no wake-up, so the loop stays marked as sleeping.
+            startAndOversleep(loop, () -> loop.execute(() -> {}));
+            assertFalse(loop.inspect(LoopMonitor.STUCK_MILLIS - 1));
+            assertTrue(loop.inspect(1));
+        }
+    }
+
+    private void startAndOversleep(NodeLoop loop, Runnable beforeBlocking) {
+        loop.addPollable(new BlockingPollable() {
+            @Override
+            public int poll() {
+                return 0;
+            }
+
+            @Override
+            public void await(long timeoutNanos) {
+                beforeBlocking.run();
+                block();
+            }
+
+            @Override
+            public void wakeUp() {
+                unblock();
+            }
+        });
+        loop.start();
+        entered.join();
+        loop.inspect(1);
     }
 
     @Test
