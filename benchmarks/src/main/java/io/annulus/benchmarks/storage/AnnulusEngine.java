@@ -6,9 +6,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The storage engine of Annulus as an engine under test. */
-public final class AnnulusEngine implements Engine {
+public sealed class AnnulusEngine implements Engine {
 
     private BlockingStore store;
+
+    /** The same engine with the read path of a local read at R = 1. */
+    public static final class Local extends AnnulusEngine {
+
+        @Override
+        public Optional<byte[]> get(byte[] key) {
+            return super.store.getLocally(key);
+        }
+    }
 
     public AnnulusEngine() {
         BlockingStore.load();

@@ -15,6 +15,8 @@ import io.annulus.runtime.RuntimeConfig;
 import io.annulus.runtime.system.CompiledApart;
 import io.annulus.runtime.system.RunningJvm;
 import io.annulus.runtime.system.SystemRuntime;
+import io.annulus.spi.storage.MemoryRead;
+import io.annulus.spi.storage.MemoryReads;
 import io.annulus.storage.disk.DiskStorage;
 import io.annulus.storage.disk.DiskStorageConfig;
 import io.annulus.storage.disk.StorageCode;
@@ -27,7 +29,7 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
- * One table of the storage engine as a blocking map of last-write-wins records. Every read and write runs on a node's event loop, as a
+ * One table of the storage engine as a blocking map of last-write-wins records. Except for {@link #getLocally}, every read and write runs on a node's event loop, as a
  * replica's does. Any thread.
  */
 public final class BlockingStore implements AutoCloseable {
@@ -102,6 +104,12 @@ public final class BlockingStore implements AutoCloseable {
         Call<Optional<byte[]>> call = submit(completion -> table.read(token, key, completion));
         call.expectSoon();
         return call.await().flatMap(record -> StampedValues.value(record, 0, record.length));
+    }
+
+    /** As {@link #get}, but on the calling thread if memory can answer, as a local read at R = 1 does. */
+    public Optional<byte[]> getLocally(byte[] key) {
+        MemoryRead read = ((MemoryReads) table).readFromMemory(Token.of(key), key);
+        return read.isHit() ? read.record().flatMap(record -> StampedValues.value(record, 0, record.length)) : get(key);
     }
 
     /** Deletes a key, and waits until the engine has acknowledged it. */

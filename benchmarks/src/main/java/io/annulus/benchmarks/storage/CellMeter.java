@@ -16,11 +16,13 @@ import java.util.function.Function;
 final class CellMeter {
 
     private static final int REFILL_THREADS = 4;
+    private static final int WARM_UP_LENGTHS = 3;
 
     private final long pid = ProcessHandle.current().pid();
     private final Subject subject;
     private final Zipfian zipfian;
     private long version;
+    private boolean hasWarmedUpReads;
 
     CellMeter(Subject subject) {
         this.subject = subject;
@@ -32,6 +34,10 @@ final class CellMeter {
             subject.reopenEmpty();
         } else if (cell.workload() == Workload.READCOLD) {
             subject.reopenCold();
+        } else if (cell.workload().readsWarm() && !hasWarmedUpReads) {
+            // Otherwise the first read workload would pay for filling the block cache and compiling the read path.
+            runWorkers(new Cell(Workload.READUNIFORM, 1, WARM_UP_LENGTHS * cell.seconds()), new Result());
+            hasWarmedUpReads = true;
         }
         Result result = new Result()
                 .put("workload", Arguments.label(cell.workload()))

@@ -9,6 +9,8 @@ enum EngineKind {
     ROCKSDB("io.annulus.benchmarks.peers.storage.RocksDbEngine"),
     /** The storage engine of Annulus. */
     ANNULUS("io.annulus.benchmarks.storage.AnnulusEngine"),
+    /** The storage engine of Annulus, read on the caller's thread whenever memory can answer. */
+    ANNULUS_LOCAL("io.annulus.benchmarks.storage.AnnulusEngine$Local"),
     /** H2's MVStore, which has no write-ahead log. */
     MVSTORE("io.annulus.benchmarks.peers.storage.MvStoreEngine"),
     /** The Java port of LevelDB, whose log cannot be turned off. */
@@ -20,6 +22,10 @@ enum EngineKind {
 
     EngineKind(String className) {
         this.className = className;
+    }
+
+    boolean isAnnulus() {
+        return this == ANNULUS || this == ANNULUS_LOCAL;
     }
 
     Engine create() {

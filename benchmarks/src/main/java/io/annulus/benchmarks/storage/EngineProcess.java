@@ -7,8 +7,9 @@ import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.stream.Stream;
 
-/** The main class of the JVM that runs one engine. Its arguments are the task, engine, profile, group and output directory. */
+/** The main class of the JVM that runs one engine. Its arguments are the task, engine, profile, group, output directory and workloads. */
 public final class EngineProcess {
 
     /** Printed by {@link Task#FILL} when all writes are acknowledged. */
@@ -36,6 +37,9 @@ public final class EngineProcess {
                 .filter(candidate -> candidate.name().equals(arguments[3]))
                 .findFirst()
                 .orElseThrow()
+                .limitedTo(Stream.of(arguments[5].split(","))
+                        .map(Workload::valueOf)
+                        .toList())
                 .adaptedTo(kind);
         output = new OutputDirectory(Path.of(arguments[4]));
     }

@@ -13,6 +13,14 @@ record Group(String name, int valueBytes, int keys, int cacheMib, Durability dur
         return cells.isEmpty();
     }
 
+    /** This group with only the given workloads and its fills, which write the data for the others. */
+    Group limitedTo(List<Workload> workloads) {
+        List<Cell> chosen = cells.stream()
+                .filter(cell -> cell.workload().isFill() || workloads.contains(cell.workload()))
+                .toList();
+        return new Group(name, valueBytes, keys, cacheMib, durability, chosen);
+    }
+
     /** This group with the durability that an engine offers. */
     Group adaptedTo(EngineKind engine) {
         Durability offered = engine.nearest(durability);

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
 
 /** The main class of {@code benchmarks/storage}. Runs each group once per engine and repetition, and prints the report. */
 public final class StorageBenchmark {
@@ -33,7 +34,7 @@ public final class StorageBenchmark {
     }
 
     private int run() throws IOException, InterruptedException {
-        if (!options.engines().equals(List.of(EngineKind.ANNULUS))) {
+        if (!options.engines().stream().allMatch(EngineKind::isAnnulus)) {
             ClassPaths.build(ClassPaths.PEERS, output);
         }
         List<EngineKind> order = new ArrayList<>(options.engines());
@@ -77,13 +78,14 @@ public final class StorageBenchmark {
         return JavaCommand.of(
                 output.data().resolve("tmp"),
                 jvmOptions,
-                engine == EngineKind.ANNULUS ? ClassPaths.annulus(ClassPaths.ownCheckout()) : ClassPaths.peers(),
+                engine.isAnnulus() ? ClassPaths.annulus(ClassPaths.ownCheckout()) : ClassPaths.peers(),
                 EngineProcess.class.getName(),
                 List.of(
                         task.name(),
                         engine.name(),
                         options.profile().name(),
                         group.name(),
-                        output.root().toString()));
+                        output.root().toString(),
+                        options.workloads().stream().map(Workload::name).collect(Collectors.joining(","))));
     }
 }

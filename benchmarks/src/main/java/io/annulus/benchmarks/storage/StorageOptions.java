@@ -12,6 +12,7 @@ record StorageOptions(
         List<EngineKind> engines,
         Profile profile,
         List<Group> groups,
+        List<Workload> workloads,
         int repetitions,
         Statistic statistic,
         List<String> jvmOptions,
@@ -23,13 +24,14 @@ record StorageOptions(
             Measures the storage engine and other engines without replication or networking, each in its own JVM, and prints the
             results with their ratios to the first engine. docs/performance.md describes the method.
 
-              --engines A,B   rocksdb, annulus, mvstore, leveldb, lmdb (default: rocksdb,annulus)
-              --profile NAME  smoke, quick or full (default: quick)
-              --groups A,B    only these groups of the profile, for example 1K-sync
-              --reps N        repetitions, each with the engines in a different order (default: 1)
-              --stat NAME     median or best, the value shown for several repetitions (default: median)
-              --jvm "FLAGS"   additional flags for the engines' JVMs
-              --out DIR       new or empty directory for all files (default: one in benchmarks/target/results)
+              --engines A,B     rocksdb, annulus, annulus-local, mvstore, leveldb, lmdb (default: rocksdb,annulus)
+              --profile NAME    smoke, quick or full (default: quick)
+              --groups A,B      only these groups of the profile, for example 1K-sync
+              --workloads A,B   only these workloads after each group's fills, for example readuniform,ycsba
+              --reps N          repetitions, each with the engines in a different order (default: 1)
+              --stat NAME       median or best, the value shown for several repetitions (default: median)
+              --jvm "FLAGS"     additional flags for the engines' JVMs
+              --out DIR         new or empty directory for all files (default: one in benchmarks/target/results)
             """;
 
     /** How the repetitions of a cell are combined. */
@@ -48,6 +50,7 @@ record StorageOptions(
                         "--engines", List.of(EngineKind.values()), List.of(EngineKind.ROCKSDB, EngineKind.ANNULUS)),
                 profile,
                 arguments.list("--groups", profile.groups(), name -> group(profile, name)),
+                arguments.choices("--workloads", List.of(Workload.values()), List.of(Workload.values())),
                 arguments.number("--reps", 1, 1, 100),
                 arguments.choice("--stat", List.of(Statistic.values()), Statistic.MEDIAN),
                 Stream.of(arguments.text("--jvm").orElse("").split("\\s+"))

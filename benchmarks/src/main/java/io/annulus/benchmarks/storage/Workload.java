@@ -29,6 +29,11 @@ enum Workload {
     /** Half reads and half read-modify-writes, Zipfian. */
     YCSBF;
 
+    /** Whether the workload reads from a store that is meant to have filled its caches. */
+    boolean readsWarm() {
+        return !isFill() && this != OVERWRITE && this != READCOLD;
+    }
+
     boolean isFill() {
         return this == FILLSEQ || this == FILLRANDOM;
     }

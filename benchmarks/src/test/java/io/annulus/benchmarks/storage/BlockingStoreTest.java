@@ -77,7 +77,9 @@ class BlockingStoreTest {
     private static void check(BlockingStore store) {
         assertEquals(Optional.empty(), store.get(bytes(3)));
         assertEquals(Optional.empty(), store.get(bytes(KEYS)));
+        assertEquals(Optional.empty(), store.getLocally(bytes(3)));
         for (int i = 4; i < KEYS; i++) {
+            assertArrayEquals(bytes(2 * i), store.getLocally(bytes(i)).orElseThrow());
             assertArrayEquals(bytes(2 * i), store.get(bytes(i)).orElseThrow());
         }
     }

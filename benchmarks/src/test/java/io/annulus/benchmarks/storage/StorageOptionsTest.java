@@ -21,6 +21,17 @@ class StorageOptionsTest {
     }
 
     @Test
+    void chosenWorkloadsFollowTheFill() {
+        StorageOptions options = StorageOptions.parse(List.of("--groups", "1K-large", "--workloads", "ycsba"));
+
+        assertEquals(
+                List.of(Workload.FILLRANDOM, Workload.YCSBA),
+                options.groups().get(0).limitedTo(options.workloads()).cells().stream()
+                        .map(Cell::workload)
+                        .toList());
+    }
+
+    @Test
     void everyGroupFillsItsStoreFirst() {
         for (Profile profile : Profile.values()) {
             for (Group group : profile.groups()) {
