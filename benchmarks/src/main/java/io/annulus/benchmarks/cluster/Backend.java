@@ -22,6 +22,11 @@ public interface Backend {
         return NodeLauncher.command(cluster, number, classPath);
     }
 
+    /** Whether the node processes may start at the same time, instead of each after the previous one is ready. */
+    default boolean startsConcurrently() {
+        return false;
+    }
+
     /** Whether a node process has finished starting, given its output so far. */
     default boolean isReady(String output) {
         return output.contains(NodeLauncher.READY);

@@ -40,9 +40,7 @@ public final class ClusterBenchmark {
         options = ClusterOptions.parse(words);
         checkout = options.checkout().orElseGet(ClassPaths::ownCheckout);
         annulusClassPath = ClassPaths.annulus(checkout);
-        boolean measuresIdle = options.parts().contains(ClusterOptions.Part.IDLE)
-                && options.products().contains(Product.ANNULUS);
-        karaf = measuresIdle ? Optional.of(IdleKaraf.distribution(checkout)) : Optional.empty();
+        karaf = options.measuresIdle() ? Optional.of(IdleKaraf.distribution(checkout)) : Optional.empty();
         output = OutputDirectory.create(options.out(), "cluster");
     }
 
@@ -52,9 +50,9 @@ public final class ClusterBenchmark {
     }
 
     private int run() throws IOException, InterruptedException {
-        buildPeers();
-        long startNanos = System.nanoTime();
         List<Run> runs = Run.plan(options);
+        buildPeers(runs.stream().map(run -> run.contender().product()).toList());
+        long startNanos = System.nanoTime();
         for (Run run : runs) {
             String name = Arguments.label(run.contender()) + " on " + run.nodes() + " nodes";
             attempt(name, () -> generateLoad(run, runs.indexOf(run)));
@@ -69,11 +67,11 @@ public final class ClusterBenchmark {
         return failures.isEmpty() && !(results.sum("wrong") > 0) ? 0 : 1;
     }
 
-    private void buildPeers() throws IOException, InterruptedException {
-        if (!options.products().equals(List.of(Product.ANNULUS))) {
+    private void buildPeers(List<Product> products) throws IOException, InterruptedException {
+        if (products.stream().anyMatch(product -> product != Product.ANNULUS)) {
             ClassPaths.build(ClassPaths.PEERS, output);
         }
-        if (options.products().contains(Product.CASSANDRA)) {
+        if (products.contains(Product.CASSANDRA)) {
             ClassPaths.build(ClassPaths.CASSANDRA_SERVER, output);
         }
     }

@@ -5,17 +5,18 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** The options of {@code benchmarks/cluster}. */
 record ClusterOptions(
-        List<Product> products,
+        List<Contender> contenders,
         List<Part> parts,
+        List<Step> steps,
         List<Integer> scalingNodes,
         int keys,
         int valueBytes,
         Network network,
         Timing timing,
-        boolean isShort,
         Optional<Path> checkout,
         Optional<Path> out) {
 
@@ -23,15 +24,22 @@ record ClusterOptions(
             usage: benchmarks/cluster [OPTION]...
 
             Measures three-node clusters of Annulus and other stores on this machine, one after another, and prints the results with
-            their ratios to Hazelcast. Takes about 35 minutes with the defaults. docs/performance.md describes the method.
+            their ratios to Hazelcast. Takes about 40 minutes with the defaults. docs/performance.md describes the method.
 
-              --short            only Annulus and Hazelcast, only the part 'rates', and half the warm-up: about 8 minutes
+              --short            only Annulus and Hazelcast, only the part 'rates', no step 'mix-serial', and half
+                                 the warm-up: about 8 minutes
               --stores A,B       annulus, hazelcast, cassandra, ignite (default: all)
               --parts A,B        rates    throughput, latency and CPU per operation
                                  kill     failures and latency when a node is killed at 300 operations per second
                                  idle     CPU use of idle Karaf nodes
                                  scaling  CPU per operation for each cluster size in --nodes
                                  (default: rates,kill,idle)
+              --variants A,B     configurations of Annulus, each on a cluster of its own (default: all)
+                                 quorum   quorum reads and writes, last-write-wins; also for 'kill' and 'scaling'
+                                 one      the step 'reads' at R = 1
+                                 causal   the step 'writes' with update() on a causal keyspace
+              --steps A,B        mix, writes, reads, mix-serial, mix-1000; the part 'scaling' has only mix and
+                                 mix-1000 (default: all)
               --nodes A,B        cluster sizes of the part 'scaling', 3 to 9 (default: 3,5,7,9)
               --value BYTES      value size, for example 100 or 100000 (default: 1024)
               --keys N           number of keys (default: 100000, or fewer to stay within 100 MiB)
@@ -50,6 +58,7 @@ record ClusterOptions(
     private static final int DEFAULT_DATA_BYTES = 100 << 20;
 
     private static final int MAX_RAMP_SECONDS = 3;
+    private static final List<Step> SHORT_STEPS = List.of(Step.MIX, Step.WRITES, Step.READS, Step.MIX_1000);
 
     /** A group of measurements. */
     enum Part {
@@ -63,10 +72,25 @@ record ClusterOptions(
         SCALING
     }
 
+    /** A configuration of Annulus. */
+    enum Variant {
+        /** Quorum reads and writes in a last-write-wins keyspace. */
+        QUORUM(Contender.ANNULUS),
+        /** Reads at R = 1. */
+        ONE(Contender.ANNULUS_ONE),
+        /** Updates in a causal keyspace. */
+        CAUSAL(Contender.ANNULUS_CAUSAL);
+
+        private final Contender contender;
+
+        Variant(Contender contender) {
+            this.contender = contender;
+        }
+    }
+
     static ClusterOptions parse(List<String> words) {
         Arguments arguments = new Arguments(words, Set.of("--short"));
         boolean isShort = arguments.flag("--short");
-        List<Product> products = List.of(Product.values());
         int valueBytes = arguments.number("--value", 1024, Dataset.MIN_VALUE_BYTES, Dataset.MAX_VALUE_BYTES);
         int warmUpSeconds = arguments.number("--warm-up", isShort ? 10 : 20, 0, 600);
         Timing timing = new Timing(
@@ -75,24 +99,49 @@ record ClusterOptions(
                 arguments.number("--seconds", isShort ? 4 : 5, 1, 600),
                 arguments.number("--windows", 3, 1, 100));
         ClusterOptions options = new ClusterOptions(
-                arguments.choices(
-                        "--stores", products, isShort ? List.of(Product.ANNULUS, Product.HAZELCAST) : products),
+                parseContenders(arguments, isShort),
                 arguments.choices(
                         "--parts",
                         List.of(Part.values()),
                         isShort ? List.of(Part.RATES) : List.of(Part.RATES, Part.KILL, Part.IDLE)),
+                arguments.choices("--steps", List.of(Step.values()), isShort ? SHORT_STEPS : List.of(Step.values())),
                 arguments.numbers("--nodes", List.of(3, 5, 7, 9), 3, 9),
                 arguments.number("--keys", Math.min(DEFAULT_KEYS, DEFAULT_DATA_BYTES / valueBytes), 10, 10_000_000),
                 valueBytes,
                 arguments.choice("--network", List.of(Network.values()), Network.LOOPBACK),
                 timing,
-                isShort,
                 arguments.path("--checkout"),
                 arguments.path("--out"));
         arguments.rejectUnknown();
         if (words.contains("--nodes") && !options.parts.contains(Part.SCALING)) {
             throw new IllegalArgumentException("--nodes applies only to '--parts scaling'.");
         }
+        if (Run.plan(options).isEmpty() && !options.measuresIdle()) {
+            throw new IllegalArgumentException(
+                    "The chosen stores, parts, variants and steps leave nothing to measure.");
+        }
         return options;
+    }
+
+    private static List<Contender> parseContenders(Arguments arguments, boolean isShort) {
+        List<Product> all = List.of(Product.values());
+        List<Product> products =
+                arguments.choices("--stores", all, isShort ? List.of(Product.ANNULUS, Product.HAZELCAST) : all);
+        List<Variant> variants = arguments.choices("--variants", List.of(Variant.values()), List.of(Variant.values()));
+        return Stream.of(Contender.values())
+                .filter(contender -> products.contains(contender.product()))
+                .filter(contender -> contender.product() != Product.ANNULUS
+                        || variants.stream().anyMatch(variant -> variant.contender == contender))
+                .toList();
+    }
+
+    boolean measuresIdle() {
+        return parts.contains(Part.IDLE)
+                && contenders.stream().anyMatch(contender -> contender.product() == Product.ANNULUS);
+    }
+
+    /** The chosen steps among the given ones, in the order of the given ones. */
+    List<Step> chosenOf(Step... offered) {
+        return Stream.of(offered).filter(steps::contains).toList();
     }
 }

@@ -58,6 +58,11 @@ final class ClusterReport {
                 "Idle Karaf node, % of one core",
                 part(ClusterOptions.Part.IDLE).median("percent_of_core"),
                 Double.NaN);
+        addWithoutPeers(
+                table,
+                "Of that, the JIT compilers",
+                part(ClusterOptions.Part.IDLE).median("jit_percent_of_core"),
+                Double.NaN);
         return table.render(
                 "Summary. The ratio is Annulus to Hazelcast, or for update(), to the synced writes of Annulus.");
     }
@@ -115,6 +120,7 @@ final class ClusterReport {
                 "Write p99 us",
                 "Disk B/op",
                 "Flushes/s",
+                "JIT %",
                 "Other cores"));
         Map<List<String>, List<Result>> byStep = part(part).all().stream()
                 .collect(Collectors.groupingBy(
@@ -134,11 +140,14 @@ final class ClusterReport {
                                     "write_p99_us",
                                     "disk_bytes_per_op",
                                     "disk_flushes_per_s",
+                                    "jit_percent",
                                     "other_cores")
                             .mapToDouble(windows::median)
                             .toArray());
         });
-        return table.render(title + ". 'Other cores' is CPU use outside the benchmark, and should be close to 0.");
+        return table.render(title
+                + ". 'JIT %' is the share of the JIT compilers in the CPU time, which is small after a sufficient warm-up."
+                + " 'Other cores' is CPU use outside the benchmark, and should be close to 0.");
     }
 
     private String failures() {

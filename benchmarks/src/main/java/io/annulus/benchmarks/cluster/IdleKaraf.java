@@ -9,14 +9,26 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** Measures the CPU use of the nodes of a Karaf cluster that receives no requests. */
 final class IdleKaraf {
+
+    /** An idle node runs its timers so rarely that the JIT compiler keeps working on them for minutes. */
+    private static final long REST_STEPS = 15;
+
+    /** Linux reports CPU time in units of 10 ms, which is too coarse for an idle node in the usual measurement time. */
+    private static final int LENGTHENING = 4;
+
+    /** The CPU time of a node so far. */
+    private record Sample(long pid, long nanos, long cpuMicros, long compilerMicros) {
+
+        static Sample of(long pid) throws IOException {
+            return new Sample(pid, System.nanoTime(), ProcFs.cpuMicros(pid), ProcFs.compilerMicros(pid));
+        }
+    }
 
     private IdleKaraf() {}
 
@@ -31,7 +43,7 @@ final class IdleKaraf {
         }
     }
 
-    /** Starts three nodes, lets them rest for three warm-up steps, and saves one result per node. */
+    /** Starts three nodes, lets them rest for {@link #REST_STEPS} warm-up steps, and saves one result per node. */
     static void measure(Path distribution, Timing timing, OutputDirectory output)
             throws IOException, InterruptedException {
         ClusterSpec cluster = new ClusterSpec(Contender.ANNULUS, 3, Network.LOOPBACK, output);
@@ -43,8 +55,8 @@ final class IdleKaraf {
             for (int number = 1; number <= cluster.nodes(); number++) {
                 processes.get(number - 1).awaitReady(new KarafNode(cluster, number)::isServing);
             }
-            TimeUnit.SECONDS.sleep(3L * timing.warmUpSeconds());
-            measure(processes, timing.windows() * timing.windowSeconds(), output);
+            TimeUnit.SECONDS.sleep(REST_STEPS * timing.warmUpSeconds());
+            measure(processes, LENGTHENING * timing.windows() * timing.windowSeconds(), output);
         } finally {
             processes.forEach(ChildProcess::kill);
         }
@@ -52,18 +64,20 @@ final class IdleKaraf {
 
     private static void measure(List<ChildProcess> processes, int seconds, OutputDirectory output)
             throws IOException, InterruptedException {
-        Map<Long, Long> microsBefore = new LinkedHashMap<>();
-        long startNanos = System.nanoTime();
+        List<Sample> before = new ArrayList<>();
         for (ChildProcess process : processes) {
-            microsBefore.put(process.pid(), ProcFs.cpuMicros(process.pid()));
+            before.add(Sample.of(process.pid()));
         }
         TimeUnit.SECONDS.sleep(seconds);
-        double elapsedMicros = (System.nanoTime() - startNanos) / 1e3;
-        for (Map.Entry<Long, Long> node : microsBefore.entrySet()) {
+        for (Sample first : before) {
+            Sample last = Sample.of(first.pid());
+            double micros = (last.nanos() - first.nanos()) / 1e3;
+            double compilerMicros = Math.max(0, last.compilerMicros() - first.compilerMicros());
             new Result()
                     .put("part", Arguments.label(ClusterOptions.Part.IDLE))
-                    .put("percent_of_core", 100 * (ProcFs.cpuMicros(node.getKey()) - node.getValue()) / elapsedMicros)
-                    .put("node_memory_mib", ProcFs.memoryMib(node.getKey(), "VmRSS"))
+                    .put("percent_of_core", 100 * (last.cpuMicros() - first.cpuMicros()) / micros)
+                    .put("jit_percent_of_core", 100 * compilerMicros / micros)
+                    .put("node_memory_mib", ProcFs.memoryMib(first.pid(), "VmRSS"))
                     .appendTo(output.results());
         }
     }

@@ -10,14 +10,23 @@ public final class NodeProcesses implements AutoCloseable {
 
     private final List<ChildProcess> processes = new ArrayList<>();
 
-    /** Starts the nodes one after another, each when the previous one is ready. */
+    /** Starts the nodes and waits until all are ready. */
     public void start(ClusterSpec cluster, Backend backend, String classPath) throws IOException, InterruptedException {
         for (int number = backend.isEmbedded() ? 2 : 1; number <= cluster.nodes(); number++) {
             ChildProcess process =
                     ChildProcess.start(backend.nodeCommand(cluster, number, classPath), cluster.log("node" + number));
             processes.add(process);
-            process.awaitReady(() -> backend.isReady(process.output()));
+            if (!backend.startsConcurrently()) {
+                awaitReady(process, backend);
+            }
         }
+        for (ChildProcess process : processes) {
+            awaitReady(process, backend);
+        }
+    }
+
+    private static void awaitReady(ChildProcess process, Backend backend) throws IOException, InterruptedException {
+        process.awaitReady(() -> backend.isReady(process.output()));
     }
 
     @Override

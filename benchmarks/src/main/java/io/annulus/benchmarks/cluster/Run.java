@@ -1,6 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -18,16 +19,13 @@ record Run(
         boolean killsNode) {
 
     private static final List<Step> WARM_UP = List.of(Step.MIX, Step.MIX, Step.MIX, Step.MIX, Step.WRITES, Step.READS);
-    private static final List<Step> SHORT_STEPS = List.of(Step.MIX, Step.WRITES, Step.READS, Step.MIX_1000);
 
     /** The runs that the options ask for, in order. */
     static List<Run> plan(ClusterOptions options) {
         List<Run> runs = new ArrayList<>();
-        for (Contender contender : Contender.values()) {
-            if (options.products().contains(contender.product())) {
-                runs.add(onThreeNodes(contender, options));
-                runs.addAll(scaling(contender, options));
-            }
+        for (Contender contender : options.contenders()) {
+            runs.add(onThreeNodes(contender, options));
+            runs.addAll(scaling(contender, options));
         }
         runs.removeIf(run -> run.steps.isEmpty() && !run.killsNode);
         return runs;
@@ -45,10 +43,9 @@ record Run(
     private static Run onThreeNodes(Contender contender, ClusterOptions options) {
         List<Step> steps =
                 switch (contender) {
-                    case ANNULUS_ONE -> List.of(Step.READS);
-                    case ANNULUS_CAUSAL -> List.of(Step.WRITES);
-                    case ANNULUS, HAZELCAST, CASSANDRA, IGNITE ->
-                        options.isShort() ? SHORT_STEPS : List.of(Step.values());
+                    case ANNULUS_ONE -> options.chosenOf(Step.READS);
+                    case ANNULUS_CAUSAL -> options.chosenOf(Step.WRITES);
+                    case ANNULUS, HAZELCAST, CASSANDRA, IGNITE -> options.chosenOf(Step.values());
                 };
         return new Run(
                 ClusterOptions.Part.RATES,
@@ -63,9 +60,10 @@ record Run(
         if (!options.parts().contains(ClusterOptions.Part.SCALING) || isVariant(contender)) {
             return List.of();
         }
-        List<Step> steps = List.of(Step.MIX, Step.MIX_1000);
+        List<Step> steps = options.chosenOf(Step.MIX, Step.MIX_1000);
         return options.scalingNodes().stream()
-                .map(nodes -> new Run(ClusterOptions.Part.SCALING, contender, nodes, warmUp(contender), steps, false))
+                .map(nodes -> new Run(
+                        ClusterOptions.Part.SCALING, contender, nodes, scalingWarmUp(contender, nodes), steps, false))
                 .toList();
     }
 
@@ -76,6 +74,11 @@ record Run(
             case CASSANDRA -> Stream.concat(WARM_UP.stream(), WARM_UP.stream()).toList();
             case ANNULUS, ANNULUS_CAUSAL, HAZELCAST, IGNITE -> WARM_UP;
         };
+    }
+
+    /** All nodes compile the same code on the same cores, so the warm-up grows with the cluster. */
+    private static List<Step> scalingWarmUp(Contender contender, int nodes) {
+        return Collections.nCopies(warmUp(contender).size() * nodes / 3, Step.MIX);
     }
 
     private static boolean isVariant(Contender contender) {

@@ -10,6 +10,7 @@ import java.util.List;
  *
  * @param generatorMicros CPU time of the load generator, including the node it hosts
  * @param nodesMicros CPU time of the node processes
+ * @param compilerMicros the part of both that the JIT compilers used
  * @param writtenBytes bytes that the generator and the nodes have sent to storage
  * @param nodeMemoryMib mean resident memory of the node processes
  */
@@ -17,6 +18,7 @@ record Usage(
         long nanos,
         long generatorMicros,
         long nodesMicros,
+        long compilerMicros,
         long machineMicros,
         long stealMicros,
         long writtenBytes,
@@ -27,10 +29,12 @@ record Usage(
         long nanos = System.nanoTime();
         long self = ProcessHandle.current().pid();
         long nodesMicros = 0;
+        long compilerMicros = ProcFs.compilerMicros(self);
         long writtenBytes = ProcFs.io(self, "write_bytes");
         double memoryMib = 0;
         for (long pid : nodePids) {
             nodesMicros += ProcFs.cpuMicros(pid);
+            compilerMicros += ProcFs.compilerMicros(pid);
             writtenBytes += ProcFs.io(pid, "write_bytes");
             memoryMib += ProcFs.memoryMib(pid, "VmRSS");
         }
@@ -38,6 +42,7 @@ record Usage(
                 nanos,
                 ProcFs.cpuMicros(self),
                 nodesMicros,
+                compilerMicros,
                 ProcFs.machineBusyMicros(),
                 ProcFs.machineStealMicros(),
                 writtenBytes,
@@ -54,6 +59,7 @@ record Usage(
                 .put("cpu_us_per_op", total / operations)
                 .put("node_processes_cpu_us_per_op", nodes / operations)
                 .put("cores", total / micros)
+                .put("jit_percent", 100 * Math.max(0, compilerMicros - earlier.compilerMicros) / total)
                 .put("other_cores", Math.max(0, machineMicros - earlier.machineMicros - total) / micros)
                 .put("stolen_cores", (stealMicros - earlier.stealMicros) / micros)
                 .put("disk_bytes_per_op", (writtenBytes - earlier.writtenBytes) / operations)

@@ -18,9 +18,9 @@ public final class WarmUp {
 
     private WarmUp() {}
 
-    /** Runs the mix on a keyspace, on keys of its own. */
-    public static void run(Keyspace keyspace, Contender contender, int seconds) throws InterruptedException {
-        run(Step.MIX, new AnnulusStore(keyspace, contender), new Dataset(1000, 1024), seconds);
+    /** Runs the mix on a keyspace, on keys of its own. Its writes are calls of {@link Keyspace#update}, as most of YCSB's are. */
+    public static void run(Keyspace keyspace, int seconds) throws InterruptedException {
+        run(Step.MIX, new AnnulusStore(keyspace, Contender.ANNULUS_CAUSAL), new Dataset(1000, 1024), seconds);
     }
 
     static void run(Step step, Store store, Dataset dataset, int seconds) throws InterruptedException {

@@ -1,9 +1,12 @@
 package io.annulus.benchmarks.harness;
 
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.Optional;
 import java.util.regex.Pattern;
 
 /** Resource usage of processes and of the machine, from Linux's {@code /proc} (see proc(5)). Any thread. */
@@ -18,7 +21,37 @@ public final class ProcFs {
 
     /** User and system time of all threads of a process. */
     public static long cpuMicros(long pid) throws IOException {
-        String stat = Files.readString(file(pid, "stat"));
+        return cpuMicros(Files.readString(file(pid, "stat")));
+    }
+
+    /** User and system time of the JIT compiler threads of a HotSpot JVM. Threads that have ended are not included. */
+    public static long compilerMicros(long pid) throws IOException {
+        long micros = 0;
+        try (DirectoryStream<Path> threads = Files.newDirectoryStream(file(pid, "task"))) {
+            for (Path thread : threads) {
+                micros += threadStat(thread)
+                        .filter(stat -> stat.contains(" CompilerThre"))
+                        .map(ProcFs::cpuMicros)
+                        .orElse(0L);
+            }
+        }
+        return micros;
+    }
+
+    /** Empty if the thread has ended since it was listed. */
+    private static Optional<String> threadStat(Path thread) throws IOException {
+        try {
+            // The kernel truncates names to 15 bytes, possibly inside a UTF-8 sequence.
+            return Optional.of(Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1));
+        } catch (IOException e) {
+            if (Files.exists(thread)) {
+                throw e;
+            }
+            return Optional.empty();
+        }
+    }
+
+    private static long cpuMicros(String stat) {
         // The command name may contain spaces, so counting starts after it, at field 3.
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ");
         return (Long.parseLong(fields[14 - 3]) + Long.parseLong(fields[15 - 3])) * MICROS_PER_TICK;

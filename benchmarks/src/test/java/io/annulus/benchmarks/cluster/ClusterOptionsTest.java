@@ -42,6 +42,24 @@ class ClusterOptionsTest {
     }
 
     @Test
+    void largerClustersWarmUpLonger() {
+        List<Run> runs = Run.plan(parse("--stores annulus --parts scaling --nodes 3,9"));
+
+        assertEquals(
+                List.of(6, 18), runs.stream().map(run -> run.warmUp().size()).toList());
+    }
+
+    @Test
+    void onlyChosenVariantsAndStepsRun() {
+        List<Run> runs = Run.plan(parse("--short --variants quorum,causal --steps reads,mix"));
+
+        assertEquals(
+                List.of(Contender.ANNULUS, Contender.HAZELCAST),
+                runs.stream().map(Run::contender).toList());
+        runs.forEach(run -> assertEquals(List.of(Step.MIX, Step.READS), run.steps()));
+    }
+
+    @Test
     void largeValuesGetFewerKeys() {
         assertEquals(100_000, parse("--value 100").keys());
         assertEquals(1048, parse("--value 100000").keys());
@@ -59,6 +77,7 @@ class ClusterOptionsTest {
                 "--stores redis | annulus, hazelcast, cassandra, ignite",
                 "--parts scaling --nodes 3,10 | from 3 to 9",
                 "--nodes 5 | only to",
+                "--stores ignite --parts idle | nothing to measure",
                 "--speed 1 | Unknown option '--speed'",
                 "short | Expected an option"
             })

@@ -66,6 +66,11 @@ public final class CassandraBackend implements Backend {
     }
 
     @Override
+    public boolean startsConcurrently() {
+        return true;
+    }
+
+    @Override
     public void startNode(ClusterSpec cluster, int number) {
         throw new UnsupportedOperationException("Cassandra runs only in a process of its own.");
     }
