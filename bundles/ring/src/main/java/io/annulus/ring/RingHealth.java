@@ -51,12 +51,11 @@ final class RingHealth {
         return problems;
     }
 
-    void check(EvenRing ring) {
-        problems = Stream.concat(voters(ring).stream(), job(ring).stream()).toList();
+    void check(EvenRing ring, Electorate voters) {
+        problems = Stream.concat(voters(voters).stream(), job(ring).stream()).toList();
     }
 
-    private Optional<Problem> voters(EvenRing ring) {
-        Electorate electorate = ring.value().voters();
+    private Optional<Problem> voters(Electorate electorate) {
         List<NodeId> missing = electorate.electors().stream()
                 .filter(voter -> !isThere(voter))
                 .map(RingMember::node)

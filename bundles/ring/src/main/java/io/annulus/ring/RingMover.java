@@ -14,6 +14,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
+import io.annulus.ring.vote.Electorate;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -44,6 +45,11 @@ final class RingMover {
     private Cancellable listening = () -> {};
     private Cancellable timer = () -> {};
     private boolean stepping;
+
+    /** The ring that {@link #voters} belongs to. Both are null before the first ring. */
+    private EvenRing votedRing;
+
+    private Electorate voters;
 
     RingMover(
             NodeRuntime runtime,
@@ -122,14 +128,23 @@ final class RingMover {
     private void tick() {
         timer = runtime.loop().schedule(INTERVAL_NANOS, this::tick);
         Optional<EvenRing> ring = formation.ring();
-        ring.ifPresent(health::check);
+        ring.ifPresent(present -> health.check(present, votersOf(present)));
         if (ring.isPresent() && !stepping && leads(ring.get())) {
             lead(ring.get());
         }
     }
 
+    /** Choosing the voters hashes and sorts all members, which is too expensive to repeat every second. */
+    private Electorate votersOf(EvenRing ring) {
+        if (ring != votedRing) {
+            voters = ring.value().voters();
+            votedRing = ring;
+        }
+        return voters;
+    }
+
     private boolean leads(EvenRing ring) {
-        return ring.value().voters().electors().stream()
+        return votersOf(ring).electors().stream()
                 .map(RingMember::node)
                 .filter(node -> membership.statusOf(node) != MemberStatus.DOWN)
                 .min(Comparator.naturalOrder())
