@@ -51,18 +51,21 @@ public final class Events {
     /** How things are when the node is first seen is no event. */
     private List<NodeEvent> changes(Map<String, Fact> now, long wallMillis) {
         boolean isKnown = facts.containsKey("standing");
-        Stream<NodeEvent> newer = now.entrySet().stream().flatMap(entry -> {
-            Fact was = facts.get(entry.getKey());
-            Fact is = entry.getValue();
-            if (was == null) {
-                return isKnown ? Stream.of(is.begun(wallMillis)) : Stream.empty();
+        List<NodeEvent> changes = new ArrayList<>();
+        now.forEach((name, fact) -> {
+            Fact previous = facts.get(name);
+            if (previous == null && isKnown) {
+                changes.add(fact.begun(wallMillis));
+            } else if (previous != null && !previous.state().equals(fact.state())) {
+                changes.add(fact.changed(wallMillis, previous));
             }
-            return was.state().equals(is.state()) ? Stream.empty() : Stream.of(is.changed(wallMillis, was));
         });
-        Stream<NodeEvent> over = facts.entrySet().stream()
-                .filter(entry -> !now.containsKey(entry.getKey()))
-                .flatMap(entry -> entry.getValue().ended(wallMillis).stream());
-        return Stream.concat(newer, over).toList();
+        facts.forEach((name, fact) -> {
+            if (!now.containsKey(name)) {
+                fact.ended(wallMillis).ifPresent(changes::add);
+            }
+        });
+        return Collections.unmodifiableList(changes);
     }
 
     private static List<NodeEvent> bounded(List<NodeEvent> found, long wallMillis) {

@@ -1,6 +1,7 @@
 package io.annulus.watch;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.NodeStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Ring;
@@ -31,6 +32,7 @@ final class Facts {
     /** The facts of a node that has started, by names that stay. */
     Map<String, Fact> of(Annulus annulus, Sight sight) {
         Map<String, Fact> facts = new LinkedHashMap<>();
+        NodeStatus node = annulus.status();
         String standing = word(annulus.ring().standing());
         facts.put("standing", Fact.named("node/standing", "the ring state", standing, Map.of("standing", standing)));
         ring(annulus, facts);
@@ -42,11 +44,11 @@ final class Facts {
                     Fact.named("member/" + status, name, status, Map.of("member", name, "status", status))
                             .endingWith("member/gone", name + " is no longer a member"));
         }
-        storage(annulus.status().storage(), facts);
+        storage(node.storage(), facts);
         clock(sight.pulse(), facts);
         damage(sight.damage(), facts);
         sight.work().stream().filter(Facts::isTold).forEach(job -> facts.put("job " + job.number(), job(job)));
-        load(annulus.status().load().refused(), facts);
+        load(node.load().refused(), facts);
         // Their figures change all the time.
         annulus.problems()
                 .forEach(problem -> facts.put(

@@ -1,5 +1,6 @@
 package io.annulus.watch.osgi;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.watch.NodeEvent;
 import io.annulus.api.watch.NodeWatch;
 import io.annulus.watch.Events;
@@ -46,6 +47,9 @@ public final class Watch implements NodeWatch {
     /** Of the node, once it has started; only for the thread that looks. */
     private String name = "";
 
+    /** The service at the last poll, or null. A node changes its name only with a restart. */
+    private Annulus named;
+
     @Activate
     public Watch(@Reference LocalNode node, @Reference EventAdmin admin) {
         this.node = node;
@@ -73,7 +77,9 @@ public final class Watch implements NodeWatch {
         try {
             Sight sight = node.look();
             sight.annulus()
+                    .filter(present -> present != named)
                     .ifPresent(present -> name = present.status().self().node().name());
+            named = sight.annulus().orElse(null);
             events.look(sight).forEach(event -> admin.postEvent(eventOf(event)));
         } catch (RuntimeException | LinkageError e) {
             LOG.debug("Could not read the state of the node.", e);
