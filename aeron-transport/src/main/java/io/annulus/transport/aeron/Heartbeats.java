@@ -1,6 +1,7 @@
 package io.annulus.transport.aeron;
 
 import io.aeron.driver.Configuration;
+import io.annulus.transport.TrafficClass;
 import java.util.concurrent.TimeUnit;
 import org.agrona.collections.Int2ObjectHashMap;
 
@@ -21,6 +22,9 @@ final class Heartbeats {
     /** The number of heartbeats after the last data that are always sent. */
     static final int PROBES = 3;
 
+    /** The same for the control stream. Its senders retry, and the next gossip message also reveals a loss. */
+    static final int CONTROL_PROBES = 1;
+
     static final long IDLE_INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(1);
 
     /** A live peer sends a status message for each stream at least every 750 ms. */
@@ -40,7 +44,7 @@ final class Heartbeats {
     /** Records data, a setup frame or the end of a stream. */
     void onActivity(int streamId, int sessionId, long nowNanos) {
         Stream stream = stream(streamId, sessionId, nowNanos);
-        stream.probesLeft = PROBES;
+        stream.probesLeft = probes(streamId);
         stream.sentNanos = nowNanos;
         stream.isIdle = false;
     }
@@ -83,12 +87,16 @@ final class Heartbeats {
         return least;
     }
 
+    private static int probes(int streamId) {
+        return streamId == TrafficClass.CONTROL.streamId() ? CONTROL_PROBES : PROBES;
+    }
+
     private Stream stream(int streamId, int sessionId, long nowNanos) {
         Stream stream = streams.get(streamId);
         if (stream == null || stream.sessionId != sessionId) {
             stream = new Stream();
             stream.sessionId = sessionId;
-            stream.probesLeft = PROBES;
+            stream.probesLeft = probes(streamId);
             stream.silentFromNanos = nowNanos;
             streams.put(streamId, stream);
         }

@@ -1,8 +1,10 @@
 package io.annulus.transport.aeron;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.transport.TrafficClass;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -36,6 +38,17 @@ class HeartbeatsTest {
     void anIdleStreamSendsItsProbesAndThenOneHeartbeatPerSecond() {
         assertEquals(List.of(1, 2, 3, 13, 23), sentUntil(30, 30));
         assertEquals(Long.MAX_VALUE, heartbeats.nanosToNext(30 * STEP));
+    }
+
+    @Test
+    void theControlStreamSendsOneProbe() {
+        int control = TrafficClass.CONTROL.streamId();
+        heartbeats.onActivity(control, SESSION, 0);
+        heartbeats.onStatusMessage(control, SESSION, 0);
+
+        assertTrue(heartbeats.admit(control, SESSION, STEP));
+        assertEquals(Long.MAX_VALUE, heartbeats.nanosToNext(STEP));
+        assertFalse(heartbeats.admit(control, SESSION, 2 * STEP));
     }
 
     @Test
