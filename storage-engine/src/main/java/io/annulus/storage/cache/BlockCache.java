@@ -1,16 +1,21 @@
 package io.annulus.storage.cache;
 
+import java.util.function.Consumer;
+
 /**
- * Blocks and records that were read from files, within a bound of bytes. A file holds a slot for each of its own, so that a hit
- * costs two reads of it and no lock; what stays is decided by the {@link CacheShard} that it belongs to.
+ * Blocks and records that were read from files, within a bound of bytes. A hit takes no lock. Each entry belongs to a
+ * {@link CacheShard}, which decides what stays.
  *
- * <p>Contents are copied into arrays that are used again and again: what a lookup finds counts only if the slot still leads to the
- * same place afterwards, as with a sequence lock (Boehm, "Can Seqlocks Get Along With Programming Language Memory Models?",
+ * <p>Contents are copied into arrays that are used again and again: what a lookup finds counts only if the entry is still
+ * current afterwards, as with a sequence lock (Boehm, "Can Seqlocks Get Along With Programming Language Memory Models?",
  * MSPC 2012).
  */
 public final class BlockCache {
 
     private static final int MOST_SHARDS = 8;
+
+    /** Leaves the top three bits of a hash. */
+    private static final int SHARD_SHIFT = 61;
 
     private final CacheShard[] shards;
     private final Tally hits = new Tally();
@@ -47,13 +52,19 @@ public final class BlockCache {
     }
 
     /** Slots of a file for so many contents, which are numbered from 0 on. */
-    public <T extends Content<T>> Slots<T> slots(long file, int count) {
-        return new ArraySlots<>(this, file, count);
+    public <T extends Content<T>> Slots<T> slots(long file, Class<T> type, int count) {
+        return new Slots<>(this, file, type, count);
     }
 
     /** Slots of a file for contents under any numbers. */
-    public <T extends Content<T>> Slots<T> slots(long file) {
-        return new MapSlots<>(this, file);
+    public <T extends Content<T>> Slots<T> slots(long file, Class<T> type) {
+        return new Slots<>(this, file, type, Slots.ANY_KEYS);
+    }
+
+    void forEach(Consumer<Cached<?>> visitor) {
+        for (CacheShard shard : shards) {
+            shard.forEach(visitor);
+        }
     }
 
     void hit() {
@@ -64,9 +75,7 @@ public final class BlockCache {
         misses.increment();
     }
 
-    CacheShard shard(long key) {
-        // Fibonacci hashing: neighbours go to different shards.
-        long hash = key * 0x9e3779b97f4a7c15L;
-        return shards[(int) (hash >>> 32) & shards.length - 1];
+    CacheShard shard(long hash) {
+        return shards[(int) (hash >>> SHARD_SHIFT) & shards.length - 1];
     }
 }

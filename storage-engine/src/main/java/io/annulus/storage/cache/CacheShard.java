@@ -4,6 +4,7 @@ import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
 /**
  * Decides which blocks stay: S3-FIFO (Yang et al., "FIFO queues are all you need for cache eviction", SOSP 2023). What is
@@ -12,8 +13,8 @@ import java.util.concurrent.locks.ReentrantLock;
  * are filled and emptied as a whole: queues that only ever take in at one end and give out at the other need no other memory
  * management.
  *
- * <p>Used by threads that read or delete files, under a lock held for moves in memory only. Readers take no lock: a
- * slot leads elsewhere before the bytes that it led to are overwritten.
+ * <p>Used by threads that read or delete files, under a lock held for moves in memory only. Readers take no lock: an
+ * entry is invalidated before its bytes are overwritten.
  */
 final class CacheShard {
 
@@ -48,6 +49,14 @@ final class CacheShard {
      */
     private static final int LARGE_BYTES = 16 << 10;
 
+    /** The slot table has one bucket for at most this much capacity, so that chains stay short. */
+    private static final int BYTES_PER_BUCKET = 2 << 10;
+
+    private static final int MIN_BUCKETS = 16;
+    private static final int MAX_BUCKETS = 1 << 26;
+
+    private final SlotTable entries;
+    private final GhostTable ghosts;
     private final ReentrantLock lock = new ReentrantLock();
     private final SlabQueue small = new SlabQueue();
     private final SlabQueue main = new SlabQueue();
@@ -60,7 +69,6 @@ final class CacheShard {
     private Slab spare;
 
     private int madeSlabs;
-    private int clock;
 
     /** Written under the lock, read by status. */
     private volatile long evictions;
@@ -73,6 +81,20 @@ final class CacheShard {
         slabBytes = (int) Math.min(wanted, capacity / LEAST_SLABS);
         mostSlabs = slabBytes == 0 ? 0 : Math.toIntExact(capacity / slabBytes);
         largestBytes = Math.min(slabBytes, Math.max(LEAST_SLAB_BYTES, slabBytes / LARGEST_PART));
+        int buckets = (int) Math.max(MIN_BUCKETS, Math.min(MAX_BUCKETS, capacity / BYTES_PER_BUCKET));
+        buckets = 2 * Integer.highestOneBit(buckets - 1);
+        entries = new SlotTable(buckets);
+        ghosts = new GhostTable(2 * buckets);
+    }
+
+    /** Returns the entry of a key, or null. Takes no lock. */
+    Cached<?> find(Slots<?> slots, long key, long hash) {
+        return entries.find(slots, key, hash);
+    }
+
+    /** Visits all entries. Takes no lock. */
+    void forEach(Consumer<Cached<?>> visitor) {
+        entries.forEach(visitor);
     }
 
     /** Takes a copy of something, unless it is there already, is too large, or another thread is at the shard. */
@@ -82,7 +104,7 @@ final class CacheShard {
             return;
         }
         try {
-            if (slots.at(key) == null) {
+            if (find(slots, key, slots.hash(key)) == null) {
                 add(slots, key, content);
             }
         } finally {
@@ -90,12 +112,12 @@ final class CacheShard {
         }
     }
 
-    <T extends Content<T>> void remove(Slots<T> slots, long key) {
+    void remove(Slots<?> slots, long key) {
         lock.lock();
         try {
-            Cached<T> cached = slots.at(key);
+            Cached<?> cached = find(slots, key, slots.hash(key));
             if (cached != null) {
-                cached.forget();
+                entries.remove(cached);
                 cached.slab().queue().drop(cached);
                 bytes = small.liveBytes() + main.liveBytes();
             }
@@ -114,22 +136,17 @@ final class CacheShard {
     }
 
     private <T extends Content<T>> void add(Slots<T> slots, long key, T content) {
-        int evicted = slots.evicted(key);
-        if (content.size() >= LARGE_BYTES && !isLately(evicted, (long) mostSlabs * slabBytes / content.size())) {
-            slots.evicted(key, tick());
+        long hash = slots.hash(key);
+        if (content.size() >= LARGE_BYTES && !ghosts.isRecent(hash, (long) mostSlabs * slabBytes / content.size())) {
+            ghosts.add(hash);
             return;
         }
-        SlabQueue queue = isLately(evicted, main.contents()) ? main : small;
+        SlabQueue queue = ghosts.isRecent(hash, main.contents()) ? main : small;
         if (!queue.hasRoom(content.size())) {
             queue.goOnIn(emptySlab());
         }
-        slots.set(key, queue.add(slots, key, content));
+        entries.add(queue.add(slots, key, content));
         bytes = small.liveBytes() + main.liveBytes();
-    }
-
-    private int tick() {
-        clock = Math.max(1, clock + 1);
-        return clock;
     }
 
     private Slab emptySlab() {
@@ -142,11 +159,6 @@ final class CacheShard {
             evictSlab(round < PATIENCE);
         }
         return free.remove();
-    }
-
-    /** The paper's ghost queue, kept as the time of each eviction: whether that of something is among the last so many. */
-    private boolean isLately(int evicted, long last) {
-        return evicted != 0 && clock - evicted < last;
     }
 
     private void evictSlab(boolean isPatient) {
@@ -180,15 +192,14 @@ final class CacheShard {
             main.goOnIn(spare == null ? new Slab(slabBytes) : spare);
             spare = null;
         }
-        cached.moveTo(main, uses);
+        entries.replace(cached, cached.copyTo(main, uses));
     }
 
     private void forget(Cached<?> cached, boolean mayComeBack) {
         if (mayComeBack) {
-            cached.forget(tick());
-        } else {
-            cached.forget();
+            ghosts.add(cached.hash());
         }
+        entries.remove(cached);
         evictions++;
     }
 }

@@ -10,6 +10,12 @@ final class Cached<T extends Content<T>> {
     private final Slab slab;
     private final T content;
 
+    /** The next entry in its bucket of the {@link SlotTable}. Written under the shard's lock, read by lookups. */
+    private volatile Cached<?> next;
+
+    /** Set under the shard's lock before the bytes can be overwritten, read by lookups after they have read the bytes. */
+    private volatile boolean isInvalid;
+
     /** Written by all readers without order: a use that is lost does no harm. */
     private byte uses;
 
@@ -20,27 +26,40 @@ final class Cached<T extends Content<T>> {
         this.content = content;
     }
 
-    /** Whether its slot leads here. */
+    boolean isOf(Slots<?> owner, long number) {
+        return key == number && slots == owner;
+    }
+
+    long key() {
+        return key;
+    }
+
+    long hash() {
+        return slots.hash(key);
+    }
+
+    Cached<?> next() {
+        return next;
+    }
+
+    void next(Cached<?> cached) {
+        next = cached;
+    }
+
+    /** Whether it has not been evicted, moved or dropped. */
     boolean isCurrent() {
-        return slots.at(key) == this;
+        return !isInvalid;
     }
 
-    /** Makes its slot lead nowhere. */
-    void forget() {
-        slots.remove(key);
+    void invalidate() {
+        isInvalid = true;
     }
 
-    /** Makes its slot lead nowhere, and takes note of when. */
-    void forget(int now) {
-        slots.evicted(key, now);
-        slots.remove(key);
-    }
-
-    /** Copies it to the end of a queue, which has room, and makes its slot lead there. */
-    void moveTo(SlabQueue queue, int usesLeft) {
+    /** Copies it to the end of a queue, which has room, and returns the copy. */
+    Cached<T> copyTo(SlabQueue queue, int usesLeft) {
         Cached<T> moved = queue.add(slots, key, content);
         moved.uses = (byte) usesLeft;
-        slots.set(key, moved);
+        return moved;
     }
 
     /** Where its bytes are. */
@@ -48,7 +67,7 @@ final class Cached<T extends Content<T>> {
         return slab;
     }
 
-    /** Good for as long as its slot leads here. */
+    /** Valid while the entry is current. */
     T content() {
         return content;
     }

@@ -5,19 +5,30 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Leads to what is cached of one file. Lookups are served to any thread; what fills or empties it runs on threads that read or
+ * The cached contents of one type of one file. The entries are in the hash tables of the cache, so a file needs no memory for
+ * contents that are not cached. Lookups are served to any thread; what fills or empties it runs on threads that read or
  * delete files.
  *
  * @param <T> what is cached
  */
-public abstract class Slots<T extends Content<T>> {
+public final class Slots<T extends Content<T>> {
+
+    /** In place of a count: keys may be any numbers. */
+    static final int ANY_KEYS = -1;
 
     private final BlockCache cache;
-    private final long file;
+    private final long seed;
+    private final Class<T> type;
+    private final int count;
 
-    Slots(BlockCache cache, long file) {
+    /** Whether anything was offered. Set by threads that read the file, read by the thread that releases it. */
+    private volatile boolean isUsed;
+
+    Slots(BlockCache cache, long file, Class<T> type, int count) {
         this.cache = cache;
-        this.file = file;
+        this.seed = mix(file * 31 + type.getName().hashCode());
+        this.type = type;
+        this.count = count;
     }
 
     /**
@@ -26,20 +37,18 @@ public abstract class Slots<T extends Content<T>> {
      * @param use has no effect but its result; it may be run again, on bytes that change under it, and what comes of that does not
      *     count
      */
-    public final <A> Optional<A> use(long key, Function<? super T, A> use) {
-        Cached<T> cached = at(key);
-        while (cached != null) {
+    public <A> Optional<A> use(long key, Function<? super T, A> use) {
+        for (Cached<?> cached = at(key); cached != null; cached = at(key)) {
             A result = null;
             RuntimeException failure = null;
             try {
-                result = use.apply(cached.content());
+                result = use.apply(type.cast(cached.content()));
             } catch (RuntimeException e) {
                 failure = e;
             }
-            // What was read of the bytes, before the slot.
+            // The bytes must be read before the entry is checked.
             VarHandle.acquireFence();
-            Cached<T> now = at(key);
-            if (now == cached) {
+            if (cached.isCurrent()) {
                 cached.touch();
                 cache.hit();
                 if (failure != null) {
@@ -47,47 +56,59 @@ public abstract class Slots<T extends Content<T>> {
                 }
                 return Optional.of(result);
             }
-            cached = now;
         }
         return Optional.empty();
     }
 
     /** Whether something is cached under a key; any thread. */
-    public final boolean has(long key) {
+    public boolean has(long key) {
         return at(key) != null;
     }
 
     /** Offers what was read for a lookup, to be copied; the caller holds the file. */
-    public final void put(long key, T content) {
+    public void put(long key, T content) {
         cache.miss();
-        shard(key).put(this, key, content);
+        if (!isUsed) {
+            isUsed = true;
+        }
+        cache.shard(hash(key)).put(this, key, content);
     }
 
     /** Drops all that is cached of the file, once nobody holds it. */
-    public abstract void clear();
-
-    /** Drops what is cached under a key. */
-    final void drop(long key) {
-        if (at(key) != null) {
-            shard(key).remove(this, key);
+    public void clear() {
+        if (!isUsed) {
+            return;
+        }
+        if (count == ANY_KEYS) {
+            cache.forEach(cached -> {
+                if (cached.isOf(this, cached.key())) {
+                    drop(cached.key());
+                }
+            });
+        }
+        for (int key = 0; key < count; key++) {
+            drop(key);
         }
     }
 
-    /** What a slot leads to, with what was written before it was set; else null. */
-    abstract Cached<T> at(long key);
+    long hash(long key) {
+        return mix(seed + key);
+    }
 
-    /** Makes a slot lead to what was written before; guarded by the key's shard, as are the following. */
-    abstract void set(long key, Cached<T> cached);
+    private void drop(long key) {
+        if (has(key)) {
+            cache.shard(hash(key)).remove(this, key);
+        }
+    }
 
-    /** Makes a slot lead nowhere. */
-    abstract void remove(long key);
+    private Cached<?> at(long key) {
+        long hash = hash(key);
+        return cache.shard(hash).find(this, key, hash);
+    }
 
-    /** When it was evicted, counted in evictions of its shard; 0 when it was not. */
-    abstract int evicted(long key);
-
-    abstract void evicted(long key, int now);
-
-    private CacheShard shard(long key) {
-        return cache.shard(file * 31 + key);
+    /** Fibonacci hashing, with the upper half folded into the lower half, which selects the bucket. */
+    private static long mix(long value) {
+        long product = value * 0x9e3779b97f4a7c15L;
+        return product ^ product >>> Integer.SIZE;
     }
 }

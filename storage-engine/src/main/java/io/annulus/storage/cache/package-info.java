@@ -1,5 +1,5 @@
 /**
- * The block cache: unpacked, checked blocks of sorted tables, and records of value files, within one bound of bytes
- * (docs/design/sstables.md). A file has a table of slots, which lead to what is cached of it.
+ * The block cache: decompressed and verified blocks of SSTables, and records of value files, within one limit of
+ * bytes (docs/design/sstables.md). Its memory depends on that limit and not on the size of the files.
  */
 package io.annulus.storage.cache;

@@ -68,7 +68,7 @@ public final class SSTable {
         this.codec = blocks.codec();
         this.file = file;
         this.index = parts.index;
-        this.cached = blocks.cache().slots(info.number(), index == null ? 0 : index.blocks());
+        this.cached = blocks.cache().slots(info.number(), Block.class, index == null ? 0 : index.blocks());
         this.filter = parts.filter;
         this.summary = parts.summary;
         this.values = blocks.values();

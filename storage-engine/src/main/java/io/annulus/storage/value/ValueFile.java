@@ -61,7 +61,7 @@ final class ValueFile {
      * @throws ScarceException when there is no file descriptor for it: that says nothing about the file
      */
     static ValueFile open(Directory directory, long number, BlockCache cache) throws ScarceException {
-        Slots<CachedRecord> cached = cache.slots(number);
+        Slots<CachedRecord> cached = cache.slots(number, CachedRecord.class);
         InputFile file = null;
         try {
             file = directory.open(fileName(number));

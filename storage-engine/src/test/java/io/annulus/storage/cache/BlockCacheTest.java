@@ -41,7 +41,7 @@ class BlockCacheTest {
 
     @Test
     void whatWasPutIsThere() {
-        Slots<Bytes> slots = cache.slots(1, 10);
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 10);
         assertFalse(slots.has(3));
         put(slots, 3, 1000);
         assertTrue(isThere(slots, 3, 1000));
@@ -51,7 +51,7 @@ class BlockCacheTest {
 
     @Test
     void whatIsPutIsCopied() {
-        Slots<Bytes> slots = cache.slots(1, 1);
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 1);
         byte[] bytes = bytes(0, 1000);
         slots.put(0, new Bytes(bytes, 0, 1000));
         Arrays.fill(bytes, (byte) 7);
@@ -60,7 +60,7 @@ class BlockCacheTest {
 
     @Test
     void numbersOfAMapMayBeAny() {
-        Slots<Bytes> slots = cache.slots(-1);
+        Slots<Bytes> slots = cache.slots(-1, Bytes.class);
         for (long key : new long[] {0, -1, Long.MAX_VALUE, Long.MIN_VALUE}) {
             assertFalse(slots.has(key));
             slots.put(key, new Bytes(bytes(7, 500), 0, 500));
@@ -75,18 +75,20 @@ class BlockCacheTest {
     }
 
     @Test
-    void whatWasReadOnceIsForgottenInTheEnd() {
-        BlockCache large = new BlockCache(4 << 20);
-        MapSlots<Bytes> slots = new MapSlots<>(large, 1);
-        for (int i = 0; i < 100_000; i++) {
-            put(slots, i, 20_000);
+    void aFileNeedsNoMemoryForBlocksThatAreNotCached() {
+        List<Slots<Bytes>> files = new ArrayList<>();
+        for (int file = 0; file < 100; file++) {
+            files.add(cache.slots(file, Bytes.class, Integer.MAX_VALUE));
+            put(files.get(file), Integer.MAX_VALUE - 1, 100 + file);
         }
-        assertTrue(slots.remembered() <= 17_000, slots.remembered() + " evictions are remembered");
+        for (int file = 0; file < 100; file++) {
+            assertTrue(isThere(files.get(file), Integer.MAX_VALUE - 1, 100 + file));
+        }
     }
 
     @Test
     void aFailureOfWhatUsesIsThatOfTheCaller() {
-        Slots<Bytes> slots = cache.slots(1, 1);
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 1);
         put(slots, 0, 100);
         IllegalStateException failure = new IllegalStateException("of the test");
         assertSame(
@@ -100,7 +102,7 @@ class BlockCacheTest {
 
     @Test
     void bytesStayWithinTheBound() {
-        Slots<Bytes> slots = cache.slots(1, 4000);
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 4000);
         for (int i = 0; i < 4000; i++) {
             put(slots, i, 500 + i % 700);
             assertTrue(cache.figures().bytes() <= BOUND);
@@ -112,13 +114,13 @@ class BlockCacheTest {
 
     @Test
     void aReadOfEverythingOnceDrivesNoWantedBlockOut() {
-        Slots<Bytes> wanted = cache.slots(1, 20);
+        Slots<Bytes> wanted = cache.slots(1, Bytes.class, 20);
         for (int i = 0; i < 20; i++) {
             put(wanted, i, 1000);
             isThere(wanted, i, 1000);
             isThere(wanted, i, 1000);
         }
-        Slots<Bytes> once = cache.slots(2, 10_000);
+        Slots<Bytes> once = cache.slots(2, Bytes.class, 10_000);
         for (int i = 0; i < 10_000; i++) {
             put(once, i, 1000);
         }
@@ -129,7 +131,7 @@ class BlockCacheTest {
 
     @Test
     void aBlockThatComesBackSoonStays() {
-        Slots<Bytes> slots = cache.slots(1, 2000);
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 2000);
         for (int i = 0; i < 300; i++) {
             put(slots, i, 1000);
             isThere(slots, i, 1000);
@@ -149,7 +151,7 @@ class BlockCacheTest {
 
     @Test
     void blocksThatAreAllInUseStillGiveWay() {
-        Slots<Bytes> slots = cache.slots(1, 1000);
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 1000);
         for (int round = 0; round < 3; round++) {
             for (int i = 0; i < 1000; i++) {
                 put(slots, i, 1000);
@@ -165,7 +167,7 @@ class BlockCacheTest {
     @Test
     void whatIsLargeIsKeptWhenItIsReadAgain() {
         BlockCache large = new BlockCache(64 << 20);
-        Slots<Bytes> slots = large.slots(1);
+        Slots<Bytes> slots = large.slots(1, Bytes.class);
         put(slots, 7, 100_000);
         assertFalse(slots.has(7));
         put(slots, 7, 100_000);
@@ -180,8 +182,8 @@ class BlockCacheTest {
 
     @Test
     void aClearedTableHoldsNothing() {
-        Slots<Bytes> mine = cache.slots(1, 10);
-        Slots<Bytes> other = cache.slots(2, 10);
+        Slots<Bytes> mine = cache.slots(1, Bytes.class, 10);
+        Slots<Bytes> other = cache.slots(2, Bytes.class, 10);
         for (int i = 0; i < 10; i++) {
             put(mine, i, 100);
             put(other, i, 100);
@@ -198,7 +200,7 @@ class BlockCacheTest {
     @Test
     void whatDeletedTablesLeaveIsUsedAgain() {
         for (int table = 0; table < 20; table++) {
-            Slots<Bytes> slots = cache.slots(table, 300);
+            Slots<Bytes> slots = cache.slots(table, Bytes.class, 300);
             for (int i = 0; i < 300; i++) {
                 put(slots, i, 1000);
                 isThere(slots, i, 1000);
@@ -211,10 +213,10 @@ class BlockCacheTest {
 
     @Test
     void whatIsLargeOrUnwantedIsNotKept() {
-        Slots<Bytes> slots = cache.slots(1, 1);
+        Slots<Bytes> slots = cache.slots(1, Bytes.class, 1);
         put(slots, 0, BOUND / 8);
         assertFalse(slots.has(0));
-        Slots<Bytes> none = new BlockCache(0).slots(1, 1);
+        Slots<Bytes> none = new BlockCache(0).slots(1, Bytes.class, 1);
         put(none, 0, 10);
         assertFalse(none.has(0));
     }
@@ -222,7 +224,7 @@ class BlockCacheTest {
     @Test
     void threadsKeepTheBoundAndGetTheirBlocks() throws Exception {
         BlockCache large = new BlockCache(1 << 20);
-        Slots<Bytes> slots = large.slots(1, 1000);
+        Slots<Bytes> slots = large.slots(1, Bytes.class, 1000);
         Random seeds = Seed.random("BlockCacheTest");
         ExecutorService threads = Executors.newFixedThreadPool(4);
         List<Future<Integer>> ends = new ArrayList<>();
