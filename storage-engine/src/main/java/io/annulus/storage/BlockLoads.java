@@ -5,6 +5,8 @@ import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.sstable.Answer;
 import io.annulus.storage.sstable.Block;
+import io.annulus.storage.sstable.BlockRef;
+import io.annulus.storage.sstable.IndexPage;
 import io.annulus.storage.sstable.SSTable;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -14,9 +16,10 @@ import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
- * Blocks that are being read for lookups: each by one read thread, however many lookups wait for it. Owned by the loop; what it
+ * Blocks and index pages that are being read for lookups: each by one read thread, however many lookups wait for it. Owned by the loop; what it
  * keeps is bounded by the lookups that {@link Reads} admits.
  */
 final class BlockLoads {
@@ -26,24 +29,23 @@ final class BlockLoads {
 
     private final EventLoop loop;
     private final Executor threads;
-    private final Map<Place, List<Consumer<Loaded>>> waiting = new HashMap<>();
+    private final Loads<IndexPage> pages = new Loads<>();
+    private final Loads<Block> blocks = new Loads<>();
 
-    private record Place(long file, int block) {}
+    private record Place(long file, int number) {}
 
     /**
-     * What became of a load: a block, a failure, or neither when the table was deleted before.
+     * What became of a load: a block or index page, a failure, or neither when the table was deleted before.
      *
-     * @param block the block
+     * @param content the block or page
      * @param failure why there is none
      */
-    record Loaded(Optional<Block> block, Optional<Throwable> failure) {
+    record Loaded<T>(Optional<T> content, Optional<Throwable> failure) {
 
-        private static final Loaded GONE = new Loaded(Optional.empty(), Optional.empty());
-
-        /** The block; what failed is thrown. */
-        Block blockOrFailure() {
+        /** The content; what failed is thrown. */
+        T contentOrFailure() {
             if (failure.isEmpty()) {
-                return block.orElseThrow();
+                return content.orElseThrow();
             }
             if (failure.get() instanceof RuntimeException exception) {
                 throw exception;
@@ -52,11 +54,11 @@ final class BlockLoads {
         }
 
         boolean isGone() {
-            return block.isEmpty() && failure.isEmpty();
+            return content.isEmpty() && failure.isEmpty();
         }
 
-        private static Loaded failed(Throwable failure) {
-            return new Loaded(Optional.empty(), Optional.of(failure));
+        private static <T> Loaded<T> failed(Throwable failure) {
+            return new Loaded<>(Optional.empty(), Optional.of(failure));
         }
     }
 
@@ -66,18 +68,18 @@ final class BlockLoads {
     }
 
     /**
-     * Searches a block on the calling thread if it is in the block cache or the page cache; any thread.
+     * Searches for a key on the calling thread if its index page and block are in memory or in the page cache; any thread.
      *
-     * @throws io.annulus.api.storage.CorruptDataException when the block is corrupt
+     * @throws io.annulus.api.storage.CorruptDataException when the page or the block is corrupt
      */
-    Answer findWithoutWaiting(SSTable table, int block, EntryKey key) {
-        Answer cached = table.cached(block, key);
+    Answer findWithoutWaiting(SSTable table, EntryKey key) {
+        Answer cached = table.cached(key);
         // A read by an interrupted thread would close the file for all readers.
         if (!cached.isMissing() || Thread.currentThread().isInterrupted() || !table.retain()) {
             return cached;
         }
         try {
-            return table.isResident(block, MOST_RESIDENT_BYTES) ? table.load(block, key) : Answer.MISSING;
+            return table.resident(key, MOST_RESIDENT_BYTES);
         } catch (OutOfMemoryError e) {
             // A read thread tries again. There the error fails one read, while here it would stop the event loop.
             return Answer.MISSING;
@@ -89,51 +91,77 @@ final class BlockLoads {
         }
     }
 
-    /** Gives the waiter the block on the loop, at times before it returns. */
-    void load(SSTable table, int block, Consumer<Loaded> waiter) {
-        Place place = new Place(table.info().number(), block);
-        List<Consumer<Loaded>> others = waiting.get(place);
-        if (others != null) {
-            others.add(waiter);
+    /** Gives the waiter the block of a key on the loop, at times before it returns. Loads the index page first if necessary. */
+    void load(SSTable table, EntryKey key, Consumer<Loaded<Block>> waiter) {
+        Optional<BlockRef> block = table.blockOf(key);
+        if (block.isPresent()) {
+            load(table, block.get(), waiter);
             return;
         }
-        if (!table.retain()) {
-            waiter.accept(Loaded.GONE);
-            return;
-        }
-        waiting.put(place, new ArrayList<>(List.of(waiter)));
-        try {
-            threads.execute(() -> read(table, block, place));
-        } catch (RejectedExecutionException e) {
-            table.release();
-            deliver(place, Loaded.failed(new StorageFullException("storage is closed", e)));
-        }
+        int number = table.pageOf(key);
+        pages.load(table, number, () -> table.loadPage(number), page -> {
+            if (page.content.isPresent()) {
+                load(table, page.content.get().find(key), waiter);
+            } else {
+                waiter.accept(new Loaded<>(Optional.empty(), page.failure));
+            }
+        });
     }
 
-    /** Read thread. */
-    private void read(SSTable table, int block, Place place) {
-        try {
-            Loaded loaded = outcome(table, block);
-            loop.execute(() -> deliver(place, loaded));
-        } finally {
-            table.release();
-        }
+    private void load(SSTable table, BlockRef block, Consumer<Loaded<Block>> waiter) {
+        blocks.load(table, block.number(), () -> table.load(block), waiter);
     }
 
-    private static Loaded outcome(SSTable table, int block) {
-        try {
-            return new Loaded(Optional.of(table.load(block)), Optional.empty());
-        } catch (Throwable e) {
-            return Loaded.failed(e);
-        }
-    }
+    /** The running loads of one type of content. */
+    private final class Loads<T> {
 
-    /** The others as tasks of their own: one that throws keeps no other from its end. */
-    private void deliver(Place place, Loaded loaded) {
-        List<Consumer<Loaded>> waiters = waiting.remove(place);
-        for (Consumer<Loaded> other : waiters.subList(1, waiters.size())) {
-            loop.execute(() -> other.accept(loaded));
+        private final Map<Place, List<Consumer<Loaded<T>>>> waiting = new HashMap<>();
+
+        void load(SSTable table, int number, Supplier<T> reader, Consumer<Loaded<T>> waiter) {
+            Place place = new Place(table.info().number(), number);
+            List<Consumer<Loaded<T>>> others = waiting.get(place);
+            if (others != null) {
+                others.add(waiter);
+                return;
+            }
+            if (!table.retain()) {
+                waiter.accept(new Loaded<>(Optional.empty(), Optional.empty()));
+                return;
+            }
+            waiting.put(place, new ArrayList<>(List.of(waiter)));
+            try {
+                threads.execute(() -> read(table, reader, place));
+            } catch (RejectedExecutionException e) {
+                table.release();
+                deliver(place, Loaded.failed(new StorageFullException("storage is closed", e)));
+            }
         }
-        waiters.get(0).accept(loaded);
+
+        /** Read thread. */
+        private void read(SSTable table, Supplier<T> reader, Place place) {
+            try {
+                Loaded<T> loaded = outcome(reader);
+                loop.execute(() -> deliver(place, loaded));
+            } finally {
+                table.release();
+            }
+        }
+
+        private Loaded<T> outcome(Supplier<T> reader) {
+            try {
+                return new Loaded<>(Optional.of(reader.get()), Optional.empty());
+            } catch (Throwable e) {
+                return Loaded.failed(e);
+            }
+        }
+
+        /** The others as tasks of their own: one that throws keeps no other from its end. */
+        private void deliver(Place place, Loaded<T> loaded) {
+            List<Consumer<Loaded<T>>> waiters = waiting.remove(place);
+            for (Consumer<Loaded<T>> other : waiters.subList(1, waiters.size())) {
+                loop.execute(() -> other.accept(loaded));
+            }
+            waiters.get(0).accept(loaded);
+        }
     }
 }

@@ -5,6 +5,7 @@ import io.annulus.api.version.RecordJoin;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.quarantine.Healed;
 import io.annulus.storage.sstable.Answer;
+import io.annulus.storage.sstable.Block;
 import io.annulus.storage.sstable.SSTable;
 import java.util.Map;
 import java.util.Optional;
@@ -29,10 +30,10 @@ final class Lookup {
     /** By run: what its block says, null when the walk did not come there, or it is missing. */
     private final Answer[] answers;
 
-    /** Numbers of the blocks that were missing, by run. */
-    private final Map<Integer, Integer> missing = new TreeMap<>();
+    /** The tables whose block or index page was missing, by run. */
+    private final Map<Integer, SSTable> missing = new TreeMap<>();
 
-    private final Map<Integer, BlockLoads.Loaded> loaded = new TreeMap<>();
+    private final Map<Integer, BlockLoads.Loaded<Block>> loaded = new TreeMap<>();
     private Optional<Versions> versions = Optional.empty();
     private Optional<byte[]> cachedLarge = Optional.empty();
     private Optional<RuntimeException> failure = Optional.empty();
@@ -94,7 +95,7 @@ final class Lookup {
      * then, it has to be made anew: a table was deleted, or one that its filter had left out was found damaged.
      */
     void requestMissing(Runnable whenLoaded) {
-        missing.forEach((run, number) -> loads.load(view.sstables().get(run), number, result -> {
+        missing.forEach((run, table) -> loads.load(table, place, result -> {
             isStale |= result.isGone();
             loaded.put(run, result);
             if (loaded.size() == missing.size()) {
@@ -121,15 +122,15 @@ final class Lookup {
         }
     }
 
-    private Answer find(int run, SSTable table, int number, EntryKey place) {
-        BlockLoads.Loaded came = loaded.get(run);
+    private Answer find(int run, SSTable table, EntryKey place) {
+        BlockLoads.Loaded<Block> came = loaded.get(run);
         if (came != null) {
-            return Answer.of(came.blockOrFailure().find(place));
+            return Answer.of(came.contentOrFailure().find(place));
         }
         if (answers[run] == null) {
-            Answer cached = loads.findWithoutWaiting(table, number, place);
+            Answer cached = loads.findWithoutWaiting(table, place);
             if (cached.isMissing()) {
-                missing.put(run, number);
+                missing.put(run, table);
                 return cached;
             }
             answers[run] = cached;

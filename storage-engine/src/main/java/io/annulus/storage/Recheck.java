@@ -32,9 +32,12 @@ record Recheck(LsmTable table, Quarantine quarantine) implements Runnable {
 
     private void recheck(SSTable sstable, DamagedRange kept) {
         try {
-            // A table that cannot be opened as a whole was found damaged again by now.
+            // A table that cannot be opened was found corrupt again by now. Any other part that covers the whole table
+            // holds its first token.
             boolean isWhole = kept.range().equals(sstable.range());
-            if (isWhole ? sstable.damage().isEmpty() : isSound(table.join(), sstable, kept.range())) {
+            TokenRange range =
+                    isWhole ? new TokenRange(kept.range().from(), kept.range().from()) : kept.range();
+            if ((!isWhole || sstable.damage().isEmpty()) && isSound(table.join(), sstable, range)) {
                 quarantine.forget(kept);
             }
         } finally {

@@ -24,7 +24,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Estimates what merges of one table's sorted tables leave out. Tokens that begin blocks of an older table are looked up in the
- * filters of newer ones: both are in memory, so that no file is read, and what was found of two tables holds as long as they are
+ * filters of newer ones, which reads no data block, and what was found of two tables holds as long as they are
  * there. How much has expired is seen from a few blocks that are read. Owned by the store thread.
  */
 final class ReclaimSamples {

@@ -21,7 +21,7 @@ import java.util.Optional;
 final class Versions {
 
     /** Searches only the block cache; any thread. */
-    static final Blocks CACHED_BLOCKS = (run, table, number, place) -> table.cached(number, place);
+    static final Blocks CACHED_BLOCKS = (run, table, place) -> table.cached(place);
 
     private final EntryKey place;
     private Optional<StoredEntry> newest = Optional.empty();
@@ -56,7 +56,7 @@ final class Versions {
          * @param run which sorted table of the view
          * @throws io.annulus.api.storage.CorruptDataException when the block is damaged
          */
-        Answer find(int run, SSTable table, int number, EntryKey place);
+        Answer find(int run, SSTable table, EntryKey place);
     }
 
     /**
@@ -115,7 +115,7 @@ final class Versions {
         for (int run = 0; run < runs; run++) {
             SSTable table = view.sstables().get(run);
             if (isCandidate(table, healed, place)) {
-                blocks.find(run, table, table.blockOf(place), place).entry().ifPresent(entry -> blame(table, entry));
+                blocks.find(run, table, place).entry().ifPresent(entry -> blame(table, entry));
             }
         }
     }
@@ -212,7 +212,7 @@ final class Versions {
 
     private void look(int run, SSTable table, Blocks blocks) {
         asked++;
-        Answer answer = blocks.find(run, table, table.blockOf(place), place);
+        Answer answer = blocks.find(run, table, place);
         if (answer.isMissing()) {
             isComplete = false;
         } else {

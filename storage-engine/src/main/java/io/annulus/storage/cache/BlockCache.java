@@ -1,5 +1,6 @@
 package io.annulus.storage.cache;
 
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 
 /**
@@ -17,7 +18,14 @@ public final class BlockCache {
     /** Leaves the top three bits of a hash. */
     private static final int SHARD_SHIFT = 61;
 
+    /** Pinned index pages may take this fraction of the capacity in addition to it. */
+    private static final int PINNED_PART = 8;
+
     private final CacheShard[] shards;
+
+    /** Lowered by threads that read index pages, raised by threads that release tables. */
+    private final AtomicLong pinnableBytes;
+
     private final Tally hits = new Tally();
     private final Tally misses = new Tally();
 
@@ -34,6 +42,7 @@ public final class BlockCache {
     /** An empty cache; 0 bytes keep nothing. */
     public BlockCache(long bytes) {
         int count = Integer.highestOneBit((int) Math.max(1, Math.min(MOST_SHARDS, bytes / CacheShard.WANTED_BYTES)));
+        pinnableBytes = new AtomicLong(bytes / PINNED_PART);
         shards = new CacheShard[count];
         for (int i = 0; i < count; i++) {
             shards[i] = new CacheShard(bytes / count);
@@ -53,12 +62,32 @@ public final class BlockCache {
 
     /** Slots of a file for so many contents, which are numbered from 0 on. */
     public <T extends Content<T>> Slots<T> slots(long file, Class<T> type, int count) {
-        return new Slots<>(this, file, type, count);
+        return new Slots<>(this, file, type, count, true);
     }
 
     /** Slots of a file for contents under any numbers. */
     public <T extends Content<T>> Slots<T> slots(long file, Class<T> type) {
-        return new Slots<>(this, file, type, Slots.ANY_KEYS);
+        return new Slots<>(this, file, type, Slots.ANY_KEYS, true);
+    }
+
+    /** Slots for the index pages of a file, numbered from 0. They do not count as hits or misses. */
+    public <T extends Content<T>> Slots<T> indexSlots(long file, Class<T> type, int count) {
+        return new Slots<>(this, file, type, count, false);
+    }
+
+    /** Takes bytes from the allowance for index pages that are kept outside the cache; false if too few are left. Any thread. */
+    public boolean tryPin(long bytes) {
+        for (long left = pinnableBytes.get(); left >= bytes; left = pinnableBytes.get()) {
+            if (pinnableBytes.compareAndSet(left, left - bytes)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Returns bytes to that allowance. */
+    public void unpin(long bytes) {
+        pinnableBytes.addAndGet(bytes);
     }
 
     void forEach(Consumer<Cached<?>> visitor) {

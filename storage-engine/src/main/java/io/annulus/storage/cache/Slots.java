@@ -20,15 +20,17 @@ public final class Slots<T extends Content<T>> {
     private final long seed;
     private final Class<T> type;
     private final int count;
+    private final boolean isCounted;
 
     /** Whether anything was offered. Set by threads that read the file, read by the thread that releases it. */
     private volatile boolean isUsed;
 
-    Slots(BlockCache cache, long file, Class<T> type, int count) {
+    Slots(BlockCache cache, long file, Class<T> type, int count, boolean isCounted) {
         this.cache = cache;
         this.seed = mix(file * 31 + type.getName().hashCode());
         this.type = type;
         this.count = count;
+        this.isCounted = isCounted;
     }
 
     /**
@@ -50,7 +52,9 @@ public final class Slots<T extends Content<T>> {
             VarHandle.acquireFence();
             if (cached.isCurrent()) {
                 cached.touch();
-                cache.hit();
+                if (isCounted) {
+                    cache.hit();
+                }
                 if (failure != null) {
                     throw failure;
                 }
@@ -67,7 +71,9 @@ public final class Slots<T extends Content<T>> {
 
     /** Offers what was read for a lookup, to be copied; the caller holds the file. */
     public void put(long key, T content) {
-        cache.miss();
+        if (isCounted) {
+            cache.miss();
+        }
         if (!isUsed) {
             isUsed = true;
         }

@@ -15,11 +15,9 @@ import io.annulus.storage.quarantine.Healed;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.quarantine.TokenRanges;
 import io.annulus.storage.value.ValueFiles;
-import io.annulus.storage.value.ValueUse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -29,19 +27,22 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A sorted table that is being read; any thread that has retained it. What is damaged still stands for its range of tokens:
- * every lookup there fails, since absent means absent. That is a block's range, and all of the table's when its index cannot
- * be read.
+ * every lookup there fails, since absent means absent. That is the range of a block or an index page, and all of the table's
+ * when it cannot be opened.
  */
 public final class SSTable {
 
     /** Ends the names of files that were set aside because they are damaged. */
     public static final String DAMAGED_SUFFIX = ".damaged";
 
+    /** The heap of a {@link io.annulus.storage.value.ValueUse} and the reference to it. */
+    private static final long VALUE_USE_BYTES = 44;
+
     private final Directory directory;
     private final SSTableInfo info;
     private final BlockCodec codec;
     private final InputFile file;
-    private final BlockIndex index;
+    private final PagedIndex index;
     private final TokenFilter filter;
     private final Summary summary;
     private final Slots<Block> cached;
@@ -62,25 +63,19 @@ public final class SSTable {
     /** Set by the owner before it releases the table, read by whoever releases it last. */
     private volatile boolean obsolete;
 
-    private SSTable(Directory directory, SSTableInfo info, BlockStore blocks, InputFile file, Parts parts) {
+    /** The parts are null if they cannot be read. */
+    private SSTable(Directory directory, SSTableInfo info, BlockStore blocks, InputFile file, TableParts parts) {
         this.directory = directory;
         this.info = info;
         this.codec = blocks.codec();
         this.file = file;
-        this.index = parts.index;
-        this.cached = blocks.cache().slots(info.number(), Block.class, index == null ? 0 : index.blocks());
-        this.filter = parts.filter;
-        this.summary = parts.summary;
+        this.index = parts == null ? null : new PagedIndex(parts, blocks.cache(), info.number(), this::readPage);
+        this.cached = blocks.cache().slots(info.number(), Block.class, blocks());
+        this.filter = parts == null ? null : parts.filter();
+        this.summary = parts == null ? Summary.UNKNOWN : parts.summary();
         this.values = blocks.values();
         this.sink = blocks.damages();
-        if (parts.damage != null) {
-            note(new Damage(range(), parts.damage));
-        }
-        // Which tokens lie there is not known without reading the table.
-        values.damage(info.values()).ifPresent(damage -> note(new Damage(range(), damage)));
     }
-
-    private record Parts(BlockIndex index, TokenFilter filter, Summary summary, CorruptDataException damage) {}
 
     /**
      * Opens a table that the manifest names; when it is damaged, {@link #damage} says how.
@@ -90,21 +85,23 @@ public final class SSTable {
     public static SSTable open(Directory directory, SSTableInfo info, BlockStore blocks) throws ScarceException {
         blocks.values().retain(info.values());
         InputFile file = null;
-        Parts parts;
+        SSTable table;
         try {
             file = directory.open(info.fileName());
-            parts = readParts(file, info);
+            table = new SSTable(directory, info, blocks, file, TableParts.read(file, info));
         } catch (ScarceException e) {
             blocks.values().release(info.values(), false);
             throw e;
         } catch (IOException | RuntimeException e) {
-            parts = new Parts(
-                    null,
-                    null,
-                    Summary.UNKNOWN,
-                    damaged(directory, info, new TokenRange(info.first(), info.last()), 0, e));
+            table = new SSTable(directory, info, blocks, file, null);
+            table.found(table.range(), 0, e);
         }
-        return new SSTable(directory, info, blocks, file, parts);
+        // Which tokens lie there is not known without reading the table.
+        Optional<CorruptDataException> ofValues = blocks.values().damage(info.values());
+        if (ofValues.isPresent()) {
+            table.note(new Damage(table.range(), ofValues.get()));
+        }
+        return table;
     }
 
     /** What the manifest knows of it. */
@@ -154,9 +151,10 @@ public final class SSTable {
     /** Takes note that the record of an entry does not match its own checksum, though its block does. */
     public CorruptDataException rejected(EntryKey place, Exception cause) {
         Token token = place.token();
+        Optional<BlockRef> block = index == null ? Optional.empty() : index.find(place);
         return found(
                 new TokenRange(token, token),
-                index == null ? 0 : index.part(index.blockOf(place)).offset(),
+                block.map(it -> it.part().offset()).orElse(0L),
                 cause);
     }
 
@@ -172,17 +170,60 @@ public final class SSTable {
     }
 
     /**
-     * Number of the block that holds a key if any does; never blocks.
+     * Searches for a key if its index page and its block are in memory. Never blocks, and needs no hold on the table.
      *
-     * @throws CorruptDataException when the table's index is damaged
+     * @throws CorruptDataException when the table could not be opened
      */
-    public int blockOf(EntryKey place) {
-        return indexOrDamage().blockOf(place);
+    public Answer cached(EntryKey place) {
+        int number = indexOrDamage().blockOf(place);
+        return number == PagedIndex.UNKNOWN ? Answer.MISSING : cached(number, place);
     }
 
-    /** What a block says of a key, if it is in the cache; never blocks, and needs no hold on the table. */
-    public Answer cached(int number, EntryKey place) {
+    private Answer cached(int number, EntryKey place) {
         return cached.use(number, block -> Answer.of(block.find(place))).orElse(Answer.MISSING);
+    }
+
+    /**
+     * Searches for a key if its index page and its block are in memory, or are in the page cache and no larger than the limit. Does
+     * not wait for the disk. The caller holds the table.
+     *
+     * @throws CorruptDataException when the page or the block is corrupt
+     */
+    public Answer resident(EntryKey place, int limitBytes) {
+        Optional<BlockRef> block = blockOf(place);
+        if (block.isEmpty()) {
+            int page = pageOf(place);
+            if (!isResident(index.top().part(page), limitBytes)) {
+                return Answer.MISSING;
+            }
+            block = Optional.of(index.load(page).find(place));
+            Answer answer = cached(block.get().number(), place);
+            if (!answer.isMissing()) {
+                return answer;
+            }
+        }
+        return isResident(block.get().part(), limitBytes)
+                ? Answer.of(blockForCache(block.get()).find(place))
+                : Answer.MISSING;
+    }
+
+    private boolean isResident(Footer.Part part, int limitBytes) {
+        return part.length() <= limitBytes && file.isResident(part.offset(), part.length());
+    }
+
+    /** The only block that can hold a key; empty if its index page is not in memory. Never blocks. */
+    public Optional<BlockRef> blockOf(EntryKey place) {
+        return indexOrDamage().find(place);
+    }
+
+    /** The number of the index page that covers a key. Never blocks. */
+    public int pageOf(EntryKey place) {
+        return indexOrDamage().top().pageOf(place);
+    }
+
+    /** Reads and verifies an index page for a lookup, and keeps it in memory if there is room. Fails like {@link #load}. */
+    public IndexPage loadPage(int number) {
+        return index.load(number);
     }
 
     /**
@@ -190,36 +231,20 @@ public final class SSTable {
      *
      * @throws CorruptDataException when the block is damaged
      */
-    public Block load(int number) {
-        Block block = blockForCache(number).kept();
+    public Block load(BlockRef ref) {
+        Block block = blockForCache(ref).kept();
         file.trackResidency();
         return block;
     }
 
-    /** As {@link #load}, for one key. */
-    public Answer load(int number, EntryKey place) {
-        return Answer.of(blockForCache(number).find(place));
-    }
-
-    /** Whether a block has at most that many bytes on disk and is in the page cache. Does not block; the caller holds the table. */
-    public boolean isResident(int number, int limitBytes) {
-        Footer.Part part = index.part(number);
-        return part.length() <= limitBytes && file.isResident(part.offset(), part.length());
-    }
-
     /** How many blocks it has; 0 when its index is damaged. */
     public int blocks() {
-        return index == null ? 0 : index.blocks();
+        return index == null ? 0 : index.top().blocks();
     }
 
-    /** Tokens that begin blocks, at most so many, in order and evenly spread over the blocks; never blocks. */
+    /** Tokens that begin blocks, at most so many, in order and evenly spread over the blocks. May read that many index pages. */
     public List<Token> sample(int most) {
-        int size = Math.min(most, blocks());
-        List<Token> tokens = new ArrayList<>(size);
-        for (long i = 0; i < size; i++) {
-            tokens.add(index.firstToken((int) (i * blocks() / size)));
-        }
-        return tokens;
+        return index == null ? List.of() : index.sample(Math.min(most, blocks()));
     }
 
     /** Walks all entries from a place on. Reads the file as it goes. */
@@ -246,9 +271,10 @@ public final class SSTable {
                 sink.kept(info.table()).hiddenIn(info.lastSequence()));
     }
 
-    /** Bytes in memory of its index and filter; 0 when they cannot be read. */
+    /** The heap that its index, its filter and its list of value files use outside the block cache. */
     public long indexBytes() {
-        return index == null ? 0 : index.bytes() + filter.bytes();
+        return (index == null ? 0 : index.bytes() + filter.bytes())
+                + VALUE_USE_BYTES * info.values().size();
     }
 
     /** Whether nobody holds it any more, and its file is closed or about to be; any thread. */
@@ -284,6 +310,9 @@ public final class SSTable {
             return;
         }
         cached.clear();
+        if (index != null) {
+            index.release();
+        }
         values.release(info.values(), obsolete);
         try {
             if (file != null) {
@@ -313,33 +342,35 @@ public final class SSTable {
     }
 
     CorruptDataException found(TokenRange tokens, long offset, Exception cause) {
-        CorruptDataException exception = damaged(directory, info, tokens, offset, cause);
+        CorruptDataException exception = damaged(tokens, offset, cause);
         note(new Damage(tokens, exception));
         return exception;
     }
 
     private void note(Damage damage) {
-        damages.putIfAbsent(damage.range().from(), damage);
+        // A block, its index page and the table can begin at the same token. The widest range covers the others.
+        damages.merge(
+                damage.range().from(), damage, (known, now) -> known.range().contains(now.range()) ? known : now);
         hasDamage = true;
         sink.found(info, damage);
     }
 
     /**
-     * Reads what is not a block once more, and checks it. What is in memory goes on to serve this life; the next one could not
+     * Reads the {@link TableParts} once more, and checks them. What is in memory goes on to serve this life; the next one could not
      * read the table.
      *
      * @throws CorruptDataException when it is damaged; it was noted
      */
     void checkParts() {
         try {
-            readParts(file, info);
+            TableParts.read(file, info);
         } catch (IOException | RuntimeException e) {
             throw found(range(), 0, e);
         }
     }
 
     /** The index; null when it is damaged. */
-    BlockIndex index() {
+    PagedIndex index() {
         return index;
     }
 
@@ -348,32 +379,41 @@ public final class SSTable {
         return filter;
     }
 
-    private BlockIndex indexOrDamage() {
+    private PagedIndex indexOrDamage() {
         if (index == null) {
             throw damages.get(info.first()).cause();
         }
         return index;
     }
 
+    private IndexPage readPage(int number) {
+        TopIndex top = index.top();
+        try {
+            return TableParts.readPage(file, info, top, number);
+        } catch (IOException | RuntimeException e) {
+            throw found(top.range(number), top.part(number).offset(), e);
+        }
+    }
+
     /** The block is lent to the thread until it reads the next. */
-    private Block blockForCache(int number) {
-        Block block = lent(number);
-        cached.put(number, block);
+    private Block blockForCache(BlockRef ref) {
+        Block block = lent(ref);
+        cached.put(ref.number(), block);
         return block;
     }
 
-    Block block(int number) {
-        return lent(number).kept();
+    Block block(BlockRef ref) {
+        return lent(ref).kept();
     }
 
-    private Block lent(int number) {
-        Footer.Part part = index.part(number);
+    private Block lent(BlockRef ref) {
+        Footer.Part part = ref.part();
         try {
-            ByteBuffer packed = readPart(file, info, part, codec.buffer(part.length()));
+            ByteBuffer packed = TableParts.readPart(file, info, part, codec.buffer(part.length()));
             byte[] plain = codec.array(BlockTable.roomFor(codec.plainBytes(packed)));
             return Block.lent(plain, codec.unpack(packed, plain), source);
         } catch (IOException | RuntimeException e) {
-            throw found(index.range(number, info.last()), part.offset(), e);
+            throw found(ref.range(), part.offset(), e);
         }
     }
 
@@ -425,58 +465,7 @@ public final class SSTable {
         return damage;
     }
 
-    private static Parts readParts(InputFile file, SSTableInfo info) throws IOException {
-        if (file.size() != info.sizeBytes()) {
-            throw new IOException("the file has " + file.size() + " bytes instead of " + info.sizeBytes());
-        }
-        long footerAt = info.sizeBytes() - Footer.BYTES;
-        ByteBuffer end = ByteBuffer.allocate(Footer.BYTES);
-        file.read(footerAt, end);
-        Footer footer = Footer.read(end.flip(), info.number(), footerAt);
-        Summary summary = checkedSummary(readPart(file, info, footer.metadata()), info);
-        BlockIndex index = BlockIndex.read(readPart(file, info, footer.index()));
-        if (index.dataBytes() != footer.index().offset()) {
-            throw new IOException("the data blocks have " + index.dataBytes() + " bytes instead of "
-                    + footer.index().offset());
-        }
-        boolean isOfTokens = index.firstToken(0).equals(info.first())
-                && index.firstToken(index.blocks() - 1).compareTo(info.last()) <= 0;
-        if (!isOfTokens) {
-            throw new IOException("the index does not match the token range in the manifest");
-        }
-        return new Parts(index, TokenFilter.read(readPart(file, info, footer.filter())), summary, null);
-    }
-
-    /** The summary; a file of the same number and length may be another directory's. */
-    private static Summary checkedSummary(ByteBuffer metadata, SSTableInfo info) throws IOException {
-        boolean same = metadata.getLong() == info.number() && metadata.getInt() == info.table();
-        metadata.position(metadata.getInt() + metadata.position());
-        same &= metadata.getLong() == info.entries() && metadata.getLong() == info.removals();
-        same &= metadata.getLong() == info.firstSequence() && metadata.getLong() == info.lastSequence();
-        Summary summary = Summary.read(metadata);
-        same &= ValueUse.read(metadata).equals(info.values());
-        if (!same) {
-            throw new IOException("the file's metadata does not match the manifest");
-        }
-        return summary;
-    }
-
-    private static ByteBuffer readPart(InputFile file, SSTableInfo info, Footer.Part part) throws IOException {
-        return readPart(file, info, part, ByteBuffer.allocate(part.length()));
-    }
-
-    private static ByteBuffer readPart(InputFile file, SSTableInfo info, Footer.Part part, ByteBuffer bytes)
-            throws IOException {
-        file.read(part.offset(), bytes);
-        bytes.flip();
-        if (Checksum.of(info.number(), part.offset(), bytes) != part.crc()) {
-            throw new IOException("checksum mismatch");
-        }
-        return bytes;
-    }
-
-    private static CorruptDataException damaged(
-            Directory directory, SSTableInfo info, TokenRange tokens, long offset, Exception cause) {
+    private CorruptDataException damaged(TokenRange tokens, long offset, Exception cause) {
         return new CorruptDataException(
                 "SSTable " + info.fileName() + " in " + directory.path() + " is corrupt at offset " + offset + " ("
                         + cause.getMessage() + "); tokens " + tokens.from() + " to " + tokens.to()

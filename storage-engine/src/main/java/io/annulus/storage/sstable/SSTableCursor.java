@@ -4,6 +4,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.quarantine.TokenRanges;
 
 /** Walks the entries of a sorted table that the caller holds; reads its file as it goes. One thread. */
@@ -13,19 +14,21 @@ final class SSTableCursor implements EntryCursor {
     private final EntryKey from;
     private final Token to;
     private final TokenRanges passedOver;
-    private final BlockIndex blocks;
+    private final PagedIndex index;
+    private IndexPage page;
+    private int nextPage;
     private int nextBlock;
     private Block block;
     private int nextEntry;
     private StoredEntry entry;
 
-    SSTableCursor(SSTable table, BlockIndex blocks, EntryKey from, Token to, TokenRanges passedOver) {
+    SSTableCursor(SSTable table, PagedIndex index, EntryKey from, Token to, TokenRanges passedOver) {
         this.table = table;
         this.from = from;
         this.to = to;
         this.passedOver = passedOver;
-        this.blocks = blocks;
-        this.nextBlock = blocks.blockOf(from);
+        this.index = index;
+        this.nextPage = index.top().pageOf(from);
     }
 
     @Override
@@ -49,15 +52,36 @@ final class SSTableCursor implements EntryCursor {
     /** Blocks read by a walk do not go to the cache: they would drive out what lookups want. */
     private boolean readNextBlock() {
         boolean isFirst = block == null;
-        while (nextBlock < blocks.blocks() && blocks.firstToken(nextBlock).compareTo(to) <= 0) {
-            int number = nextBlock++;
-            if (passedOver.isEmpty()
-                    || !passedOver.contains(blocks.range(number, table.info().last()))) {
-                block = table.block(number);
+        while (page != null && page.has(nextBlock) || readNextPage()) {
+            BlockRef next = page.block(nextBlock);
+            if (next.range().from().compareTo(to) > 0) {
+                return false;
+            }
+            nextBlock++;
+            if (!isPassedOver(next.range())) {
+                block = table.block(next);
                 nextEntry = isFirst ? block.lowerBound(from) : 0;
                 return true;
             }
         }
         return false;
+    }
+
+    /** A page that is passed over is not read, because it may be the corrupt part. */
+    private boolean readNextPage() {
+        TopIndex top = index.top();
+        while (nextPage < top.pages() && top.firstToken(nextPage).compareTo(to) <= 0) {
+            int number = nextPage++;
+            if (!isPassedOver(top.range(number))) {
+                page = index.page(number);
+                nextBlock = page.blockOf(from);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private boolean isPassedOver(TokenRange range) {
+        return !passedOver.isEmpty() && passedOver.contains(range);
     }
 }

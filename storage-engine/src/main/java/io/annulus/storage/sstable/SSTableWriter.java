@@ -32,7 +32,7 @@ public final class SSTableWriter {
     private final SSTableSpec spec;
     private final OutputFile file;
     private final BlockCodec codec;
-    private final BlockIndex.Builder index = new BlockIndex.Builder();
+    private final IndexBuilder index = new IndexBuilder();
     private final TokenFilter filter;
     private final ValueUses values = new ValueUses();
     private final ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);

@@ -25,6 +25,7 @@ public final class TableCheck {
     private boolean isOfAll;
 
     private final List<CorruptDataException> damages = new ArrayList<>();
+    private IndexPage page;
     private int nextBlock;
     private EntryKey last;
     private long entries;
@@ -57,26 +58,47 @@ public final class TableCheck {
 
     /** Checks what is not a block, or the next block; how many bytes were read, 0 at the end. */
     public long checkNext() {
-        BlockIndex index = table.index();
-        if (index == null || nextBlock > index.blocks()) {
+        PagedIndex index = table.index();
+        if (index == null || nextBlock > table.blocks()) {
             if (index == null && damages.isEmpty()) {
                 table.damage().ifPresent(damages::add);
             }
             return 0;
         }
-        int number = nextBlock++;
+        if (nextBlock == table.blocks()) {
+            nextBlock++;
+            return checkParts(index.top());
+        }
+        if ((page == null || !page.has(nextBlock)) && !readPage(index)) {
+            return 1;
+        }
+        BlockRef ref = page.block(nextBlock++);
         valueBytes = 0;
-        if (number == index.blocks()) {
-            return checkParts(index);
-        }
         try {
-            checkBlock(number, index);
+            checkBlock(ref);
         } catch (CorruptDataException e) {
-            add(e, index.range(number, table.info().last()));
-            last = null;
-            isOfAll = false;
+            skip(e, ref.range());
         }
-        return index.part(number).length() + valueBytes;
+        return ref.part().length() + valueBytes;
+    }
+
+    /** Reads the index page of the next block from the file. If the page is corrupt, skips its blocks and returns false. */
+    private boolean readPage(PagedIndex index) {
+        int number = index.top().pageOfBlock(nextBlock);
+        try {
+            page = index.read(number);
+            return true;
+        } catch (CorruptDataException e) {
+            skip(e, index.top().range(number));
+            nextBlock = index.top().firstBlock(number + 1);
+            return false;
+        }
+    }
+
+    private void skip(CorruptDataException damage, TokenRange range) {
+        add(damage, range);
+        last = null;
+        isOfAll = false;
     }
 
     /** Checks all that is left. */
@@ -87,9 +109,7 @@ public final class TableCheck {
         }
     }
 
-    private long checkParts(BlockIndex index) {
-        long blockBytes = index.part(index.blocks() - 1).offset()
-                + index.part(index.blocks() - 1).length();
+    private long checkParts(TopIndex index) {
         try {
             table.checkParts();
             if (isOfAll && damages.isEmpty()) {
@@ -98,7 +118,7 @@ public final class TableCheck {
         } catch (CorruptDataException e) {
             damages.add(e);
         }
-        return Math.max(1, table.info().sizeBytes() - blockBytes);
+        return Math.max(1, table.info().sizeBytes() - index.dataBytes());
     }
 
     private void checkCounts() {
@@ -114,9 +134,9 @@ public final class TableCheck {
         }
     }
 
-    private void checkBlock(int number, BlockIndex index) {
-        Block block = table.block(number);
-        TokenRange range = index.range(number, table.info().last());
+    private void checkBlock(BlockRef ref) {
+        Block block = table.block(ref);
+        TokenRange range = ref.range();
         for (int i = 0; i < block.entries(); i++) {
             StoredEntry entry = block.entry(i);
             EntryKey place = entry.place();
@@ -124,7 +144,7 @@ public final class TableCheck {
             if (!wrong.isEmpty()) {
                 throw table.found(
                         range,
-                        index.part(number).offset(),
+                        ref.part().offset(),
                         new IllegalStateException("entry " + i + " with token " + place.token() + " " + wrong));
             }
             checkRecord(entry);

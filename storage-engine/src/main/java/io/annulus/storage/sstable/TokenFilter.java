@@ -2,6 +2,8 @@ package io.annulus.storage.sstable;
 
 import io.annulus.api.ring.Token;
 import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
+import java.util.Arrays;
 
 /**
  * A blocked Bloom filter (Putze, Sanders, Singler, "Cache-, Hash- and Space-Efficient Bloom Filters", 2007) of tokens, which
@@ -13,16 +15,24 @@ final class TokenFilter {
     private static final int LINE_BITS = 512;
     private static final int PROBES = 7;
 
-    private final long[] words;
+    /** Chunks have 32 KiB. G1 would round one large array up to whole regions, which can double its size. */
+    private static final int CHUNK_SHIFT = 9;
 
-    private TokenFilter(long[] words) {
-        this.words = words;
+    private static final int CHUNK_LINES = 1 << CHUNK_SHIFT;
+
+    private final int lines;
+    private final long[][] chunks;
+
+    private TokenFilter(int lines) {
+        this.lines = lines;
+        this.chunks = new long[(lines - 1 >>> CHUNK_SHIFT) + 1][];
+        Arrays.setAll(chunks, chunk -> new long[Math.min(CHUNK_LINES, lines - chunk * CHUNK_LINES) * LINE_LONGS]);
     }
 
     /** An empty filter for so many tokens, of so many bits for each. */
     static TokenFilter sizedFor(long tokens, int bitsPerToken) {
         long lines = Math.max(1, (tokens * bitsPerToken + LINE_BITS - 1) / LINE_BITS);
-        return new TokenFilter(new long[Math.toIntExact(lines * LINE_LONGS)]);
+        return new TokenFilter(Math.toIntExact(lines));
     }
 
     /** The share of strangers that one of so many bits for each token lets through, about (Bloom, 1970). */
@@ -36,31 +46,40 @@ final class TokenFilter {
             throw new IllegalArgumentException(
                     "invalid Bloom filter: " + lines + " lines in " + from.remaining() + " bytes");
         }
-        long[] words = new long[lines * LINE_LONGS];
-        from.asLongBuffer().get(words);
-        return new TokenFilter(words);
+        TokenFilter filter = new TokenFilter(lines);
+        LongBuffer words = from.asLongBuffer();
+        for (long[] chunk : filter.chunks) {
+            words.get(chunk);
+        }
+        return filter;
     }
 
     ByteBuffer write() {
-        ByteBuffer bytes = ByteBuffer.allocate(Integer.BYTES + words.length * Long.BYTES);
-        bytes.putInt(words.length / LINE_LONGS);
-        bytes.asLongBuffer().put(words);
+        ByteBuffer bytes = ByteBuffer.allocate(Math.toIntExact(Integer.BYTES + bytes()));
+        LongBuffer words = bytes.putInt(lines).asLongBuffer();
+        for (long[] chunk : chunks) {
+            words.put(chunk);
+        }
         return bytes.rewind();
     }
 
     void add(Token token) {
         int line = line(token);
+        long[] words = chunks[line >>> CHUNK_SHIFT];
+        int first = (line & CHUNK_LINES - 1) * LINE_LONGS;
         long bits = bits(token);
         for (int i = 0; i < PROBES; i++, bits >>>= 9) {
-            words[line + ((int) bits >>> 6 & LINE_LONGS - 1)] |= 1L << bits;
+            words[first + ((int) bits >>> 6 & LINE_LONGS - 1)] |= 1L << bits;
         }
     }
 
     boolean mayContain(Token token) {
         int line = line(token);
+        long[] words = chunks[line >>> CHUNK_SHIFT];
+        int first = (line & CHUNK_LINES - 1) * LINE_LONGS;
         long bits = bits(token);
         for (int i = 0; i < PROBES; i++, bits >>>= 9) {
-            if ((words[line + ((int) bits >>> 6 & LINE_LONGS - 1)] & 1L << bits) == 0) {
+            if ((words[first + ((int) bits >>> 6 & LINE_LONGS - 1)] & 1L << bits) == 0) {
                 return false;
             }
         }
@@ -69,13 +88,13 @@ final class TokenFilter {
 
     /** Bytes in memory. */
     long bytes() {
-        return (long) words.length * Long.BYTES;
+        return (long) lines * LINE_LONGS * Long.BYTES;
     }
 
-    /** Index of the first word of the token's line. */
+    /** The number of the token's line. */
     private int line(Token token) {
         long hash = mix(token.high() + token.low() * 0x9e3779b97f4a7c15L);
-        return (int) ((hash >>> 32) * (words.length / LINE_LONGS) >>> 32) * LINE_LONGS;
+        return (int) ((hash >>> 32) * lines >>> 32);
     }
 
     private static long bits(Token token) {

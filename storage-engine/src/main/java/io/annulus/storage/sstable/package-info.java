@@ -44,7 +44,7 @@
  * bytes, and the table of a block ({@link io.annulus.storage.sstable.BlockTable}) on the disk, version 4 no more than the greatest rank,
  * and no rank of a record in a value file; none was released, and all are refused.
  *
- * <p>Index and filter are held in memory. A block of about 4 KiB is read, checked and unpacked for a lookup that the filter
+ * <p>The filter and the top level of the index are held in memory, and index pages are read on demand. A block of about 4 KiB is read, checked and unpacked for a lookup that the filter
  * lets through, unless the {@link io.annulus.storage.cache.BlockCache} holds it; walks read past the cache. Threads: a
  * writer has one; a table may be read by any number, and is closed, leaves the cache, and is deleted when it was replaced,
  * once its owner and all readers have released it. A cached block needs no hold, and lies in memory that is used again

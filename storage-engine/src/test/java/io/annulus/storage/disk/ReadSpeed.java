@@ -8,12 +8,12 @@ import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
-import io.annulus.storage.sstable.Answer;
 import io.annulus.storage.sstable.BlockCodec;
 import io.annulus.storage.sstable.BlockStore;
 import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.sstable.SSTableInfo;
 import io.annulus.storage.sstable.SSTableLayout;
+import io.annulus.storage.sstable.SSTableLookup;
 import io.annulus.storage.sstable.SSTableSpec;
 import io.annulus.storage.sstable.SSTableWriter;
 import io.annulus.storage.value.ValueFiles;
@@ -109,9 +109,7 @@ final class ReadSpeed {
     }
 
     private static StoredEntry get(SSTable table, EntryKey place) {
-        int number = table.blockOf(place);
-        Answer cached = table.cached(number, place);
-        return (cached.isMissing() ? table.load(number, place) : cached).entry().orElseThrow();
+        return SSTableLookup.get(table, place).orElseThrow();
     }
 
     private static EntryKey place(int i) {

@@ -1,5 +1,6 @@
 package io.annulus.storage.sstable;
 
+import static io.annulus.storage.sstable.SSTableLookup.get;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -76,8 +77,9 @@ class SSTableTest {
         TreeMap<EntryKey, StoredEntry> model = entries(3000, 1);
         SSTable table = SSTable.open(directory, write(1, model), blocks);
         int most = 0;
-        for (int number = 0; number < table.index().blocks(); number++) {
-            most = Math.max(most, table.block(number).entries());
+        for (int number = 0; number < table.blocks(); number++) {
+            most = Math.max(
+                    most, table.block(table.index().page(0).block(number)).entries());
         }
         assertEquals(BlockTable.MOST_ENTRIES, most);
         for (EntryKey place : model.keySet()) {
@@ -257,12 +259,6 @@ class SSTableTest {
         table.release();
         assertFalse(disk.contents().containsKey(info.fileName()));
         assertFalse(table.retain());
-    }
-
-    private static Optional<StoredEntry> get(SSTable table, EntryKey place) {
-        int number = table.blockOf(place);
-        Answer cached = table.cached(number, place);
-        return cached.isMissing() ? table.load(number, place).entry() : cached.entry();
     }
 
     private static int walk(SSTable table) throws IOException {

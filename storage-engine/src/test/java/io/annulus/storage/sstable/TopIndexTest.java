@@ -6,17 +6,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
 import io.annulus.storage.merge.EntryKey;
+import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.testkit.Seed;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Random;
 import java.util.TreeSet;
 import java.util.function.Supplier;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-class BlockIndexTest {
+class TopIndexTest {
 
-    private final Random random = Seed.random("BlockIndexTest");
+    private final Random random = Seed.random("TopIndexTest");
 
     @Test
     void uniformTokensAreFound() {
@@ -47,8 +49,8 @@ class BlockIndexTest {
     @Test
     void aCountThatDoesNotFitIsRefused() {
         for (int blocks : new int[] {-1, 0, 2, Integer.MAX_VALUE}) {
-            ByteBuffer bytes = ByteBuffer.allocate(40).putInt(0, blocks);
-            assertThrows(IllegalArgumentException.class, () -> BlockIndex.read(bytes.duplicate()));
+            ByteBuffer bytes = ByteBuffer.allocate(60).putInt(0, blocks);
+            assertThrows(IllegalArgumentException.class, () -> new TopIndex(bytes.duplicate(), TokenRange.GREATEST));
         }
     }
 
@@ -66,23 +68,45 @@ class BlockIndexTest {
     private void check(List<EntryKey> places, Supplier<Token> tokens) {
         int perBlock = 1 + random.nextInt(5);
         int blocks = (places.size() + perBlock - 1) / perBlock;
-        BlockIndex.Builder builder = new BlockIndex.Builder();
+        IndexBuilder builder = new IndexBuilder();
         for (int block = 0; block < blocks; block++) {
             EntryKey last = places.get(Math.min(places.size(), (block + 1) * perBlock) - 1);
             builder.add(new Footer.Part(10L * block, 10, block), places.get(block * perBlock), last);
         }
-        BlockIndex index = BlockIndex.read(builder.write());
+        ByteBuffer entries = builder.write();
+        TopIndex index = new TopIndex(
+                TopIndex.describe(entries.position(Integer.BYTES), 1, Integer.BYTES),
+                places.get(places.size() - 1).token());
+        List<IndexPage> pages = IntStream.range(0, index.pages())
+                .mapToObj(page -> page(index, entries, page))
+                .toList();
         assertEquals(blocks, index.blocks());
         for (int i = 0; i < places.size(); i++) {
-            assertEquals(i / perBlock, index.blockOf(places.get(i)));
+            EntryKey place = places.get(i);
+            BlockRef block = pages.get(index.pageOf(place)).find(place);
+            assertEquals(i / perBlock, block.number());
+            assertEquals(index.pageOf(place), index.pageOfBlock(block.number()));
+            assertTrue(block.range().contains(place.token()));
+            assertTrue(index.range(index.pageOf(place)).contains(block.range()));
+            assertTrue(i == 0 || index.bytesBefore(places.get(i - 1).token()) <= index.bytesBefore(place.token()));
         }
         for (int i = 0; i < 200; i++) {
             EntryKey place = place(tokens.get());
-            int block = index.blockOf(place);
-            assertEquals(new Footer.Part(10L * block, 10, block), index.part(block));
+            BlockRef found = pages.get(index.pageOf(place)).find(place);
+            int block = found.number();
+            assertEquals(new Footer.Part(10L * block, 10, block), found.part());
             assertTrue(block == 0 || places.get(block * perBlock - 1).compareTo(place) < 0);
             assertTrue(block == blocks - 1 || places.get((block + 1) * perBlock).compareTo(place) > 0);
         }
+    }
+
+    /** A copy at an offset, as the block cache holds it. */
+    private static IndexPage page(TopIndex index, ByteBuffer entries, int page) {
+        Footer.Part part = index.part(page);
+        byte[] bytes = new byte[part.length()];
+        entries.get((int) part.offset(), bytes);
+        assertEquals(Checksum.of(1, part.offset(), ByteBuffer.wrap(bytes)), part.crc());
+        return IndexPage.of(bytes, index.extent(page)).copiedTo(new byte[bytes.length + 3], 3);
     }
 
     private EntryKey place(Token token) {
