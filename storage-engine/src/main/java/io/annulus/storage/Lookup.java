@@ -48,7 +48,7 @@ final class Lookup {
         this.place = place;
         this.join = join;
         this.loads = loads;
-        this.answers = new Answer[view.sstables().size()];
+        this.answers = new Answer[view.byToken().near(place.token()).length];
         walk();
     }
 

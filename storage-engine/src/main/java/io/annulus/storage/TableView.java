@@ -13,18 +13,22 @@ import java.util.Set;
  * What makes up a table at one moment, each list newest first; sorted tables that share no token are in any order. Immutable but
  * for the active memtable; a reader works on one view from start to end.
  */
-record TableView(Memtable active, List<Memtable> frozen, List<SSTable> sstables) {
+record TableView(Memtable active, List<Memtable> frozen, List<SSTable> sstables, TablesByToken byToken) {
 
     TableView {
         frozen = List.copyOf(frozen);
         sstables = List.copyOf(sstables);
     }
 
+    TableView(Memtable active, List<Memtable> frozen, List<SSTable> sstables) {
+        this(active, frozen, sstables, new TablesByToken(sstables));
+    }
+
     TableView withActive(Memtable next) {
         List<Memtable> all = new ArrayList<>();
         all.add(active);
         all.addAll(frozen);
-        return new TableView(next, all, sstables);
+        return new TableView(next, all, sstables, byToken);
     }
 
     /** With the oldest frozen memtable replaced by the sorted table that was written from it. */

@@ -34,7 +34,7 @@ final class Versions {
     /** The greatest rank of a record that was found. */
     private long rank = RecordJoin.NO_RANK;
 
-    /** Sorted tables that the walk came to. */
+    /** SSTables that the walk came to, or skipped by their token range. */
     private int runs;
 
     /** Those of them that had to be asked. */
@@ -53,7 +53,7 @@ final class Versions {
         /**
          * What a block of a run says of the key; when it is missing the walk goes on, and is not complete.
          *
-         * @param run which sorted table of the view
+         * @param run which of the tables that {@link TablesByToken#near} lists for the key
          * @throws io.annulus.api.storage.CorruptDataException when the block is damaged
          */
         Answer find(int run, SSTable table, EntryKey place);
@@ -86,12 +86,16 @@ final class Versions {
             versions.add(frozen.get(i).get(place), Summary.ANY_RANK);
         }
         List<SSTable> tables = view.sstables();
-        for (int run = 0; run < tables.size() && !versions.isEnded; run++) {
-            SSTable table = tables.get(run);
-            versions.runs++;
+        int[] near = view.byToken().near(place.token());
+        for (int run = 0; run < near.length && !versions.isEnded; run++) {
+            SSTable table = tables.get(near[run]);
+            versions.runs = near[run] + 1;
             if (table.summary().mostRank() >= versions.rank && isCandidate(table, healed, place)) {
                 versions.look(run, table, blocks);
             }
+        }
+        if (!versions.isEnded) {
+            versions.runs = tables.size();
         }
         return versions;
     }
@@ -112,8 +116,9 @@ final class Versions {
 
     /** Quarantines the place in each table whose record was looked at and does not match its own checksum. */
     void blame(TableView view, Healed healed, Blocks blocks) {
-        for (int run = 0; run < runs; run++) {
-            SSTable table = view.sstables().get(run);
+        int[] near = view.byToken().near(place.token());
+        for (int run = 0; run < near.length && near[run] < runs; run++) {
+            SSTable table = view.sstables().get(near[run]);
             if (isCandidate(table, healed, place)) {
                 blocks.find(run, table, place).entry().ifPresent(entry -> blame(table, entry));
             }
