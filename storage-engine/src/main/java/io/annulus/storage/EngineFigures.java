@@ -43,11 +43,12 @@ final class EngineFigures {
      * The figures.
      *
      * @param open the tables that were opened, by name
+     * @param unopened the SSTables of the other tables, by table number
      */
-    StorageFigures of(Map<String, LsmTable> open) {
+    StorageFigures of(Map<String, LsmTable> open, Map<Integer, List<SSTable>> unopened) {
         SortedMap<String, TableFigures> tables = new TreeMap<>();
         for (TableManifest table : store.manifest().tables().values()) {
-            tables.put(table.name(), unopened(table));
+            tables.put(table.name(), unopened(table, unopened.getOrDefault(table.number(), List.of())));
         }
         open.forEach((name, table) -> tables.put(name, opened(table)));
         BlockCache.Figures cache = store.cacheFigures();
@@ -87,7 +88,7 @@ final class EngineFigures {
                 usable);
     }
 
-    private static TableFigures unopened(TableManifest table) {
+    private static TableFigures unopened(TableManifest table, List<SSTable> files) {
         List<SSTableInfo> sstables = table.sstables();
         return new TableFigures(
                 table.name(),
@@ -96,7 +97,7 @@ final class EngineFigures {
                 sstables.stream().mapToLong(SSTableInfo::heldBytes).sum(),
                 bottomBytes(sstables),
                 0,
-                0,
+                files.stream().mapToLong(SSTable::indexBytes).sum(),
                 0,
                 0,
                 0);

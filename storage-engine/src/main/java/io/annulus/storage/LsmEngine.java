@@ -193,7 +193,7 @@ public final class LsmEngine implements StorageEngine {
 
     @Override
     public StorageFigures figures() {
-        return figures.of(tables);
+        return figures.of(tables, unopened);
     }
 
     @Override

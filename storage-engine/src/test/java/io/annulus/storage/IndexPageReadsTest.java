@@ -62,6 +62,20 @@ class IndexPageReadsTest {
     }
 
     @Test
+    void statisticsCountTheIndexesOfATableThatWasNotOpened() throws IOException {
+        long indexBytes = engine.engine().figures().memory().indexes();
+        assertTrue(indexBytes > KEYS);
+        engine.close(world);
+        assertEquals(
+                indexBytes,
+                SimulatedEngine.withShards(disk, world, 1 << 20)
+                        .engine()
+                        .figures()
+                        .memory()
+                        .indexes());
+    }
+
+    @Test
     void aCorruptPageIsQuarantinedRepairedAndCompactedAway() throws IOException {
         corruptSecondPage();
         List<Integer> lost =

@@ -105,6 +105,9 @@ public final class DoctorCommand extends NodeAction {
                         .map(storage -> storage.integrity().quarantined().size())
                         .orElse(0),
                 node.now(StorageEngine.class)
+                        .map(storage -> storage.figures().memory().indexes())
+                        .orElse(0L),
+                node.now(StorageEngine.class)
                         .filter(StrayFiles.class::isInstance)
                         .map(StrayFiles.class::cast),
                 keys,

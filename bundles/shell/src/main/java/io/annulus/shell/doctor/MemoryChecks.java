@@ -37,7 +37,7 @@ final class MemoryChecks {
                 .mapToLong(limit -> limit.heapBytes(configured(patient, limit)))
                 .sum();
         if (needed <= heap / 8 * 7) {
-            return Stream.empty();
+            return indexes(patient, heap / 8 * 7 - needed);
         }
         String raised = Arrays.stream(MemoryLimit.values())
                 .filter(limit -> configured(patient, limit) > limit.defaultBytes(heap))
@@ -50,6 +50,19 @@ final class MemoryChecks {
                 "Under load, the JVM may run out of memory before the node starts to reject writes.",
                 "Increase the heap (" + HEAP_SETTING + ")"
                         + (raised.isEmpty() ? "" : ", or set these keys to auto: " + raised) + ".");
+    }
+
+    /** Warns at three quarters of the room, so that the operator can act before the data outgrows the heap. */
+    private static Stream<Fault> indexes(Patient patient, long roomBytes) {
+        return patient.indexBytes() <= roomBytes / 4 * 3
+                ? Stream.empty()
+                : Fault.warning(
+                        "SSTable indexes and Bloom filters use " + Spans.size(patient.indexBytes())
+                                + ", and the maximum heap of "
+                                + Spans.size(patient.host().maxHeapBytes()) + " leaves "
+                                + Spans.size(roomBytes) + " for them",
+                        "They grow with the number of keys. Beyond that room, the JVM may run out of memory under load.",
+                        "Increase the heap (" + HEAP_SETTING + "), or add nodes.");
     }
 
     private static long configured(Patient patient, MemoryLimit limit) {

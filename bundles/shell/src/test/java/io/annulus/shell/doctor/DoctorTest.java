@@ -41,6 +41,7 @@ class DoctorTest {
     private Optional<String> jvmAccess = Optional.of("open");
     private boolean hasStarted = true;
     private int damaged;
+    private long indexBytes;
     private final List<String> openHttpAddresses = new ArrayList<>();
     private final Strays strays = new Strays(new ArrayList<>(), new ArrayList<>());
 
@@ -81,6 +82,17 @@ class DoctorTest {
                 .get(0)
                 .mend()
                 .endsWith("auto: max.in.flight.bytes in line 1 of etc/annulus.replication.cfg."));
+    }
+
+    @Test
+    void indexesAreReportedBeforeTheyOutgrowTheHeap() {
+        host.heap = 256 << 20;
+        indexBytes = 45 << 20;
+        assertFound();
+
+        plant("heap", () -> indexBytes = 50 << 20);
+        assertFound();
+        assertTrue(examine().get(0).evidence().startsWith("SSTable indexes and Bloom filters use 50"));
     }
 
     @Test
@@ -317,6 +329,7 @@ class DoctorTest {
                 new Others(opinions, reports, reach),
                 new Connections(peers, counters, openHttpAddresses),
                 damaged,
+                indexBytes,
                 Optional.of(strays),
                 keys,
                 Optional.empty(),
