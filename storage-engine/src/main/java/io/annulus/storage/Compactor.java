@@ -1,6 +1,7 @@
 package io.annulus.storage;
 
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.compaction.Choice;
 import io.annulus.storage.compaction.Compaction;
 import io.annulus.storage.compaction.LeisureChoice;
@@ -331,7 +332,7 @@ final class Compactor {
                         () -> EngineThreads.runUnlessEnded(parts.threads().compaction(), () -> step(merge));
                 parts.loop().execute(() -> pacing.after(bytes, merge.isUrgent(), next));
             }
-        } catch (ScarceException e) {
+        } catch (ScarceException | StorageFullException e) {
             end(merge, () -> givenUp(merge));
         } catch (Throwable e) {
             merge.progress().failed(e);

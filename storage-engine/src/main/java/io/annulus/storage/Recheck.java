@@ -1,6 +1,7 @@
 package io.annulus.storage;
 
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.storage.merge.EntryCursor;
@@ -55,6 +56,9 @@ record Recheck(LsmTable table, Quarantine quarantine) implements Runnable {
             return true;
         } catch (IOException | CorruptDataException e) {
             // The table took note of it, and whoever reads there is told.
+            return false;
+        } catch (StorageFullException e) {
+            // A value file could not be opened, so the range is not known to be sound.
             return false;
         }
     }

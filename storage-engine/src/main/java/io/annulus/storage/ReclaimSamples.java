@@ -3,6 +3,7 @@ package io.annulus.storage;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Retention;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.compaction.Reclaim;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
@@ -162,7 +163,7 @@ final class ReclaimSamples {
         }
     }
 
-    /** Some entries with their records; none when files are damaged, which is noted. */
+    /** Some entries with their records; none when files are damaged, which is noted, or when a value file cannot be opened now. */
     private static List<StoredEntry> some(SSTable sstable) {
         List<StoredEntry> entries = new ArrayList<>();
         try {
@@ -178,7 +179,7 @@ final class ReclaimSamples {
                     }
                 }
             }
-        } catch (CorruptDataException e) {
+        } catch (CorruptDataException | StorageFullException e) {
             return List.of();
         } catch (IOException e) {
             throw new UncheckedIOException("cannot read " + sstable.info().fileName(), e);

@@ -2,10 +2,10 @@ package io.annulus.storage.value;
 
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.cache.BlockCache;
 import io.annulus.storage.cache.Slots;
 import io.annulus.storage.file.Directory;
-import io.annulus.storage.file.InputFile;
 import io.annulus.storage.file.ScarceException;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.ValuePointer;
@@ -18,7 +18,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 
 /**
  * A value file that is being read; any thread that has retained it. One that cannot be opened stands for its values all the
- * same: reading any of them fails.
+ * same: reading any of them fails. A read that gets no file descriptor throws {@link StorageFullException}.
  */
 final class ValueFile {
 
@@ -29,7 +29,7 @@ final class ValueFile {
 
     private final Directory directory;
     private final long number;
-    private final InputFile file;
+    private final Descriptors descriptors;
     private final long sizeBytes;
     private final Exception unreadable;
     private final Slots<CachedRecord> cached;
@@ -43,13 +43,13 @@ final class ValueFile {
     private ValueFile(
             Directory directory,
             long number,
-            InputFile file,
+            Descriptors descriptors,
             long sizeBytes,
             Exception unreadable,
             Slots<CachedRecord> cached) {
         this.directory = directory;
         this.number = number;
-        this.file = file;
+        this.descriptors = descriptors;
         this.sizeBytes = sizeBytes;
         this.unreadable = unreadable;
         this.cached = cached;
@@ -60,19 +60,18 @@ final class ValueFile {
      *
      * @throws ScarceException when there is no file descriptor for it: that says nothing about the file
      */
-    static ValueFile open(Directory directory, long number, BlockCache cache) throws ScarceException {
+    static ValueFile open(Directory directory, Descriptors descriptors, long number, BlockCache cache)
+            throws ScarceException {
         Slots<CachedRecord> cached = cache.slots(number, CachedRecord.class);
-        InputFile file = null;
         try {
-            file = directory.open(fileName(number));
             ByteBuffer header = ByteBuffer.allocate(ValueFormat.HEADER_BYTES);
-            file.read(0, header);
+            descriptors.read(number, 0, header);
             ValueFormat.checkHeader(number, header.flip());
-            return new ValueFile(directory, number, file, file.size(), null, cached);
+            return new ValueFile(directory, number, descriptors, descriptors.size(number), null, cached);
         } catch (ScarceException e) {
             throw e;
         } catch (IOException | RuntimeException e) {
-            return new ValueFile(directory, number, file, 0, e, cached);
+            return new ValueFile(directory, number, descriptors, 0, e, cached);
         }
     }
 
@@ -114,6 +113,8 @@ final class ValueFile {
     byte[] read(EntryKey place, ValuePointer pointer, Packing packing) {
         try {
             return packing.unpack(checked(place, pointer, packing));
+        } catch (ScarceException e) {
+            throw unavailable(e);
         } catch (IOException | RuntimeException e) {
             throw damaged(pointer.offset(), e);
         }
@@ -135,6 +136,8 @@ final class ValueFile {
     void verify(EntryKey place, ValuePointer pointer, Packing packing) {
         try {
             checked(place, pointer, packing);
+        } catch (ScarceException e) {
+            throw unavailable(e);
         } catch (IOException | RuntimeException e) {
             throw damaged(pointer.offset(), e);
         }
@@ -159,9 +162,7 @@ final class ValueFile {
         }
         cached.clear();
         try {
-            if (file != null) {
-                file.close();
-            }
+            descriptors.close(number);
             if (obsolete) {
                 directory.delete(fileName(number));
             }
@@ -188,8 +189,15 @@ final class ValueFile {
                     + sizeBytes + " bytes");
         }
         ByteBuffer frame = packing.buffer(pointer.length());
-        file.read(pointer.offset(), frame);
+        descriptors.read(number, pointer.offset(), frame);
         return ValueFormat.packed(pointer, place, frame.flip());
+    }
+
+    private StorageFullException unavailable(ScarceException cause) {
+        return new StorageFullException(
+                "no file descriptor is available to read value file " + fileName(number) + " in " + directory.path()
+                        + "; retry later, or raise the open file limit",
+                cause);
     }
 
     private CorruptDataException damaged(long offset, Exception cause) {

@@ -31,6 +31,7 @@ public final class ValueFiles implements ValueSource {
     private final Directory directory;
     private final Packing packing;
     private final BlockCache cache;
+    private final Descriptors descriptors;
 
     /** Changed by threads that open or release tables, read by all. */
     private final Map<Long, Held> open = new ConcurrentHashMap<>();
@@ -58,6 +59,7 @@ public final class ValueFiles implements ValueSource {
         this.directory = Objects.requireNonNull(directory, "directory");
         this.packing = Objects.requireNonNull(packing, "packing");
         this.cache = Objects.requireNonNull(cache, "cache");
+        this.descriptors = new Descriptors(directory);
     }
 
     /**
@@ -89,7 +91,7 @@ public final class ValueFiles implements ValueSource {
                 }
                 continue;
             }
-            ValueFile opened = ValueFile.open(directory, use.file(), cache);
+            ValueFile opened = ValueFile.open(directory, descriptors, use.file(), cache);
             if (open.putIfAbsent(use.file(), new Held(opened, 1)) == null) {
                 return;
             }
