@@ -1,0 +1,38 @@
+package io.annulus.benchmarks.scale;
+
+import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
+import java.io.IOException;
+import java.util.Arrays;
+
+/** Compares the time from starting a node to its first answered read. The goal is stated for 2 and 20 million keys of 1 kB. */
+public final class RestartTime {
+
+    private static final int VALUE_BYTES = 1000;
+    private static final int RUNS = 3;
+    private static final double MAX_RATIO = 2;
+
+    private RestartTime() {}
+
+    public static void main(String[] args) throws InterruptedException {
+        FilledStore.compare(args, VALUE_BYTES, RestartTime::isMet);
+    }
+
+    private static boolean isMet(FilledStore small, FilledStore large) throws IOException, InterruptedException {
+        long smallMillis = medianMillis(small);
+        long largeMillis = medianMillis(large);
+        double ratio = (double) largeMillis / smallMillis;
+        FilledStore.print(
+                "Time to serve: %,d ms at %,d keys, %,d ms at %,d keys. Ratio: %.2f (goal: at most %.0f).",
+                smallMillis, small.keys(), largeMillis, large.keys(), ratio, MAX_RATIO);
+        return ratio <= MAX_RATIO;
+    }
+
+    private static long medianMillis(FilledStore store) throws IOException, InterruptedException {
+        long[] millis = new long[RUNS];
+        for (int run = 0; run < RUNS; run++) {
+            millis[run] = store.run(Step.RESTART).get("serveMillis");
+        }
+        Arrays.sort(millis);
+        return millis[RUNS / 2];
+    }
+}

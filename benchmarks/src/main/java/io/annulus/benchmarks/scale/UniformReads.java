@@ -1,0 +1,41 @@
+package io.annulus.benchmarks.scale;
+
+import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+
+/** Compares the rate of uniform reads. The goal is stated for 1 and 10 million keys of 1 kB, with all files in the page cache. */
+public final class UniformReads {
+
+    private static final int VALUE_BYTES = 1000;
+    private static final double MIN_RATIO = 0.6;
+
+    private UniformReads() {}
+
+    public static void main(String[] args) throws InterruptedException {
+        FilledStore.compare(args, VALUE_BYTES, UniformReads::isMet);
+    }
+
+    private static boolean isMet(FilledStore small, FilledStore large) throws IOException, InterruptedException {
+        long smallRate = readsPerSecond(small);
+        long largeRate = readsPerSecond(large);
+        double ratio = (double) largeRate / smallRate;
+        FilledStore.print(
+                "Uniform reads: %,d/s at %,d keys, %,d/s at %,d keys. Ratio: %.2f (goal: at least %.1f).",
+                smallRate, small.keys(), largeRate, large.keys(), ratio, MIN_RATIO);
+        return ratio >= MIN_RATIO;
+    }
+
+    /** Reads all SSTables first, to bring them into the page cache. */
+    private static long readsPerSecond(FilledStore store) throws IOException, InterruptedException {
+        try (Stream<Path> files = Files.list(store.directory().resolve("data/sstables"))) {
+            for (Path file : files.toList()) {
+                Files.copy(file, OutputStream.nullOutputStream());
+            }
+        }
+        return store.run(Step.READ).get("readsPerSecond");
+    }
+}
