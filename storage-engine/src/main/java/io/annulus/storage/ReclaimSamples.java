@@ -51,6 +51,9 @@ final class ReclaimSamples {
     /** By file, the share that had expired: read once in an age of those that are old, or point to large records. */
     private final Map<Long, Double> expiredShares = new HashMap<>();
 
+    /** By file; kept because sampling reads index pages. */
+    private final Map<Long, List<Token>> samples = new HashMap<>();
+
     private long youngFrom;
 
     /** Two files; the tokens of the older were looked up in the newer. */
@@ -67,6 +70,7 @@ final class ReclaimSamples {
         newestFirst.forEach(sstable -> numbers.add(sstable.info().number()));
         found.keySet().removeIf(pair -> !numbers.contains(pair.older) || !numbers.contains(pair.newer));
         expiredShares.keySet().retainAll(numbers);
+        samples.keySet().retainAll(numbers);
         return new Estimate(newestFirst);
     }
 
@@ -78,7 +82,8 @@ final class ReclaimSamples {
 
     private BitSet found(SSTable older, SSTable newer) {
         Pair pair = new Pair(older.info().number(), newer.info().number());
-        return found.computeIfAbsent(pair, key -> lookedUp(older.sample(TOKENS), newer));
+        return found.computeIfAbsent(
+                pair, key -> lookedUp(samples.computeIfAbsent(pair.older, file -> older.sample(TOKENS)), newer));
     }
 
     private static BitSet lookedUp(List<Token> tokens, SSTable newer) {

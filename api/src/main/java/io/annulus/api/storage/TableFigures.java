@@ -11,7 +11,7 @@ import java.util.Objects;
  * @param liveBytes of its sorted tables, and of the large records that they point to
  * @param bottomBytes of those below which there are no older ones: about what is left when nothing is superseded
  * @param memtableBytes of its memtables
- * @param indexBytes of the indexes and filters of its sorted tables, which stay in memory
+ * @param indexBytes heap that its SSTables keep: Bloom filters, top-level indexes, pinned index pages and lists of value files
  * @param userBytes of keys and records that were written to it
  * @param flushedBytes of sorted tables and large records that were written for memtables
  * @param compactedBytes of sorted tables and large records that were written by compaction

@@ -5,6 +5,7 @@ import io.annulus.storage.file.InputFile;
 import io.annulus.storage.file.ScarceException;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.nio.file.NoSuchFileException;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Iterator;
@@ -33,10 +34,10 @@ final class Descriptors {
     /**
      * Fills a buffer from a position in a file.
      *
-     * @throws ScarceException if no descriptor is available, which does not mean that the file is corrupt
+     * @throws ScarceException if the file exists but cannot be reopened, which does not mean that it is corrupt
      */
     void read(long number, long position, ByteBuffer target) throws IOException {
-        InputFile file = borrow(number);
+        InputFile file = reopen(number);
         try {
             file.read(position, target);
         } finally {
@@ -44,7 +45,7 @@ final class Descriptors {
         }
     }
 
-    /** The length of a file. Fails like {@link #read}. */
+    /** The length of a file that is opened for the first time. A lack of descriptors is a {@link ScarceException}. */
     long size(long number) throws IOException {
         InputFile file = borrow(number);
         try {
@@ -58,6 +59,26 @@ final class Descriptors {
     void close(long number) throws IOException {
         for (Optional<InputFile> file = take(number); file.isPresent(); file = take(number)) {
             file.get().close();
+        }
+    }
+
+    /** A changed owner or a moved directory must not quarantine data that the node could read when it started. */
+    private InputFile reopen(long number) throws IOException {
+        try {
+            return borrow(number);
+        } catch (NoSuchFileException e) {
+            requireDirectory();
+            throw e;
+        } catch (IOException e) {
+            throw new ScarceException(e.toString(), e);
+        }
+    }
+
+    private void requireDirectory() throws ScarceException {
+        try {
+            directory.hold().close();
+        } catch (IOException e) {
+            throw new ScarceException(e.toString(), e);
         }
     }
 

@@ -195,8 +195,8 @@ final class ValueFile {
 
     private StorageFullException unavailable(ScarceException cause) {
         return new StorageFullException(
-                "no file descriptor is available to read value file " + fileName(number) + " in " + directory.path()
-                        + "; retry later, or raise the open file limit",
+                "cannot open value file " + fileName(number) + " in " + directory.path() + " (" + cause.getMessage()
+                        + "); retry later, raise the open file limit, or restore access to the directory",
                 cause);
     }
 

@@ -10,7 +10,12 @@ import io.annulus.storage.file.ScarceException;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedDirectory;
 import java.io.IOException;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
+import java.nio.file.AccessDeniedException;
+import java.nio.file.NoSuchFileException;
+import java.util.List;
+import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -50,6 +55,28 @@ class DescriptorsTest {
         descriptors.close(FILES - 1);
         disk.setOutOfDescriptors(true);
         assertThrows(ScarceException.class, () -> read(FILES - 1));
+    }
+
+    @Test
+    void aFileThatCannotBeReopenedIsUnavailableAndOnlyADeletedOneIsLost() throws IOException {
+        Directory denied = failingToOpen(new AccessDeniedException("denied"), Set.of("open"));
+        Directory moved = failingToOpen(new NoSuchFileException("moved"), Set.of("open", "hold"));
+        for (Directory broken : List.of(denied, moved)) {
+            assertThrows(ScarceException.class, () -> new Descriptors(broken).read(0, 0, ByteBuffer.allocate(1)));
+        }
+
+        directory.delete(ValueFile.fileName(0));
+        assertThrows(NoSuchFileException.class, () -> read(0));
+    }
+
+    private Directory failingToOpen(IOException failure, Set<String> methods) {
+        return (Directory) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Directory.class}, (proxy, method, arguments) -> {
+                    if (methods.contains(method.getName())) {
+                        throw failure;
+                    }
+                    return method.invoke(directory, arguments);
+                });
     }
 
     private int read(int number) throws IOException {
