@@ -1,5 +1,6 @@
 package io.annulus.api.ring;
 
+import io.annulus.spi.ring.LazyList;
 import java.util.List;
 
 /**
@@ -13,6 +14,7 @@ public record PreferenceList(List<RingMember> owners, List<RingMember> standIns)
 
     public PreferenceList {
         owners = List.copyOf(owners);
-        standIns = List.copyOf(standIns);
+        // A lazy list is immutable, and a copy would compute all stand-ins.
+        standIns = standIns instanceof LazyList ? standIns : List.copyOf(standIns);
     }
 }

@@ -1,5 +1,6 @@
 package io.annulus.ring;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RangeCopy;
@@ -11,6 +12,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /**
  * Who must copy what from whom before the new owners may be read from, so that R of them always meet what was acknowledged by the
@@ -22,6 +24,15 @@ final class CopyRule {
     private final Placements target;
     private final Set<Long> dead;
 
+    /**
+     * By number of copies, the arcs whose owners change. Threads may race to fill it, because each computes the same immutable
+     * value.
+     */
+    private final Arcs[] changing = new Arcs[KeyspaceSettings.MAX_COPIES + 1];
+
+    /** The final field publishes the array safely. */
+    private record Arcs(int[] numbers) {}
+
     /** @param dead directories of members that are not copied from, nor waited for */
     CopyRule(Placements settled, Placements target, Set<Long> dead) {
         this.settled = settled;
@@ -31,10 +42,16 @@ final class CopyRule {
 
     /** Whether a movement leaves a key as it is: the same owners, in whatever order, and the same quorums. */
     static boolean isSame(ReplicaSet now, ReplicaSet next) {
-        return now.copies() == next.copies()
-                && now.reads() == next.reads()
-                && now.writes() == next.writes()
-                && next.list().owners().stream().allMatch(owner -> holds(now, owner));
+        boolean isSame = hasSameQuorums(now, next);
+        List<RingMember> owners = next.list().owners();
+        for (int i = 0; isSame && i < owners.size(); i++) {
+            isSame = holds(now, owners.get(i));
+        }
+        return isSame;
+    }
+
+    private static boolean hasSameQuorums(ReplicaSet now, ReplicaSet next) {
+        return now.copies() == next.copies() && now.reads() == next.reads() && now.writes() == next.writes();
     }
 
     /** What a node must copy, arc by arc. */
@@ -77,14 +94,35 @@ final class CopyRule {
 
     private void forEachMoving(KeyspaceQuorum configured, MovingArc arcs) {
         int bits = Math.max(settled.layout().arcBits(), target.layout().arcBits());
-        for (int arc = 0; arc < 1 << bits; arc++) {
+        for (int arc : movingArcs(configured, bits)) {
             Token first = Shares.firstOf(arc, bits);
-            ReplicaSet now = settled.setOf(first, configured);
-            ReplicaSet next = target.setOf(first, configured);
-            if (!isSame(now, next)) {
-                arcs.take(first, Shares.lastOf(first, bits), now, next);
-            }
+            arcs.take(
+                    first,
+                    Shares.lastOf(first, bits),
+                    settled.setOf(first, configured),
+                    target.setOf(first, configured));
         }
+    }
+
+    /** Quorums are the same for all arcs of a layout, so a change of quorums moves every arc. */
+    private int[] movingArcs(KeyspaceQuorum configured, int bits) {
+        Token any = Shares.firstOf(0, bits);
+        ReplicaSet now = settled.setOf(any, configured);
+        if (!hasSameQuorums(now, target.setOf(any, configured))) {
+            return IntStream.range(0, 1 << bits).toArray();
+        }
+        Arcs arcs = changing[now.copies()];
+        if (arcs == null) {
+            arcs = new Arcs(IntStream.range(0, 1 << bits)
+                    .filter(arc -> moves(Shares.firstOf(arc, bits), configured))
+                    .toArray());
+            changing[now.copies()] = arcs;
+        }
+        return arcs.numbers();
+    }
+
+    private boolean moves(Token token, KeyspaceQuorum configured) {
+        return !isSame(settled.setOf(token, configured), target.setOf(token, configured));
     }
 
     private static boolean mustCopy(NodeId node, ReplicaSet now, ReplicaSet next) {
@@ -136,7 +174,13 @@ final class CopyRule {
     }
 
     private static boolean holds(ReplicaSet set, RingMember member) {
-        return set.list().owners().stream()
-                .anyMatch(owner -> owner.node().equals(member.node()) && owner.storeId() == member.storeId());
+        List<RingMember> owners = set.list().owners();
+        for (int i = 0; i < owners.size(); i++) {
+            if (owners.get(i).storeId() == member.storeId()
+                    && owners.get(i).node().equals(member.node())) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -13,6 +13,7 @@ import io.annulus.api.ring.Token;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.IntPredicate;
 
 /** A ring of equal arcs, at rest or in movement. Immutable to its users; any thread. */
 final class EvenRing implements Ring {
@@ -21,6 +22,7 @@ final class EvenRing implements Ring {
     private final long hash;
     private final Placements settled;
     private final Optional<Placements> target;
+    private final Optional<CopyRule> copyRule;
 
     /** The ring of a value. */
     EvenRing(RingValue value) {
@@ -28,6 +30,7 @@ final class EvenRing implements Ring {
         this.hash = RingCodec.hash(value);
         this.settled = new Placements(value.layout());
         this.target = value.move().map(move -> new Placements(move.target()));
+        this.copyRule = target.map(next -> new CopyRule(settled, next, value.dead()));
     }
 
     @Override
@@ -98,12 +101,16 @@ final class EvenRing implements Ring {
     public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
         int bits = Math.max(
                 arcBits(), value.move().map(move -> move.target().arcBits()).orElse(0));
-        return Shares.of(this, bits, node, settings);
+        KeyspaceQuorum configured = configured(settings);
+        IntPredicate now = settled.ownedBy(node, configured, bits);
+        IntPredicate owned =
+                target.map(next -> now.or(next.ownedBy(node, configured, bits))).orElse(now);
+        return Shares.of(this, bits, node, settings, owned);
     }
 
     /** Who copies what, of the movement under way. */
     CopyRule copyRule() {
-        return new CopyRule(settled, target.orElseThrow(), value.dead());
+        return copyRule.orElseThrow();
     }
 
     private static KeyspaceQuorum configured(KeyspaceSettings settings) {

@@ -1,9 +1,12 @@
 package io.annulus.ring;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.PreferenceList;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Token;
+import java.util.BitSet;
+import java.util.function.IntPredicate;
 
 /**
  * Where the copies go in one layout. Immutable to its users; any thread. Preference lists are computed at first use and kept,
@@ -11,7 +14,8 @@ import io.annulus.api.ring.Token;
  */
 final class Placements {
 
-    private static final int MAX_KEPT_REFERENCES = 4 << 20;
+    /** About 1 MB of lists for each number of copies. A larger ring finds the owners again for each placement. */
+    private static final int MAX_KEPT_ARCS = 1 << 13;
 
     private final Layout layout;
     private final PreferenceWalk walk;
@@ -28,7 +32,7 @@ final class Placements {
         this.layout = layout;
         this.walk = new PreferenceWalk(layout);
         this.kept = new PreferenceList[walk.owningMembers() + 1][];
-        this.keeps = (long) walk.owningMembers() * layout.owners().length <= MAX_KEPT_REFERENCES;
+        this.keeps = layout.owners().length <= MAX_KEPT_ARCS;
     }
 
     Layout layout() {
@@ -48,6 +52,12 @@ final class Placements {
                 Math.min(quorum.reads(), copies),
                 Math.min(quorum.writes(), copies),
                 list(token.arc(layout.arcBits()), copies));
+    }
+
+    /** Tests whether a node owns an arc of a ring of {@code 2^bits} arcs, which has at least as many arcs as this layout. */
+    IntPredicate ownedBy(NodeId node, KeyspaceQuorum configured, int bits) {
+        BitSet arcs = walk.arcsOf(node, Math.min(layout.quorumOf(configured).copies(), owningMembers()));
+        return arc -> arcs.get(arc >> (bits - layout.arcBits()));
     }
 
     private PreferenceList list(int arc, int copies) {

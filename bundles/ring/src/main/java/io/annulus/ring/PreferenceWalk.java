@@ -1,16 +1,17 @@
 package io.annulus.ring;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.PreferenceList;
 import io.annulus.api.ring.RingMember;
-import java.util.ArrayList;
-import java.util.Arrays;
+import io.annulus.spi.ring.LazyList;
+import java.util.BitSet;
 import java.util.List;
 
-/** Makes the preference list of an arc: its owners by {@link CopyWalk}, then all others as stand-ins. Immutable; any thread. */
+/**
+ * Makes the preference list of an arc: its owners by {@link CopyWalk}, and on demand its stand-ins by {@link StandInWalk}.
+ * Immutable; any thread.
+ */
 final class PreferenceWalk {
-
-    /** How many arcs are looked at for the order of stand-ins. Who was not met by then follows in order of name. */
-    private static final int MAX_ARCS = 512;
 
     private final Layout ring;
     private final CopyWalk walk;
@@ -28,73 +29,26 @@ final class PreferenceWalk {
     PreferenceList from(int arc, int copies) {
         int[] owners = new int[copies];
         walk.find(ring.owners(), arc, copies, owners, 0);
+        RingMember[] members = new RingMember[copies];
+        for (int i = 0; i < copies; i++) {
+            members[i] = ring.members().get(owners[i]);
+        }
         return new PreferenceList(
-                Arrays.stream(owners).mapToObj(ring.members()::get).toList(), standIns(clockwise(arc), owners));
+                List.of(members),
+                new LazyList<>(walk.owning() - copies, () -> new StandInWalk(ring, walk, arc, owners)));
     }
 
-    /** All owning members, in the order in which a walk of bounded length meets them first. */
-    private int[] clockwise(int arc) {
-        int[] order = new int[walk.owning()];
-        boolean[] met = new boolean[ring.members().size()];
-        int arcs = ring.owners().length;
-        int count = 0;
-        for (int i = 0; count < order.length && i < Math.min(arcs, MAX_ARCS); i++) {
-            int owner = ring.owners()[(arc + i) & (arcs - 1)];
-            if (!met[owner]) {
-                met[owner] = true;
-                order[count++] = owner;
+    /** The arcs that have a node among their first {@code copies} owners. Builds no preference list. */
+    BitSet arcsOf(NodeId node, int copies) {
+        int member = ring.member(node).map(ring.members()::indexOf).orElse(-1);
+        int[] owners = new int[copies];
+        BitSet arcs = new BitSet();
+        for (int arc = 0; arc < ring.owners().length; arc++) {
+            walk.find(ring.owners(), arc, copies, owners, 0);
+            if (CopyWalk.contains(owners, 0, copies, member)) {
+                arcs.set(arc);
             }
         }
-        for (int i = 0, member = order[0]; i < met.length && count < order.length; i++) {
-            member = (member + 1) % met.length;
-            if (!met[member] && walk.rackOf(member) >= 0) {
-                order[count++] = member;
-            }
-        }
-        return order;
-    }
-
-    /**
-     * First one of each zone that no owner is in, then one of each such rack, then others of such racks, then the rest; each in clockwise order.
-     */
-    private List<RingMember> standIns(int[] clockwise, int[] owners) {
-        boolean[] taken = new boolean[ring.members().size()];
-        boolean[] ownersRacks = new boolean[walk.racks()];
-        boolean[] usedZones = new boolean[walk.zones()];
-        for (int owner : owners) {
-            taken[owner] = true;
-            ownersRacks[walk.rackOf(owner)] = true;
-            usedZones[walk.zoneOf(owner)] = true;
-        }
-        boolean[] usedRacks = ownersRacks.clone();
-        List<RingMember> standIns = new ArrayList<>(clockwise.length - owners.length);
-        for (int member : clockwise) {
-            if (!usedZones[walk.zoneOf(member)]) {
-                usedZones[walk.zoneOf(member)] = true;
-                usedRacks[walk.rackOf(member)] = true;
-                taken[member] = true;
-                standIns.add(ring.members().get(member));
-            }
-        }
-        for (int member : clockwise) {
-            int rack = walk.rackOf(member);
-            if (!taken[member] && !usedRacks[rack]) {
-                usedRacks[rack] = true;
-                taken[member] = true;
-                standIns.add(ring.members().get(member));
-            }
-        }
-        for (int member : clockwise) {
-            if (!taken[member] && !ownersRacks[walk.rackOf(member)]) {
-                taken[member] = true;
-                standIns.add(ring.members().get(member));
-            }
-        }
-        for (int member : clockwise) {
-            if (!taken[member]) {
-                standIns.add(ring.members().get(member));
-            }
-        }
-        return standIns;
+        return arcs;
     }
 }

@@ -4,26 +4,33 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.ReplicaSet;
-import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.IntPredicate;
 
 /** The arcs of which a node keeps copies, and who else keeps them. Pure; any thread. */
 final class Shares {
 
     private Shares() {}
 
-    /** As {@link Ring#sharesOf} says, in a ring whose owners change at most every {@code 2^(128 - bits)} tokens. */
-    static List<RangeCopy> of(Ring ring, int bits, NodeId node, KeyspaceSettings settings) {
+    /**
+     * Implements {@link Ring#sharesOf} for a ring whose owners change at most every {@code 2^(128 - bits)} tokens.
+     *
+     * @param owned selects the arcs that the node owns in the current or the target layout
+     */
+    static List<RangeCopy> of(Ring ring, int bits, NodeId node, KeyspaceSettings settings, IntPredicate owned) {
         List<RangeCopy> shares = new ArrayList<>();
         for (int arc = 0; arc < 1 << bits; arc++) {
-            Token first = firstOf(arc, bits);
-            Replicas replicas = ring.replicas(first, settings);
-            if (replicas.read().isOwner(node) || replicas.takesWrites(node)) {
-                shares.add(share(node, first, lastOf(first, bits), replicas.read()));
+            if (owned.test(arc)) {
+                Token first = firstOf(arc, bits);
+                shares.add(share(
+                        node,
+                        first,
+                        lastOf(first, bits),
+                        ring.replicas(first, settings).read()));
             }
         }
         return shares;
