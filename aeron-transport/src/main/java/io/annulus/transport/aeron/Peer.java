@@ -58,6 +58,10 @@ final class Peer {
     private final byte[] partHeader = new byte[FrameWriter.PART_HEADER_BYTES];
     private final UnsafeBuffer header = new UnsafeBuffer(partHeader);
     private final UnsafeBuffer body = new UnsafeBuffer(0, 0);
+
+    /** Whether {@link Peers} will poll this peer. */
+    boolean isScheduled;
+
     private ExclusivePublication publication;
     private long registrationId = NONE;
     private long retryNanos;
@@ -101,7 +105,7 @@ final class Peer {
         return publication == null && registrationId == NONE && retryNanos - nowNanos > 0;
     }
 
-    /** Whether a message needs not wait; bulk always does, since it goes at a pace of its own. */
+    /** Whether a message needs not wait; bulk always does, because each turn sends a limited amount of it. */
     private boolean mayPass() {
         return publication != null && queue.isEmpty() && traffic != TrafficClass.BULK;
     }
@@ -141,14 +145,18 @@ final class Peer {
         return true;
     }
 
+    /** Whether messages are queued or a stream is being opened. */
+    boolean hasWork() {
+        return !queue.isEmpty() || registrationId != NONE;
+    }
+
     /**
      * Opens the publication when it is not, sends what waits, drops what has waited for too long.
      *
-     * @param most bytes that may go, about
-     * @return how many have gone
+     * @return the number of bytes sent
      */
-    long poll(long nowNanos, long most) {
-        if (queue.isEmpty() && registrationId == NONE) {
+    long poll(long nowNanos) {
+        if (!hasWork()) {
             return 0;
         }
         if (isStuck && nowNanos - stuckNanos > STUCK_NANOS) {
@@ -160,13 +168,11 @@ final class Peer {
         if (registrationId != NONE) {
             shared.aeron.sockets().resolver().wakeUp();
             shared.aeron.sockets().retrySoon();
-        } else if (most == 0 && publication != null && publication.isConnected()) {
-            shared.aeron.sockets().retrySoon();
         }
         dropped(queue.expireFirst(nowNanos), "the peer accepted no messages for too long");
         long bytes = 0;
         for (int i = 0;
-                i < BATCH && publication != null && bytes < Math.min(TURN_BYTES, most) && !queue.isEmpty();
+                i < BATCH && publication != null && bytes < TURN_BYTES && !queue.isEmpty();
                 i++) {
             int pushed = push(queue.next(), nowNanos);
             if (pushed == 0) {
@@ -278,7 +284,7 @@ final class Peer {
 
     /** Whether nothing was sent for so long, and nothing waits. */
     boolean isIdle(long nowNanos, long idleNanos) {
-        return queue.isEmpty() && registrationId == NONE && nowNanos - usedNanos > idleNanos;
+        return !hasWork() && nowNanos - usedNanos > idleNanos;
     }
 
     private void closePublication() {

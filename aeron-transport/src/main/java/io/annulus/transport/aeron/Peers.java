@@ -3,10 +3,11 @@ package io.annulus.transport.aeron;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
-import io.annulus.transport.frame.Allowance;
 import io.annulus.transport.frame.ByteBudget;
 import io.annulus.transport.frame.OutgoingQueue;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -20,31 +21,28 @@ final class Peers {
     /** Far above the members of any cluster; addresses made up by a stranger do not fill the memory. */
     static final int MAX_PEERS = 2048;
 
-    /** What a network of 1 Gbit/s takes; at more the loop would have no time left for requests. */
-    private static final long BULK_PER_SECOND = 128_000_000;
-
-    /** Covers the loop's shortest sleep, a little over a millisecond. A peer's window still limits each burst. */
-    private static final long BULK_AT_ONCE = 160 << 10;
+    /** A turn stops sending bulk traffic after this many bytes for all peers together, so that requests get the next turn soon. */
+    private static final long BULK_TURN_BYTES = 64 << 10;
 
     private final Map<Endpoint, Peer> byEndpoint = new HashMap<>();
     private final List<Peer> peers = new ArrayList<>();
+
+    /** The peers that may have work, each at most once. The first one has waited longest. */
+    private final Deque<Peer> scheduled = new ArrayDeque<>();
+
     private final TrafficClass traffic;
     private final Peer.Shared shared;
     private final TransportConfig config;
     private final ByteBudget budget;
-    private final Allowance allowance;
-    private int first;
 
     Peers(TrafficClass traffic, Peer.Shared shared, TransportConfig config) {
         this.traffic = traffic;
         this.shared = shared;
         this.config = config;
-        this.allowance =
-                new Allowance(BULK_PER_SECOND, BULK_AT_ONCE, shared.time().nanos());
         this.budget = new ByteBudget(traffic.queueBytes(config.totalBytes()));
     }
 
-    /** The peer at an address; empty when there are too many. */
+    /** The peer at an address, which the next turn will poll; empty when there are too many. */
     Optional<Peer> at(Endpoint endpoint, long nowNanos) {
         Peer peer = byEndpoint.get(endpoint);
         if (peer == null && peers.size() < MAX_PEERS) {
@@ -54,20 +52,35 @@ final class Peers {
             byEndpoint.put(endpoint, peer);
             peers.add(peer);
         }
+        if (peer != null) {
+            schedule(peer);
+        }
         return Optional.ofNullable(peer);
     }
 
-    /** Sends what waits; the peers take turns at being the first. */
-    int poll(long nowNanos) {
-        int size = peers.size();
-        int work = 0;
-        for (int i = 0; i < size; i++) {
-            boolean allows = traffic != TrafficClass.BULK || allowance.allows(nowNanos);
-            long bytes = peers.get((i + first) % size).poll(nowNanos, allows ? Long.MAX_VALUE : 0);
-            allowance.spend(bytes);
-            work += bytes > 0 ? 1 : 0;
+    private void schedule(Peer peer) {
+        if (!peer.isScheduled) {
+            peer.isScheduled = true;
+            scheduled.add(peer);
         }
-        first = size == 0 ? 0 : (first + 1) % size;
+    }
+
+    /** Sends queued messages, and visits only peers with work. Returns the number of peers that sent something. */
+    int poll(long nowNanos) {
+        long bytesLeft = traffic == TrafficClass.BULK ? BULK_TURN_BYTES : Long.MAX_VALUE;
+        int work = 0;
+        for (int i = scheduled.size(); i > 0 && bytesLeft > 0; i--) {
+            // Rotated first, so that a peer whose poll throws stays scheduled and does not block the others.
+            Peer peer = scheduled.remove();
+            scheduled.add(peer);
+            long bytes = peer.poll(nowNanos);
+            bytesLeft -= bytes;
+            work += bytes > 0 ? 1 : 0;
+            if (!peer.hasWork()) {
+                scheduled.removeLast();
+                peer.isScheduled = false;
+            }
+        }
         return work;
     }
 
@@ -100,6 +113,7 @@ final class Peers {
     void close() {
         peers.forEach(Peer::close);
         peers.clear();
+        scheduled.clear();
         byEndpoint.clear();
     }
 }

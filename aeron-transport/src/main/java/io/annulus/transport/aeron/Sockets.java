@@ -18,7 +18,7 @@ import java.util.function.Consumer;
  *
  * <ul>
  *   <li>A datagram wakes the selector. That includes the status messages that connect a stream or open its window.
- *   <li>A gap in a stream, a failed send, a stream being opened and rate-limited bulk data call {@link #retrySoon}.
+ *   <li>A gap in a stream, a failed send and a stream being opened call {@link #retrySoon}.
  *   <li>Heartbeats and setup frames are due at the times that {@link Heartbeats} computes.
  *   <li>A resolved host name wakes the selector through {@link ResolverIdle}.
  *   <li>All other timers are 500 ms or longer, and run at most {@link #MAX_SLEEP_NANOS} late.
