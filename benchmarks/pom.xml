@@ -29,6 +29,11 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-ring</artifactId>
+      <scope>provided</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-aeron-transport</artifactId>
       <scope>provided</scope>
     </dependency>
