@@ -1,5 +1,7 @@
 package io.annulus.ring;
 
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import java.util.Comparator;
 import java.util.List;
@@ -27,5 +29,10 @@ public final class RingBuilder {
         }
         int arcBits = Rebalance.arcBits(0, sorted);
         return new Layout(arcBits, sorted, Rebalance.fresh(arcBits, sorted), List.of());
+    }
+
+    /** Builds the ring of epoch 1 for these members, as {@link #build} does. */
+    public static Ring firstRing(List<RingMember> members) {
+        return new EvenRing(RingValue.first(build(members), FeatureLevel.highest()));
     }
 }

@@ -2,7 +2,6 @@ package io.annulus.ring;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.PreferenceList;
@@ -53,7 +52,7 @@ final class Rings {
 
     /** The first ring of these members. */
     static EvenRing ring(List<RingMember> members) {
-        return new EvenRing(RingValue.first(RingBuilder.build(members), FeatureLevel.highest()));
+        return (EvenRing) RingBuilder.firstRing(members);
     }
 
     /** Where the copies of a key go that is kept so many times. */

@@ -1,0 +1,81 @@
+package io.annulus.benchmarks.scale;
+
+import com.sun.management.ThreadMXBean;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Replicas;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.ring.RingBuilder;
+import java.lang.management.ManagementFactory;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Random;
+import java.util.function.IntFunction;
+import java.util.stream.IntStream;
+
+/** Measures the time and allocation of a placement. The argument is the number of nodes, 4 or more; the default is 1,000. */
+public final class PlacementCost {
+
+    private static final int TOKENS = 1 << 16;
+    private static final int ROUNDS = 31;
+    private static final KeyspaceSettings KEYSPACE = KeyspaceSettings.of("k", KeyspaceMode.CAUSAL, 3);
+
+    private PlacementCost() {}
+
+    /** The median of all rounds, per operation. */
+    private record Cost(double nanos, double bytes) {}
+
+    public static void main(String[] arguments) {
+        int nodes = arguments.length == 0 ? 1_000 : Integer.parseInt(arguments[0]);
+        List<RingMember> members = IntStream.range(0, nodes)
+                .mapToObj(i ->
+                        new RingMember(new NodeId("n" + i), new Endpoint("127.0.0.1", 1 + i), i + 1, "r" + i % 3, 1))
+                .toList();
+        Ring ring = RingBuilder.firstRing(members);
+        Token[] tokens =
+                new Random(1).longs(TOKENS).mapToObj(high -> new Token(high, 0)).toArray(Token[]::new);
+        IntFunction<Replicas> place = i -> ring.replicas(tokens[i], KEYSPACE);
+
+        Cost owners = measure(TOKENS, place);
+        Cost standIn = measure(
+                TOKENS, i -> place.apply(i).read().list().standIns().iterator().next());
+        Cost pass = measure(4, i -> ring.sharesOf(members.get(i).node(), KEYSPACE));
+
+        System.out.printf(
+                Locale.ROOT,
+                "placement at %d nodes: %.3f us and %.0f B (goal: under 0.5 us); with a stand-in %.3f us and %.0f B;"
+                        + " a pass over all %d arcs %.2f ms%n",
+                nodes,
+                owners.nanos() / 1e3,
+                owners.bytes(),
+                standIn.nanos() / 1e3,
+                standIn.bytes(),
+                1 << ring.arcBits(),
+                pass.nanos() / 1e6);
+    }
+
+    private static Cost measure(int count, IntFunction<?> operation) {
+        ThreadMXBean thread = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
+        // Storing the results keeps the compiler from removing their allocation.
+        Object[] results = new Object[64];
+        long[] nanos = new long[ROUNDS];
+        long[] bytes = new long[ROUNDS];
+        for (int round = 0; round < ROUNDS; round++) {
+            long allocated = thread.getCurrentThreadAllocatedBytes();
+            long start = System.nanoTime();
+            for (int i = 0; i < count; i++) {
+                results[i % results.length] = operation.apply(i);
+            }
+            nanos[round] = System.nanoTime() - start;
+            bytes[round] = thread.getCurrentThreadAllocatedBytes() - allocated;
+        }
+        Arrays.sort(nanos);
+        Arrays.sort(bytes);
+        return new Cost((double) nanos[ROUNDS / 2] / count, (double) bytes[ROUNDS / 2] / count);
+    }
+}
