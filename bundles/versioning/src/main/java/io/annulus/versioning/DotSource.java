@@ -17,8 +17,8 @@ import java.util.Optional;
  */
 public final class DotSource implements DotSupply {
 
-    /** Sequences in a block, unless configured otherwise. */
-    public static final int DEFAULT_BLOCK = 65_536;
+    /** Sequences in a block, unless configured otherwise. Half a block lasts 90 minutes at 100,000 writes a second. */
+    public static final int DEFAULT_BLOCK = 1 << 30;
 
     private static final String NAME = "dots";
     private static final byte FORMAT = 2;

@@ -16,6 +16,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.version.CorruptRecordException;
+import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
@@ -26,7 +27,7 @@ import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
 import java.util.Optional;
-import java.util.function.Supplier;
+import java.util.function.Function;
 
 /**
  * Coordinates one put or delete on this node: waits until the record can be composed, then hands it to a
@@ -52,11 +53,15 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         QUEUED,
         /** Reads from other owners what the client's session has seen and this node lacks. */
         FETCHING,
+        /** Waits until this node has reserved more dots on disk. */
+        RESERVING,
         /** The write operation has the record and will complete the caller. */
         REPLICATING,
         /** The write was refused or handed back before it had any effect. */
         REFUSED,
     }
+
+    private static final int RESERVATION_POLL_MILLIS = 5;
 
     private final NodeContext node;
     private final LocalReplica local;
@@ -107,7 +112,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                             + " Read the key, and use a new write id.",
                     nobodyAsked()));
         } else if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
-            replicate(() -> composer.register(keyspace, command), write::append);
+            replicate(dot -> composer.register(keyspace, command, dot), write::append);
         } else if (placement.isReader(node.self()) && !local.isFenced() && !local.isOutdated()) {
             enterChain();
         } else if (!writeDelta()) {
@@ -139,7 +144,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         }
         boolean inDoubt = local.isInDoubt(keyspace, command.token());
         boolean accepted =
-                replicate(() -> composer.onTop(keyspace, command, base, placement, inDoubt), this::appendInChain);
+                replicate(dot -> composer.onTop(keyspace, command, dot, base, placement, inDoubt), this::appendInChain);
         return accepted ? Optional.of(composed.record()) : latest;
     }
 
@@ -153,7 +158,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
 
     @Override
     public void abandon() {
-        leaveChain(new StoreClosedException("The node is stopping.", nobodyAsked()));
+        stopWaiting(new StoreClosedException("The node is stopping.", nobodyAsked()));
     }
 
     /** The write operation has reached its quorum. */
@@ -201,7 +206,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         if (!composer.coversSession(Optional.empty(), command)) {
             return false;
         }
-        replicate(() -> composer.delta(keyspace, command), write::append);
+        replicate(dot -> composer.delta(keyspace, command, dot), write::append);
         return true;
     }
 
@@ -211,13 +216,15 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         node.begin(this);
         chains.enter(keyspace.table(), command.token(), command.key(), this);
         if (state == State.QUEUED) {
-            deadline = node.after(Math.max(0, leftMillis()), () -> leaveChain(tooLate()));
+            deadline = node.after(Math.max(0, leftMillis()), () -> stopWaiting(tooLate()));
         }
     }
 
-    private void leaveChain(AnnulusException cause) {
+    private void stopWaiting(AnnulusException cause) {
         if (state == State.QUEUED) {
             chains.leave(keyspace.table(), command.key(), this);
+        }
+        if (state == State.QUEUED || state == State.RESERVING) {
             dequeued();
             refuse(cause);
         }
@@ -287,20 +294,52 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     }
 
     /** Composes the record and starts its replication. Returns whether this node's storage accepted it. */
-    private boolean replicate(Supplier<RecordComposer.Composed> composition, WriteOperation.LocalAppend append) {
+    private boolean replicate(Function<Dot, RecordComposer.Composed> composition, WriteOperation.LocalAppend append) {
         long left = leftMillis();
         if (left <= 0) {
             refuse(tooLate());
             return false;
         }
+        Optional<Dot> dot = composer.nextDot(command);
+        if (dot.isEmpty()) {
+            awaitReservation(left);
+            return false;
+        }
         try {
-            composed = composition.get();
+            composed = composition.apply(dot.get());
         } catch (AnnulusException e) {
             refuse(e);
             return false;
         }
         state = State.REPLICATING;
         return write.start(composed.record(), left, append, this);
+    }
+
+    /** A quarter of the time is kept for replication, or for the refusal to reach a node that forwarded the write. */
+    private void awaitReservation(long leftMillis) {
+        if (leftMillis - RESERVATION_POLL_MILLIS <= command.timeoutMillis() / 4) {
+            refuse(new OverloadedException(
+                    "The node could not reserve version ids on disk in time. The write was not applied."
+                            + " Retry, and check whether the disk is full or stalled.",
+                    nobodyAsked()));
+            return;
+        }
+        state = State.RESERVING;
+        node.begin(this);
+        deadline = node.after(RESERVATION_POLL_MILLIS, this::startAgain);
+    }
+
+    /** The choice of the coordinator depends on the ring and, for last-write-wins, on the clock. */
+    private void startAgain() {
+        dequeued();
+        boolean lacksClock = keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS
+                && !node.clock().isTrusted();
+        if (lacksClock || node.ring().epoch() != placement.epoch()) {
+            state = State.REFUSED;
+            put.handBack(leftMillis());
+        } else {
+            start(placement);
+        }
     }
 
     /** An append that fails after it was accepted may have reached other nodes, so its origin must not be used again. */

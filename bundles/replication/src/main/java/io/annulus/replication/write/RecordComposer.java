@@ -3,7 +3,6 @@ package io.annulus.replication.write;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
-import io.annulus.api.OverloadedException;
 import io.annulus.api.WriteId;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
@@ -69,29 +68,46 @@ public final class RecordComposer {
         this.retention = retention;
     }
 
+    /**
+     * The dot from which a write is composed: its write id, or else a fresh one. Compose the write before this turn of the
+     * event loop ends, because the origin may be abandoned later.
+     *
+     * @return empty while the next block of dots is being reserved
+     */
+    Optional<Dot> nextDot(PutCommand command) {
+        return command.writeId().isPresent()
+                ? command.writeId().map(id -> new Dot(id.origin(), id.sequence()))
+                : dots.next();
+    }
+
     /** Composes a last-write-wins register, which needs no read. */
-    Composed register(KeyspaceState keyspace, PutCommand command) {
-        return compose(keyspace, command, 0, Optional.empty(), stamp -> versioning.register(stamp, command.value()));
+    Composed register(KeyspaceState keyspace, PutCommand command, Dot dot) {
+        return compose(keyspace, command, dot, Optional.empty(), stamp -> versioning.register(stamp, command.value()));
     }
 
     /** Composes a causal write without knowing the key's record, as a stand-in or with a corrupt local copy. */
-    Composed delta(KeyspaceState keyspace, PutCommand command) {
+    Composed delta(KeyspaceState keyspace, PutCommand command, Dot dot) {
         return compose(
                 keyspace,
                 command,
-                DELTA_ORIGIN,
+                derived(command, dot, DELTA_ORIGIN),
                 Optional.empty(),
                 stamp -> versioning.delta(command.context(), stamp, command.value()));
     }
 
     /** Composes a causal write on top of an owner's latest record. */
     Composed onTop(
-            KeyspaceState keyspace, PutCommand command, Optional<byte[]> latest, Placement placement, boolean inDoubt) {
+            KeyspaceState keyspace,
+            PutCommand command,
+            Dot dot,
+            Optional<byte[]> latest,
+            Placement placement,
+            boolean inDoubt) {
         long originBits = placement.replicas().readsSince() * OWNER_SINCE ^ (inDoubt ? DOUBT_ORIGIN : 0);
         return compose(
                 keyspace,
                 command,
-                originBits,
+                derived(command, dot, originBits),
                 latest,
                 stamp -> command.writeId().isPresent()
                         ? joinWithId(command, latest, stamp)
@@ -129,10 +145,10 @@ public final class RecordComposer {
     private Composed compose(
             KeyspaceState keyspace,
             PutCommand command,
-            long originBits,
+            Dot dot,
             Optional<byte[]> latest,
             Function<Stamp, byte[]> encoder) {
-        Stamp stamp = stamp(command, originBits);
+        Stamp stamp = stamp(command, dot);
         byte[] record;
         try {
             record = encoder.apply(stamp);
@@ -151,20 +167,18 @@ public final class RecordComposer {
         return new Composed(stamp, record, view.timestamp(), view.siblings().size(), view.context());
     }
 
-    private Stamp stamp(PutCommand command, long originBits) {
+    /** The dot under a derived origin. A write id is used unchanged. */
+    private static Dot derived(PutCommand command, Dot dot, long originBits) {
+        return command.writeId().isPresent() ? dot : new Dot(dot.origin() ^ originBits, dot.sequence());
+    }
+
+    private Stamp stamp(PutCommand command, Dot dot) {
         if (command.writeId().isPresent()) {
             WriteId id = command.writeId().get();
             node.clock().observe(id.timestamp());
             long timestamp = id.timestamp() == 0 ? timestamp(command) : id.timestamp();
-            return new Stamp(new Dot(id.origin(), id.sequence()), timestamp, command.expiryMillis());
+            return new Stamp(dot, timestamp, command.expiryMillis());
         }
-        Optional<Dot> fresh = dots.next();
-        if (fresh.isEmpty()) {
-            throw new OverloadedException(
-                    "The node is reserving version ids on disk. The write was not applied; retry.",
-                    Acks.nobodyAsked(command.acks()));
-        }
-        Dot dot = new Dot(fresh.get().origin() ^ originBits, fresh.get().sequence());
         return new Stamp(dot, timestamp(command), command.expiryMillis());
     }
 
