@@ -59,6 +59,7 @@ final class RequestPath {
     private final Routes routes;
     private final DirectoryAge age;
     private final HintKeeper keeper;
+    private final RecordComposer composer;
     private final Maintenance maintenance;
     private final Outcomes outcomes;
     private final Forgetter forgetter;
@@ -93,7 +94,7 @@ final class RequestPath {
         local = new LocalReplica(node, environment.rings(), storage, versioning, intake, age);
 
         reads = new Reads(node, local, versioning, admission, maintenance, load);
-        RecordComposer composer = new RecordComposer(node, versioning, environment.dots(), retention);
+        composer = new RecordComposer(node, versioning, environment.dots(), retention);
         writes = new Writes(node, local, keeper, composer, reads, admission, load);
         outcomes = new Outcomes(node, versioning, retention, intake, local, reads, writes);
 
@@ -148,6 +149,7 @@ final class RequestPath {
     }
 
     private void onRing(RingState state) {
+        composer.onRing(state);
         node.ringChanged();
         operations.readForIds();
         state.ring().ifPresent(reads::onRing);

@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.WriteId;
+import io.annulus.api.ring.RingState;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.DotSupply;
@@ -60,12 +61,19 @@ public final class RecordComposer {
     private final Versioning versioning;
     private final DotSupply dots;
     private final Retention retention;
+    private final OwnershipPeriods periods;
 
     public RecordComposer(NodeContext node, Versioning versioning, DotSupply dots, Retention retention) {
         this.node = node;
         this.versioning = versioning;
         this.dots = dots;
         this.retention = retention;
+        this.periods = new OwnershipPeriods(node.self());
+    }
+
+    /** Follows a change of the ring. */
+    public void onRing(RingState state) {
+        periods.onRing(state.standing() == RingState.Standing.CONFLICT ? Optional.empty() : state.ring());
     }
 
     /**
@@ -103,7 +111,8 @@ public final class RecordComposer {
             Optional<byte[]> latest,
             Placement placement,
             boolean inDoubt) {
-        long originBits = placement.replicas().readsSince() * OWNER_SINCE ^ (inDoubt ? DOUBT_ORIGIN : 0);
+        long period = periods.numberOf(keyspace.settings(), command.token(), placement.replicas());
+        long originBits = period * OWNER_SINCE ^ (inDoubt ? DOUBT_ORIGIN : 0);
         return compose(
                 keyspace,
                 command,
