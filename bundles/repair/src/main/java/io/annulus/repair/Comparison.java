@@ -22,6 +22,12 @@ final class Comparison {
     /** The other owner may have to read the arc from its disk first. */
     private static final long LIMIT_NANOS = 120_000_000_000L;
 
+    /** How often a request is repeated to an owner that is still reading: six hours. */
+    private static final int MOST_REPEATS = 180;
+
+    /** No ring has this arc, so an owner of any version refuses a request for it without reading. */
+    private static final int NO_ARC = -1;
+
     private final Copier copier;
     private final Requests<SumsReply> requests;
     private final ArcSums sums;
@@ -96,13 +102,13 @@ final class Comparison {
 
     private void ask(int group) {
         asked++;
-        sums.read(Completion.of(read -> send(group), failure -> {
+        sums.read(Completion.of(read -> send(group, 0), failure -> {
             problem = "this node cannot read its own records: " + failure.getMessage();
             answered();
         }));
     }
 
-    private void send(int group) {
+    private void send(int group, int repeats) {
         if (closed) {
             return;
         }
@@ -110,7 +116,31 @@ final class Comparison {
                 pair.other(),
                 id -> new SumsRequest(id, keyspace.name(), pair.arcBits(), pair.arc(), group, sums.sum(group)),
                 LIMIT_NANOS,
-                reply -> take(group, reply));
+                reply -> {
+                    if (reply.isEmpty() && repeats < MOST_REPEATS) {
+                        repeatIfAlive(group, repeats + 1);
+                    } else {
+                        take(group, reply);
+                    }
+                });
+    }
+
+    /** An owner that answers a probe is still reading, or has lost the request. A repeated request joins the running read. */
+    private void repeatIfAlive(int group, int repeats) {
+        if (closed) {
+            return;
+        }
+        requests.ask(
+                pair.other(),
+                id -> new SumsRequest(id, keyspace.name(), pair.arcBits(), NO_ARC, group, 0),
+                Backoff.limitNanos(0),
+                probe -> {
+                    if (probe.isPresent()) {
+                        send(group, repeats);
+                    } else {
+                        take(group, probe);
+                    }
+                });
     }
 
     private void take(int group, Optional<SumsReply> reply) {

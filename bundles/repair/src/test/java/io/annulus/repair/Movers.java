@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.stream.IntStream;
 
 /** Three old owners, {@code n1} to {@code n3}, and a new one, {@code n4}, that is to copy the whole circle in four ranges. */
 final class Movers {
@@ -126,6 +127,15 @@ final class Movers {
 
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    /** Keys whose tokens lie in one of the four arcs. */
+    static List<byte[]> keysOfArc(int arc, int count) {
+        return IntStream.iterate(0, number -> number + 1)
+                .mapToObj(number -> bytes("key" + number))
+                .filter(key -> Token.of(key).arc(2) == arc)
+                .limit(count)
+                .toList();
     }
 
     /** Lets a movement begin, or changes it, on all nodes at once. */
