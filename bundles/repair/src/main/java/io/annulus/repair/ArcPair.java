@@ -1,8 +1,11 @@
 package io.annulus.repair;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * An arc of a keyspace that this node shares with another owner.
@@ -17,6 +20,20 @@ record ArcPair(String keyspace, int arcBits, int arc, RingMember other) {
     ArcPair {
         Objects.requireNonNull(keyspace, "keyspace");
         Objects.requireNonNull(other, "other");
+    }
+
+    /** Identifies a pair across rings, in which the address and the weight of the other owner may change. */
+    record Id(String keyspace, int arcBits, int arc, NodeId node, long storeId) {
+
+        /** This pair, then the pairs of smaller rings whose arcs contain its arc. */
+        Stream<Id> enclosing() {
+            return IntStream.rangeClosed(0, arcBits)
+                    .mapToObj(fewer -> new Id(keyspace, arcBits - fewer, arc >> fewer, node, storeId));
+        }
+    }
+
+    Id id() {
+        return new Id(keyspace, arcBits, arc, other.node(), other.storeId());
     }
 
     /** Where an arc begins. */

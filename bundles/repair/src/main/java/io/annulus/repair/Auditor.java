@@ -80,26 +80,26 @@ final class Auditor {
             return;
         }
         Ring ring = state.ring().get();
-        requested.filter(asked -> !asked.isOver() && asked.ring() != ring).ifPresent(asked -> {
-            asked.close();
-            requested = Optional.of(new Round(
-                    means,
-                    ring,
-                    pairs(ring),
-                    new Round.Manner(0, 1, asked.progress().copies())));
-            requested.get().start();
-        });
-        if (seconds == 0
-                || round.filter(last -> !last.isOver() && last.ring() == ring).isPresent()) {
+        requested
+                .filter(asked -> !asked.isOver() && asked.ring() != ring)
+                .ifPresent(asked -> asked.continueWith(
+                        ring,
+                        pairs(ring),
+                        new Round.Manner(0, 1, asked.progress().copies())));
+        Optional<Round> running = round.filter(last -> !last.isOver());
+        if (seconds == 0 || running.filter(last -> last.ring() == ring).isPresent()) {
             return;
         }
         List<ArcPair> pairs = pairs(ring);
         if (!pairs.isEmpty()) {
-            round.ifPresent(Round::close);
             // All nodes begin at other arcs, and one that starts again and again comes to all of them.
             Collections.rotate(pairs, environment.runtime().random().nextInt(pairs.size()));
-            long interval = seconds * 1_000_000_000L / pairs.size();
-            round = Optional.of(new Round(means, ring, pairs, new Round.Manner(interval, 1, true)));
+        }
+        Round.Manner manner = new Round.Manner(seconds * 1_000_000_000L / Math.max(1, pairs.size()), 1, true);
+        if (running.isPresent()) {
+            running.get().continueWith(ring, pairs, manner);
+        } else if (!pairs.isEmpty()) {
+            round = Optional.of(new Round(means, ring, pairs, manner));
             round.get().start();
         }
     }

@@ -9,8 +9,11 @@ import io.annulus.repair.ServedKeyspaces.Served;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Compares what this node shares with others, arc by arc and owner by owner, each once. An owner that fails is asked again a few times,
@@ -41,12 +44,13 @@ final class Round {
 
     private final Means means;
     private final RepairEnvironment environment;
-    private final Ring ring;
-    private final Manner manner;
-    private final int total;
-    private final Deque<ArcPair> todo;
+    private final Deque<ArcPair> todo = new ArrayDeque<>();
+    private final Set<ArcPair.Id> finished = new HashSet<>();
     private final List<ArcPair> failed = new ArrayList<>();
     private final List<Comparison> underway = new ArrayList<>();
+    private Ring ring;
+    private Manner manner;
+    private int total;
     private int compared;
     private int differing;
     private long records;
@@ -63,11 +67,30 @@ final class Round {
         this.ring = ring;
         this.manner = manner;
         this.total = pairs.size();
-        this.todo = new ArrayDeque<>(pairs);
+        this.todo.addAll(pairs);
         this.notBeforeNanos = environment.nanos();
     }
 
     void start() {
+        goOn();
+    }
+
+    /** Continues under another ring, with those of its pairs that this round has not compared yet. */
+    void continueWith(Ring next, List<ArcPair> pairs, Manner nextManner) {
+        ring = next;
+        manner = nextManner;
+        Set<ArcPair.Id> ids = pairs.stream().map(ArcPair::id).collect(Collectors.toSet());
+        underway.stream().filter(old -> !ids.contains(old.pair().id())).forEach(Comparison::close);
+        underway.removeIf(old -> !ids.contains(old.pair().id()));
+        failed.clear();
+        todo.clear();
+        pairs.stream()
+                .filter(pair -> pair.id().enclosing().noneMatch(finished::contains))
+                .filter(pair ->
+                        underway.stream().noneMatch(old -> old.pair().id().equals(pair.id())))
+                .forEach(todo::add);
+        total = pairs.size();
+        compared = total - todo.size() - underway.size();
         goOn();
     }
 
@@ -87,7 +110,7 @@ final class Round {
     }
 
     RepairRound progress() {
-        int done = over ? total : total - todo.size() - failed.size() - underway.size() - resting;
+        int done = over ? total : total - todo.size() - failed.size() - underway.size();
         return new RepairRound(
                 manner.copies(), over, total, done, compared, differing, records, done == compared ? "" : problem);
     }
@@ -140,23 +163,19 @@ final class Round {
 
     private void end(Comparison comparison) {
         underway.remove(comparison);
-        resting++;
-        means.copier().rest(comparison.beganNanos(), comparison.records() > 0, () -> ended(comparison));
-    }
-
-    private void ended(Comparison comparison) {
-        if (over) {
-            return;
-        }
-        resting--;
         differing += comparison.differing();
         records += comparison.records();
         if (comparison.problem().isEmpty()) {
             compared++;
+            finished.add(comparison.pair().id());
         } else {
             problem = comparison.problem();
             failed.add(comparison.pair());
         }
-        goOn();
+        resting++;
+        means.copier().rest(comparison.beganNanos(), comparison.records() > 0, () -> {
+            resting--;
+            goOn();
+        });
     }
 }
