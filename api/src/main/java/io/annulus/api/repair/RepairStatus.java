@@ -9,7 +9,7 @@ import java.util.Optional;
  * @param continuous the comparison that goes on all the time, or the last one; empty where none has begun
  * @param requested the last one that somebody asked for
  * @param healed damaged ranges that were made good
- * @param problem one sentence on damage that cannot be made good now; empty when there is none
+ * @param problem why corruption cannot be repaired now, or else why anti-entropy is failing or behind; empty when neither is the case
  */
 public record RepairStatus(
         Optional<RepairRound> continuous, Optional<RepairRound> requested, long healed, String problem) {

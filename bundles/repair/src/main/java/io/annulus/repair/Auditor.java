@@ -18,6 +18,7 @@ import java.util.Optional;
 final class Auditor {
 
     private static final long LOOK_NANOS = 1_000_000_000;
+    private static final int LOOKS_PER_HEALTH_CHECK = 10;
 
     private final RepairEnvironment environment;
     private final ServedKeyspaces served;
@@ -26,12 +27,18 @@ final class Auditor {
     private Optional<Round> round = Optional.empty();
     private Optional<Round> requested = Optional.empty();
     private Cancellable timer = () -> {};
+    private long looks;
 
     Auditor(Copier copier, Requests<SumsReply> requests, ServedKeyspaces served, KnownShares shares, HashTrees trees) {
         this.environment = copier.environment();
         this.served = served;
         this.shares = shares;
-        this.means = new Round.Means(requests, trees, served, copier);
+        this.means = new Round.Means(
+                requests,
+                trees,
+                served,
+                copier,
+                new RepairHealth(environment.config().compareSeconds()));
     }
 
     void start() {
@@ -42,6 +49,11 @@ final class Auditor {
         timer.cancel();
         round.ifPresent(Round::close);
         requested.ifPresent(Round::close);
+    }
+
+    /** As {@link RepairHealth#problem}. Any thread. */
+    String problem() {
+        return means.health().problem();
     }
 
     /** The round under way, or the last one. */
@@ -74,6 +86,9 @@ final class Auditor {
 
     private void look() {
         timer = environment.loop().schedule(LOOK_NANOS, this::look);
+        if (++looks % LOOKS_PER_HEALTH_CHECK == 0) {
+            means.health().check(environment.nanos());
+        }
         int seconds = environment.config().compareSeconds();
         RingState state = environment.rings().state();
         if (state.ring().isEmpty() || state.standing() == Standing.CONFLICT) {
@@ -91,6 +106,7 @@ final class Auditor {
             return;
         }
         List<ArcPair> pairs = pairs(ring);
+        means.health().expect(pairs, environment.nanos());
         if (!pairs.isEmpty()) {
             // All nodes begin at other arcs, and one that starts again and again comes to all of them.
             Collections.rotate(pairs, environment.runtime().random().nextInt(pairs.size()));

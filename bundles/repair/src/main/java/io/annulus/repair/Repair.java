@@ -24,6 +24,7 @@ import io.annulus.api.runtime.Stage;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** What brings a node the records that it lacks, and lets others have theirs. Start and close it on the event loop. */
 public final class Repair implements Repairs {
@@ -130,7 +131,7 @@ public final class Repair implements Repairs {
                 auditor.round().map(Round::progress),
                 auditor.requested().map(Round::progress),
                 healer.healed(),
-                healer.problem());
+                healer.problem().isEmpty() ? auditor.problem() : healer.problem());
     }
 
     @Override
@@ -175,9 +176,12 @@ public final class Repair implements Repairs {
     }
 
     /** Any thread. */
-    private List<Problem> problems() {
-        return environment.doubts().problem().stream()
-                .map(text -> Problem.degraded("doubt", text))
+    List<Problem> problems() {
+        return Stream.concat(
+                        environment.doubts().problem().stream().map(text -> Problem.degraded("doubt", text)),
+                        Stream.of(auditor.problem())
+                                .filter(text -> !text.isEmpty())
+                                .map(text -> Problem.degraded("repair", text)))
                 .toList();
     }
 

@@ -30,8 +30,14 @@ final class Round {
      * @param requests for sums
      * @param trees of this node
      * @param copier takes what this node lacks
+     * @param health takes the result of each comparison
      */
-    record Means(Requests<SumsReply> requests, HashTrees trees, ServedKeyspaces served, Copier copier) {}
+    record Means(
+            Requests<SumsReply> requests,
+            HashTrees trees,
+            ServedKeyspaces served,
+            Copier copier,
+            RepairHealth health) {}
 
     /**
      * How a round goes about it.
@@ -151,8 +157,10 @@ final class Round {
         if (keyspace.isEmpty() || sums.isEmpty()) {
             // It is compared under the next ring, or never again.
             compared++;
+            means.health().compared(pair, environment.nanos());
         } else if (environment.membership().statusOf(pair.other().node()) == MemberStatus.DOWN) {
             problem = pair.other().node() + " is down";
+            means.health().skipped(pair, problem);
         } else {
             Comparison comparison = new Comparison(
                     means.copier(), means.requests(), sums.get(), pair, keyspace.get(), manner.copies(), this::end);
@@ -168,9 +176,13 @@ final class Round {
         if (comparison.problem().isEmpty()) {
             compared++;
             finished.add(comparison.pair().id());
+            if (manner.copies() || comparison.differing() == 0) {
+                means.health().compared(comparison.pair(), environment.nanos());
+            }
         } else {
             problem = comparison.problem();
             failed.add(comparison.pair());
+            means.health().failed(comparison.pair(), problem, environment.nanos());
         }
         resting++;
         means.copier().rest(comparison.beganNanos(), comparison.records() > 0, () -> {
