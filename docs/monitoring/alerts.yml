@@ -70,6 +70,11 @@ groups:
         for: 30m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has corrupt ranges that are not being repaired", mend: "Run kv:status on the node to see what the repair is waiting for.", runbook: docs/runbooks/damage.md}
+      - alert: AnnulusRepairBehind
+        expr: annulus_problem{kind="repair"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }}: anti-entropy is failing or behind", mend: "Run kv:repair --status on the node to see the cause.", runbook: docs/runbooks/unhealthy.md}
       - alert: AnnulusOverloaded
         expr: rate(annulus_operations_refused_total[5m]) > 1
         for: 5m
