@@ -171,9 +171,7 @@ final class Peer {
         }
         dropped(queue.expireFirst(nowNanos), "the peer accepted no messages for too long");
         long bytes = 0;
-        for (int i = 0;
-                i < BATCH && publication != null && bytes < TURN_BYTES && !queue.isEmpty();
-                i++) {
+        for (int i = 0; i < BATCH && publication != null && bytes < TURN_BYTES && !queue.isEmpty(); i++) {
             int pushed = push(queue.next(), nowNanos);
             if (pushed == 0) {
                 break;
