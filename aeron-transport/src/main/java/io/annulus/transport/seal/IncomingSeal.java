@@ -85,7 +85,7 @@ public final class IncomingSeal {
             throw OutgoingSeal.unsealed(length);
         }
         Caller caller = bySession.get(header.getInt());
-        if (caller == null || !caller.address.equals(from)) {
+        if (caller == null || !caller.address.equals(from) || !caller.session.isAccepted(sealing.keyring(), nowNanos)) {
             throw new DroppedFrameException(
                     TransportCounter.DROPPED_FORGED, "a datagram from " + from + " belongs to an unknown session");
         }

@@ -44,7 +44,8 @@ class SealTest {
     };
 
     private final TransportStats stats = new TransportStats();
-    private final IncomingSeal called = new IncomingSeal(sealing("called"), stats, now);
+    private final Sealing calledSealing = sealing("called");
+    private final IncomingSeal called = new IncomingSeal(calledSealing, stats, now);
     private OutgoingSeal caller = new OutgoingSeal(sealing("caller"), now);
 
     @Test
@@ -124,6 +125,19 @@ class SealTest {
         assertEquals(Optional.empty(), caller.call(now));
         now += SECOND;
         assertTrue(caller.call(now).isPresent(), "the other side was silent");
+    }
+
+    /** A loop that wakes from a sleep or a pause reads its socket before it expires sessions. */
+    @Test
+    void aSessionOfARemovedKeyEndsWithoutBeingExpired() throws DroppedFrameException {
+        hand(caller, answer(caller.call(now).orElseThrow()));
+        byte[] other = new byte[ClusterKey.BYTES];
+        other[0] = 1;
+        calledSealing.keyring().replace(List.of(new ClusterKey(other)));
+        now += 19 * SECOND;
+        assertEquals(3, sent(new byte[3]));
+        now += 2 * SECOND;
+        assertThrows(DroppedFrameException.class, () -> sent(new byte[3]));
     }
 
     /** Sends bytes to the side that was called; returns how many it gets. */
