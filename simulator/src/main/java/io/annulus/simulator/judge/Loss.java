@@ -27,11 +27,7 @@ final class Loss {
     private Loss() {}
 
     static boolean excuses(History history, Operation write) {
-        List<ReplicaAnswer> answers = write.answer()
-                .flatMap(answer -> answer.receipt())
-                .map(Receipt::replicas)
-                .orElse(List.of());
-        List<ReplicaAnswer> holders = answers.stream()
+        List<ReplicaAnswer> holders = answersOf(write).stream()
                 .filter(answer -> answer.outcome() == Outcome.ACKNOWLEDGED)
                 .toList();
         List<ReplicaAnswer> kept = holders.stream()
@@ -39,7 +35,7 @@ final class Loss {
                 .toList();
         return !holders.isEmpty()
                 && kept.stream().allMatch(holder -> holder.role() == Role.STAND_IN)
-                && kept.size() <= ownersThatLostIt(history, answers, write.startNanos());
+                && kept.size() <= ownersThatLostIt(history, write);
     }
 
     /** Whether a replica that acknowledged a write may have lost it since a time. */
@@ -49,11 +45,30 @@ final class Loss {
     }
 
     /** How many owners that had not acknowledged may have been handed a copy and have lost it. */
-    private static long ownersThatLostIt(History history, List<ReplicaAnswer> answers, long nanos) {
-        return answers.stream()
+    private static long ownersThatLostIt(History history, Operation write) {
+        long nanos = write.startNanos();
+        return answersOf(write).stream()
                 .filter(answer -> answer.role() == Role.OWNER && answer.outcome() != Outcome.ACKNOWLEDGED)
-                .filter(owner -> history.lostDataAfter(owner.node(), nanos))
+                .filter(owner -> history.lostDataAfter(owner.node(), nanos)
+                        || wasStruck(history, owner.node(), nanos)
+                                && storesUnsynced(history, owner.node(), write.key()))
                 .count();
+    }
+
+    /** A stand-in syncs every hint, so only the owner's own acknowledgements show how it stores a delivered one. */
+    private static boolean storesUnsynced(History history, String owner, String key) {
+        return history.operations().stream()
+                .filter(operation -> operation.key().equals(key))
+                .flatMap(operation -> answersOf(operation).stream())
+                .anyMatch(answer -> answer.role() == Role.OWNER && answer.node().equals(owner) && isNotSynced(answer));
+    }
+
+    private static List<ReplicaAnswer> answersOf(Operation operation) {
+        return operation
+                .answer()
+                .flatMap(answer -> answer.receipt())
+                .map(Receipt::replicas)
+                .orElse(List.of());
     }
 
     private static boolean isNotSynced(ReplicaAnswer holder) {

@@ -101,6 +101,26 @@ class LossTest {
     }
 
     @Test
+    void aDeliveredHintIsOnlyAsDurableAsTheOwnerStoresIt() {
+        assertTrue(isExcusedAfterHandoff("WRITTEN", "incident 40 crash n2"));
+        assertFalse(isExcusedAfterHandoff("WRITTEN", "incident 40 crash n1"));
+        assertFalse(isExcusedAfterHandoff("SYNCED", "incident 40 crash n2"));
+    }
+
+    /** A stand-in takes a write for n2, which later acknowledges another write of the key with the given durability. */
+    private static boolean isExcusedAfterHandoff(String durability, String incident) {
+        History told = with(
+                receipt(Guarantee.SLOPPY, 1, 1, DOWN, STAND_IN),
+                "c1 put k v1 w=1 sloppy 0..10 ok\nc1 put k v2 w=1 20..30 ok\n" + incident);
+        ReplicaAnswer owner = new ReplicaAnswer("n2", Role.OWNER, Outcome.ACKNOWLEDGED, durability);
+        List<Operation> operations = List.of(
+                told.operations().get(0),
+                with(receipt(Guarantee.EVENTUAL, 1, 1, owner), told.operations().get(1)));
+        return Loss.excuses(
+                new History(told.setting(), operations, told.incidents(), told.finals()), operations.get(0));
+    }
+
+    @Test
     void nobodyAcknowledgedNobodyLost() {
         assertFalse(excused(receipt(Guarantee.EVENTUAL, 1, 0, DOWN), "incident 20 wipe n2 loses"));
     }

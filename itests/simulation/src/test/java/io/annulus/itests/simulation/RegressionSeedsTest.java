@@ -70,5 +70,9 @@ class RegressionSeedsTest {
             failed-sync,clock-jump,clock-drift,disk-replaced,disk-restored,flipped-bit,misdirected-write,lost-write,death \
             --down 2 --damaged 0 --pace 3000ms --storage map --ring changing --clients 4 --keys 1 --value-bytes 100000 \
             --think 400ms --durability synced --modes register,siblings,lww --sessions 0
+            the checker did not allow for a power cut of an unsynced owner just after it had received a hint \
+            | --seed 5258 --nodes 3 --copies 1 --reads 1 --writes 1 --time 3103ms --faults power-cut,kill,stop,pause --down 1 \
+            --damaged 0 --pace 300ms --storage lsm --ring still --clients 3 --keys 4 --value-bytes 64 --think 60ms \
+            --durability written --modes siblings,counter,set,map --sessions 0
             """;
 }
