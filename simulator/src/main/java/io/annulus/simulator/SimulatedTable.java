@@ -10,15 +10,20 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
+import io.annulus.api.version.Versioning;
 import io.annulus.simulator.SimulatedDisk.Slot;
+import io.annulus.spi.repair.RecordHash;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A table of a {@link SimulatedStorage}. Records are kept as they were handed over. */
-final class SimulatedTable implements Table {
+final class SimulatedTable implements Table, MerkleLeaves {
 
     private static final int MAX_SCAN = 1024;
     private static final byte[] BEFORE_ALL = new byte[0];
@@ -137,7 +142,46 @@ final class SimulatedTable implements Table {
     @Override
     public void remove(Token token, byte[] key, Completion<Durability> completion) {
         Slot slot = new Slot(token, key);
-        storage.append(target -> target.remove(name(), slot), Durability.SYNCED, completion);
+        storage.append(
+                target -> target.remove(name(), slot),
+                Durability.SYNCED,
+                Completion.of(
+                        durability -> {
+                            List.copyOf(listeners).forEach(listener -> listener.accept(token));
+                            completion.onResult(durability);
+                        },
+                        completion::onFailure));
+    }
+
+    @Override
+    public void keepLeaves(int bits) {
+        // Hashes are computed from the records on demand.
+    }
+
+    @Override
+    public void invalidateLeaves(Token first, Token last) {
+        // No hash is kept that could be stale.
+    }
+
+    @Override
+    public void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion) {
+        scan(
+                prefix.first(),
+                prefix.last(),
+                Optional.empty(),
+                Integer.MAX_VALUE,
+                false,
+                Completion.of(
+                        entries -> {
+                            long[] sums = new long[1 << PART_BITS];
+                            for (Entry entry : entries) {
+                                sums[prefix.partOf(entry.token(), PART_BITS)] +=
+                                        RecordHash.of((Versioning) spec.join(), entry);
+                            }
+                            completion.onResult(
+                                    new PartSums(Arrays.stream(sums).boxed().toList(), 0));
+                        },
+                        completion::onFailure));
     }
 
     private CorruptDataException damaged(Slot slot) {

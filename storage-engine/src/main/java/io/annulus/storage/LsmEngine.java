@@ -17,6 +17,7 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
+import io.annulus.api.version.Versioning;
 import io.annulus.spi.identity.Lineage;
 import io.annulus.storage.cache.BlockCache;
 import io.annulus.storage.identity.SyncMark;
@@ -321,20 +322,29 @@ public final class LsmEngine implements StorageEngine {
         List<SSTable> opened = unopened.get(number);
         List<SSTable> sstables = opened == null ? List.of() : opened;
         if (tail == null || tail.records().count() == 0) {
-            return new LsmTable(
-                    number, spec, pipeline, reads, quarantine, new TableView(new Memtable(), List.of(), sstables));
+            return newTable(number, spec, new TableView(new Memtable(), List.of(), sstables));
         }
         ReplayedTable records = tail.records();
         Memtable replayed = joined(spec, records);
         // Only now: who could not join them may open it again.
         tails.remove(number);
         TableView view = new TableView(new Memtable(), List.of(replayed), sstables);
-        LsmTable table = new LsmTable(number, spec, pipeline, reads, quarantine, view);
+        LsmTable table = newTable(number, spec, view);
         FlushJob.Unit unit = new FlushJob.Unit(table, replayed, records.firstSequence(), records.lastSequence());
         memory.add(replayed.bytes());
         table.counts().replayed(replayed.bytes());
         FlushJob job = new FlushJob(List.of(unit), 0, 0);
         EngineThreads.runUnlessEnded(parts.threads().store(), () -> store.flush(job));
+        return table;
+    }
+
+    private LsmTable newTable(int number, TableSpec spec, TableView view) {
+        LsmTable table = new LsmTable(number, spec, pipeline, reads, quarantine, view);
+        if (spec.join() instanceof Versioning versioning) {
+            TableLeaves leaves = new TableLeaves(parts, table, versioning, quarantine, store);
+            leaves.open(system);
+            table.use(leaves);
+        }
         return table;
     }
 

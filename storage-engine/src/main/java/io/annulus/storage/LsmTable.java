@@ -14,6 +14,8 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
@@ -39,7 +41,7 @@ import java.util.function.Function;
  * One table. Its view is replaced by the log thread (a memtable is frozen) and by the store thread (runs are written out or
  * merged), and read by any thread.
  */
-final class LsmTable implements Table, MemoryReads {
+final class LsmTable implements Table, MemoryReads, MerkleLeaves {
 
     private static final int MAX_SCAN = 1024;
 
@@ -71,6 +73,9 @@ final class LsmTable implements Table, MemoryReads {
 
     /** Writes that come after them; owned by the loop. */
     private final List<Runnable> heldBack = new ArrayList<>();
+
+    /** Set by the loop before the table is used; empty unless it holds versioned records. */
+    private volatile Optional<TableLeaves> leaves = Optional.empty();
 
     LsmTable(int number, TableSpec spec, CommitPipeline pipeline, Reads reads, Quarantine quarantine, TableView view) {
         this.number = number;
@@ -221,6 +226,33 @@ final class LsmTable implements Table, MemoryReads {
         return () -> listeners.remove(added);
     }
 
+    @Override
+    public void keepLeaves(int bits) {
+        leaves.orElseThrow().keepLeaves(bits);
+    }
+
+    @Override
+    public void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion) {
+        leaves.orElseThrow().readParts(prefix, maxBytes, completion);
+    }
+
+    @Override
+    public void invalidateLeaves(Token first, Token last) {
+        leaves.orElseThrow().invalidateLeaves(first, last);
+    }
+
+    void use(TableLeaves merkleLeaves) {
+        leaves = Optional.of(merkleLeaves);
+    }
+
+    /** Replaces the oldest frozen memtable with the SSTable that was written from it; store thread. */
+    void flushed(Memtable memtable, SSTable sstable) throws IOException {
+        if (leaves.isPresent()) {
+            leaves.get().flushed(memtable);
+        }
+        change(now -> now.withFlushed(memtable, sstable));
+    }
+
     /** A record was joined into it, or may have been; loop. */
     void joined(Token token) {
         for (int i = 0; i < listeners.size(); i++) {
@@ -303,9 +335,9 @@ final class LsmTable implements Table, MemoryReads {
         reads.end(lookup, () -> read(place, completion), completion);
     }
 
-    private record Source(SSTable sstable, TokenRanges passedOver) {}
+    record Source(SSTable sstable, TokenRanges passedOver) {}
 
-    private static List<Source> sources(List<SSTable> sstables, TokenRange range, Healed healed, boolean isOfRemains) {
+    static List<Source> sources(List<SSTable> sstables, TokenRange range, Healed healed, boolean isOfRemains) {
         List<Source> sources = new ArrayList<>();
         for (SSTable sstable : sstables) {
             TokenRanges passedOver = healed.hiddenIn(sstable.info().lastSequence());
@@ -320,7 +352,7 @@ final class LsmTable implements Table, MemoryReads {
         return sources;
     }
 
-    private static List<EntryCursor> runs(TableView view, List<Source> sstables, EntryKey start, Token to) {
+    static List<EntryCursor> runs(TableView view, List<Source> sstables, EntryKey start, Token to) {
         List<EntryCursor> runs = new ArrayList<>();
         runs.add(view.active().cursor(start));
         view.frozen().forEach(memtable -> runs.add(memtable.cursor(start)));

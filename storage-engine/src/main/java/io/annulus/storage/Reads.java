@@ -155,7 +155,8 @@ final class Reads {
         }
     }
 
-    private <T> Runnable outcome(Work<T> work, Completion<T> completion) {
+    /** Runs work, and returns the task that reports its result. */
+    static <T> Runnable outcome(Work<T> work, Completion<T> completion) {
         try {
             T result = work.run();
             return () -> completion.onResult(result);

@@ -356,7 +356,9 @@ final class TableStore {
         replaceManifest(flushed.with(files.nextNumber(), last, segments.greatestFlushed(flushed), List.of()));
         for (int i = 0; i < written.size(); i++) {
             FlushJob.Unit unit = job.units().get(i);
-            written.get(i).ifPresent(sstable -> unit.table().change(now -> now.withFlushed(unit.memtable(), sstable)));
+            if (written.get(i).isPresent()) {
+                unit.table().flushed(unit.memtable(), written.get(i).get());
+            }
             long grown = written.get(i).map(it -> it.info().writtenBytes()).orElse(0L);
             unit.table().counts().flushed(unit.memtable().bytes(), grown);
             memory.add(-unit.memtable().bytes());

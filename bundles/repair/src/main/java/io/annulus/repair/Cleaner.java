@@ -124,7 +124,7 @@ final class Cleaner {
     private void ended(Cleanup cleanup) {
         running = Optional.empty();
         dropped += cleanup.dropped().size();
-        cleanup.dropped().forEach(arc -> trees.touch(arc.keyspace(), arc.first(), arc.last()));
+        cleanup.dropped().forEach(arc -> trees.invalidate(arc.keyspace(), arc.first(), arc.last()));
         boolean isClean = cleanup.dropped().isEmpty()
                 && cleanup.pending() == 0
                 && cleanup.problem().isEmpty();

@@ -3,8 +3,11 @@ package io.annulus.repair;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.SumsReply;
 import io.annulus.api.message.SumsRequest;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -30,7 +33,8 @@ final class Comparison {
 
     private final Copier copier;
     private final Requests<SumsReply> requests;
-    private final ArcSums sums;
+    private final HashTrees trees;
+    private final Ring ring;
     private final ArcPair pair;
     private final Served keyspace;
     private final boolean copies;
@@ -51,20 +55,25 @@ final class Comparison {
      * @param ended is told of the end, unless it is closed before
      */
     Comparison(
-            Copier copier,
-            Requests<SumsReply> requests,
-            ArcSums sums,
-            ArcPair pair,
-            Served keyspace,
-            boolean copies,
-            Consumer<Comparison> ended) {
-        this.copier = copier;
-        this.requests = requests;
-        this.sums = sums;
+            Round.Means means, Ring ring, ArcPair pair, Served keyspace, boolean copies, Consumer<Comparison> ended) {
+        this.copier = means.copier();
+        this.requests = means.requests();
+        this.trees = means.trees();
+        this.ring = ring;
         this.pair = pair;
         this.keyspace = keyspace;
         this.copies = copies;
         this.ended = ended;
+    }
+
+    /** The tokens of an arc, or of one of its groups. */
+    static TokenPrefix prefix(int arcBits, int arc, int group) {
+        TokenPrefix whole = new TokenPrefix(arcBits, arc);
+        return group == SumsRequest.WHOLE_ARC ? whole : whole.part(MerkleLeaves.PART_BITS, group);
+    }
+
+    static long sum(List<Long> parts) {
+        return parts.stream().mapToLong(Long::longValue).sum();
     }
 
     void start() {
@@ -102,31 +111,35 @@ final class Comparison {
 
     private void ask(int group) {
         asked++;
-        sums.read(Completion.of(read -> send(group, 0), failure -> {
-            problem = "this node cannot read its own records: " + failure.getMessage();
-            answered();
-        }));
+        trees.read(
+                ring,
+                keyspace,
+                prefix(pair.arcBits(), pair.arc(), group),
+                Completion.of(own -> send(group, own, 0), failure -> {
+                    problem = "this node cannot read its own records: " + failure.getMessage();
+                    answered();
+                }));
     }
 
-    private void send(int group, int repeats) {
+    private void send(int group, List<Long> own, int repeats) {
         if (closed) {
             return;
         }
         requests.ask(
                 pair.other(),
-                id -> new SumsRequest(id, keyspace.name(), pair.arcBits(), pair.arc(), group, sums.sum(group)),
+                id -> new SumsRequest(id, keyspace.name(), pair.arcBits(), pair.arc(), group, sum(own)),
                 LIMIT_NANOS,
                 reply -> {
                     if (reply.isEmpty() && repeats < MOST_REPEATS) {
-                        repeatIfAlive(group, repeats + 1);
+                        repeatIfAlive(group, own, repeats + 1);
                     } else {
-                        take(group, reply);
+                        take(group, own, reply);
                     }
                 });
     }
 
     /** An owner that answers a probe is still reading, or has lost the request. A repeated request joins the running read. */
-    private void repeatIfAlive(int group, int repeats) {
+    private void repeatIfAlive(int group, List<Long> own, int repeats) {
         if (closed) {
             return;
         }
@@ -136,14 +149,14 @@ final class Comparison {
                 Backoff.limitNanos(0),
                 probe -> {
                     if (probe.isPresent()) {
-                        send(group, repeats);
+                        send(group, own, repeats);
                     } else {
-                        take(group, probe);
+                        take(group, own, probe);
                     }
                 });
     }
 
-    private void take(int group, Optional<SumsReply> reply) {
+    private void take(int group, List<Long> own, Optional<SumsReply> reply) {
         if (closed) {
             return;
         }
@@ -153,7 +166,7 @@ final class Comparison {
             problem = pair.other().node() + " " + refusal.get();
         } else {
             List<Long> theirs = reply.get().sums();
-            List<Long> own = sums.parts(group);
+
             for (int part = 0; part < theirs.size(); part++) {
                 if (!theirs.get(part).equals(own.get(part))) {
                     differs(group, part);
@@ -177,10 +190,14 @@ final class Comparison {
         }
         for (int from = differing.nextSetBit(0); copies && from >= 0; from = differing.nextSetBit(from)) {
             int to = differing.nextClearBit(from);
-            spans.add(sums.span(from, to));
+            spans.add(Span.of(leaf(from).first(), leaf(to - 1).last()));
             from = to;
         }
         copyNext();
+    }
+
+    private TokenPrefix leaf(int number) {
+        return new TokenPrefix(pair.arcBits(), pair.arc()).part(HashTrees.LEAF_BITS, number);
     }
 
     private void copyNext() {

@@ -24,6 +24,7 @@ final class Copier {
     private final Pacer pacer;
     private final long epoch;
     private long bytes;
+    private long bytesRead;
 
     /**
      * A copier that has taken nothing yet.
@@ -93,6 +94,16 @@ final class Copier {
                 Math.min(Math.min(environment.config().pageBytes(), most), epoch == UPKEEP ? SMALL_PAGE_BYTES : most);
         pacer.charge(page);
         return page;
+    }
+
+    /** Counts bytes that were read from this node's own tables. */
+    void read(long ownBytes) {
+        bytesRead += ownBytes;
+    }
+
+    /** What was read from this node's own tables since it started. */
+    long bytesRead() {
+        return bytesRead;
     }
 
     /** A page has come. */

@@ -32,6 +32,7 @@ final class CopySource {
     private int reading;
     private long requests;
     private long refused;
+    private long bytesRead;
     private boolean closed;
 
     CopySource(RepairEnvironment environment, ServedKeyspaces keyspaces) {
@@ -80,6 +81,11 @@ final class CopySource {
     /** Pages that are being read, or wait for it. */
     int reading() {
         return reading;
+    }
+
+    /** What was read for others since this node started. */
+    long bytesRead() {
+        return bytesRead;
     }
 
     /** Pages that others asked for. */
@@ -148,6 +154,7 @@ final class CopySource {
     }
 
     private void answer(Sender to, CopyRequest request, ReplicaStatus whenRead, Page page) {
+        bytesRead += Page.bytesOf(page.entries());
         boolean isSound = page.entries().stream().allMatch(entry -> environment.isSound(entry.record()));
         ReplicaStatus status = whenRead;
         if (!isSound) {

@@ -2,26 +2,33 @@ package io.annulus.repair;
 
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
- * Hash trees (Merkle, "A Digital Signature Based on a Conventional Encryption Function", 1987) over what this node keeps, one for each
- * arc of each keyspace, made when somebody first asks for it. Owned by the event loop.
+ * The Merkle trees of the keyspaces that this node shares with other owners. Their tables keep the leaves current; this class chooses
+ * how fine the leaves are, and throttles the reads that hashes need. Owned by the event loop.
  */
 final class HashTrees {
+    /** An arc has two levels of parts. */
+    static final int LEAF_BITS = 2 * MerkleLeaves.PART_BITS;
 
-    /** The trees of one keyspace. */
-    private record Trees(Served keyspace, int arcBits, Map<Integer, ArcSums> arcs, Cancellable listening) {}
+    /** A node of a tree. */
+    private record Subtree(Served keyspace, TokenPrefix prefix) {}
 
     private final Copier copier;
     private final ServedKeyspaces served;
     private final KnownShares shares;
-    private final Map<String, Trees> trees = new TreeMap<>();
+
+    /** Those who ask for a subtree that is being read share the result. */
+    private final Map<Subtree, List<Completion<List<Long>>>> reading = new HashMap<>();
 
     HashTrees(Copier copier, ServedKeyspaces served, KnownShares shares) {
         this.copier = copier;
@@ -29,58 +36,70 @@ final class HashTrees {
         this.shares = shares;
     }
 
-    /** The tree of an arc in a ring; empty when this node does not serve the keyspace, or keeps nothing of the arc. */
-    Optional<ArcSums> of(Ring ring, String keyspace, int arc) {
-        Optional<Served> now = served.named(keyspace);
-        if (now.isEmpty() || !keeps(ring, now.get(), arc)) {
-            return Optional.empty();
-        }
-        Trees known = trees.get(keyspace);
-        if (known == null || known.keyspace() != now.get() || known.arcBits() != ring.arcBits()) {
-            close(keyspace);
-            known = open(now.get(), ring.arcBits());
-            trees.put(keyspace, known);
-        }
-        int bits = ring.arcBits();
-        return Optional.of(known.arcs().computeIfAbsent(arc, number -> new ArcSums(copier, now.get(), bits, number)));
-    }
-
-    /** Has all be read anew: what is on the disk may not be what was written. */
-    void touchAll() {
-        trees.values().forEach(all -> all.arcs().values().forEach(ArcSums::touchAll));
-    }
-
-    /** Has a range of a keyspace be read anew. */
-    void touch(String keyspace, Token first, Token last) {
-        Trees known = trees.get(keyspace);
-        if (known != null) {
-            known.arcs().values().forEach(sums -> sums.touch(first, last));
-        }
-    }
-
-    void close() {
-        trees.values().forEach(all -> all.listening().cancel());
-        trees.clear();
-    }
-
-    private void close(String keyspace) {
-        Trees before = trees.remove(keyspace);
-        if (before != null) {
-            before.listening().cancel();
-        }
-    }
-
-    private static Trees open(Served keyspace, int arcBits) {
-        Map<Integer, ArcSums> arcs = new HashMap<>();
-        return new Trees(keyspace, arcBits, arcs, keyspace.table().listen(token -> {
-            ArcSums sums = arcs.get(token.arc(arcBits));
-            if (sums != null) {
-                sums.touch(token);
+    /** Has every shared keyspace keep leaves for a ring. Leaves cost a rebuild unless they are kept from the first flush on. */
+    void follow(Ring ring) {
+        for (Served keyspace : served.all()) {
+            if (keyspace.settings().copies() > 1 && ring.owningMembers() > 1) {
+                leavesOf(keyspace).keepLeaves(ring.arcBits() + LEAF_BITS);
             }
-        }));
+        }
     }
 
-    private boolean keeps(Ring ring, Served keyspace, int arc) {
-        return shares.arcs(ring, keyspace.settings()).containsKey(arc);
+    /** Whether this node shares all tokens of a prefix with other owners, and has leaves that are fine enough for its parts. */
+    boolean covers(Ring ring, Served keyspace, TokenPrefix prefix) {
+        int bits = ring.arcBits();
+        return prefix.bits() + MerkleLeaves.PART_BITS <= bits + LEAF_BITS
+                && IntStream.rangeClosed(prefix.first().arc(bits), prefix.last().arc(bits))
+                        .allMatch(shares.arcs(ring, keyspace.settings())::containsKey);
+    }
+
+    /** Reads the hashes of the parts of a prefix that this node {@linkplain #covers covers}. Fails if records cannot be read. */
+    void read(Ring ring, Served keyspace, TokenPrefix prefix, Completion<List<Long>> completion) {
+        leavesOf(keyspace).keepLeaves(ring.arcBits() + LEAF_BITS);
+        Subtree subtree = new Subtree(keyspace, prefix);
+        List<Completion<List<Long>>> waiting = reading.computeIfAbsent(subtree, same -> new ArrayList<>());
+        waiting.add(completion);
+        if (waiting.size() == 1) {
+            step(subtree);
+        }
+    }
+
+    /** Has all leaves rebuilt, because the disk may not hold what was written. */
+    void invalidateAll() {
+        TokenPrefix all = new TokenPrefix(0, 0);
+        served.all().forEach(keyspace -> leavesOf(keyspace).invalidateLeaves(all.first(), all.last()));
+    }
+
+    /** Has the leaves of a range rebuilt. */
+    void invalidate(String keyspace, Token first, Token last) {
+        served.named(keyspace).ifPresent(known -> leavesOf(known).invalidateLeaves(first, last));
+    }
+
+    private void step(Subtree subtree) {
+        copier.pacer().await(() -> {
+            long began = copier.environment().nanos();
+            int bytes = copier.chargePage();
+            leavesOf(subtree.keyspace())
+                    .readParts(
+                            subtree.prefix(),
+                            bytes,
+                            Completion.of(
+                                    parts -> {
+                                        copier.took(parts.bytesRead(), bytes);
+                                        copier.read(parts.bytesRead());
+                                        if (parts.sums().isEmpty()) {
+                                            copier.rest(began, () -> step(subtree));
+                                        } else {
+                                            reading.remove(subtree)
+                                                    .forEach(completion -> completion.onResult(parts.sums()));
+                                        }
+                                    },
+                                    failure -> reading.remove(subtree)
+                                            .forEach(completion -> completion.onFailure(failure))));
+        });
+    }
+
+    private static MerkleLeaves leavesOf(Served keyspace) {
+        return (MerkleLeaves) keyspace.table();
     }
 }

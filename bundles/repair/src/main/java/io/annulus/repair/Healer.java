@@ -149,7 +149,7 @@ final class Healer {
                     new RangeTask(keyspace, 0, damaged, false, environment),
                     healedRange -> {
                         // What is hidden now was in the sums, and nothing was written there.
-                        trees.touch(keyspace.name(), healedRange.first(), healedRange.last());
+                        trees.invalidate(keyspace.name(), healedRange.first(), healedRange.last());
                         oneHealed();
                     },
                     this::lookSoon));

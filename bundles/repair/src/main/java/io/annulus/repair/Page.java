@@ -2,6 +2,7 @@ package io.annulus.repair;
 
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.repair.RecordHash;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;

@@ -112,7 +112,12 @@ final class RangePass {
                 keyspace.table()::scan,
                 source.rest(),
                 maxBytes,
-                Completion.of(own -> ask(own, List.of(), maxBytes), failure -> readRemains(maxBytes)));
+                Completion.of(
+                        own -> {
+                            copier.read(Page.bytesOf(own.entries()));
+                            ask(own, List.of(), maxBytes);
+                        },
+                        failure -> readRemains(maxBytes)));
     }
 
     /** Where this node cannot read all of its own records, what is left of them need not be sent; where none can be read, all is. */

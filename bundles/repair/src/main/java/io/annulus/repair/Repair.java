@@ -46,6 +46,7 @@ public final class Repair implements Repairs {
     private final Auditor auditor;
     private final Scrubber scrubber;
     private final Pacer pacer;
+    private final Copier copier;
     private final List<Cancellable> registrations = new ArrayList<>();
     private Cancellable timer = () -> {};
 
@@ -63,7 +64,7 @@ public final class Repair implements Repairs {
                 environment.config().bytesPerSecond(),
                 false);
 
-        Copier copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
+        this.copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
         this.trees = new HashTrees(copier, served, shares);
         this.healer = new Healer(environment, asking, pacer, served, shares, trees);
         this.sums = new SumSource(environment, served, trees);
@@ -112,7 +113,7 @@ public final class Repair implements Repairs {
         healer.close();
         auditor.close();
         scrubber.close();
-        trees.close();
+
         cleaner.close();
         handovers.close();
         pacer.close();
@@ -122,7 +123,8 @@ public final class Repair implements Repairs {
 
     @Override
     public List<Stage> stages() {
-        return List.of(source.stage());
+        return List.of(
+                source.stage(), new Stage("repair.reads", "bytes", 0, 0, copier.bytesRead() + source.bytesRead(), 0));
     }
 
     @Override
@@ -189,6 +191,7 @@ public final class Repair implements Repairs {
     private void look() {
         timer = environment.loop().schedule(LOOK_NANOS, this::look);
         served.ever();
+        environment.rings().state().ring().ifPresent(trees::follow);
     }
 
     private void onMessage(Sender from, Message message) {

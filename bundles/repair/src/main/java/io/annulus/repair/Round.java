@@ -6,6 +6,7 @@ import io.annulus.api.repair.RepairRound;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -153,8 +154,8 @@ final class Round {
 
     private void begin(ArcPair pair) {
         Optional<Served> keyspace = means.served().named(pair.keyspace());
-        Optional<ArcSums> sums = means.trees().of(ring, pair.keyspace(), pair.arc());
-        if (keyspace.isEmpty() || sums.isEmpty()) {
+        if (keyspace.isEmpty()
+                || !means.trees().covers(ring, keyspace.get(), new TokenPrefix(pair.arcBits(), pair.arc()))) {
             // It is compared under the next ring, or never again.
             compared++;
             means.health().compared(pair, environment.nanos());
@@ -162,8 +163,7 @@ final class Round {
             problem = pair.other().node() + " is down";
             means.health().skipped(pair, problem);
         } else {
-            Comparison comparison = new Comparison(
-                    means.copier(), means.requests(), sums.get(), pair, keyspace.get(), manner.copies(), this::end);
+            Comparison comparison = new Comparison(means, ring, pair, keyspace.get(), manner.copies(), this::end);
             underway.add(comparison);
             comparison.start();
         }

@@ -19,6 +19,7 @@ final class Scrubber {
     private final HashTrees trees;
     private Optional<Job> job = Optional.empty();
     private long begunNanos;
+    private boolean closed;
     private Cancellable timer = () -> {};
 
     Scrubber(RepairEnvironment environment, HashTrees trees) {
@@ -36,6 +37,7 @@ final class Scrubber {
 
     /** Whoever waits for the work still has it done. */
     void close() {
+        closed = true;
         timer.cancel();
     }
 
@@ -47,8 +49,15 @@ final class Scrubber {
             begunNanos = now;
             long pace = environment.storage().status().diskBytes() / seconds;
             Job begun = environment.storage().integrity().verify(Math.max(LEAST_BYTES_PER_SECOND, pace));
-            begun.onEnd(Completion.of(done -> trees.touchAll(), damage -> trees.touchAll()));
+            begun.onEnd(Completion.of(done -> ended(), damage -> ended()));
             job = Optional.of(begun);
+        }
+    }
+
+    /** A scrub also ends when the node stops, and that must not cost the stored hashes. */
+    private void ended() {
+        if (!closed) {
+            trees.invalidateAll();
         }
     }
 }

@@ -8,6 +8,9 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
+import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.List;
 import java.util.Optional;
 
@@ -24,34 +27,39 @@ final class SumSource {
         this.trees = trees;
     }
 
+    /** The request may name any prefix that this node covers, also one of a ring with another number of arcs. */
     void onRequest(Sender from, SumsRequest request) {
         RingState state = environment.rings().state();
-        Optional<Ring> ring =
-                state.ring().filter(now -> state.standing() != Standing.CONFLICT && now.arcBits() == request.arcBits());
-        boolean isServed = served.named(request.keyspace()).isPresent();
-        Optional<ArcSums> sums = ring.filter(now -> isPart(now, request))
-                .flatMap(now -> trees.of(now, request.keyspace(), request.arc()));
-        if (sums.isEmpty()) {
-            ReplicaStatus status = isServed ? ReplicaStatus.WRONG_EPOCH : ReplicaStatus.UNKNOWN_KEYSPACE;
-            reply(from, request, status, List.of());
+        Optional<Ring> ring = state.ring().filter(now -> state.standing() != Standing.CONFLICT);
+        Optional<Served> keyspace = served.named(request.keyspace());
+        Optional<TokenPrefix> prefix = prefixOf(request);
+        if (keyspace.isEmpty()) {
+            reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, List.of());
+        } else if (ring.isEmpty() || prefix.isEmpty() || !trees.covers(ring.get(), keyspace.get(), prefix.get())) {
+            reply(from, request, ReplicaStatus.WRONG_EPOCH, List.of());
         } else {
-            sums.get()
-                    .read(Completion.of(
-                            read -> answer(from, request, read),
+            trees.read(
+                    ring.get(),
+                    keyspace.get(),
+                    prefix.get(),
+                    Completion.of(
+                            parts -> reply(
+                                    from,
+                                    request,
+                                    ReplicaStatus.DONE,
+                                    Comparison.sum(parts) == request.sum() ? List.of() : parts),
                             failure -> reply(from, request, ReplicaStatus.CORRUPT, List.of())));
         }
     }
 
-    private static boolean isPart(Ring ring, SumsRequest request) {
-        return request.arc() >= 0
-                && request.arc() < 1 << ring.arcBits()
+    private static Optional<TokenPrefix> prefixOf(SumsRequest request) {
+        boolean isValid = TokenPrefix.isValid(request.arcBits(), request.arc())
+                && request.arcBits() + MerkleLeaves.PART_BITS <= TokenPrefix.MOST_BITS
                 && request.group() >= SumsRequest.WHOLE_ARC
                 && request.group() < SumsRequest.CHILDREN;
-    }
-
-    private void answer(Sender to, SumsRequest request, ArcSums read) {
-        boolean isSame = read.sum(request.group()) == request.sum();
-        reply(to, request, ReplicaStatus.DONE, isSame ? List.of() : read.parts(request.group()));
+        return isValid
+                ? Optional.of(Comparison.prefix(request.arcBits(), request.arc(), request.group()))
+                : Optional.empty();
     }
 
     private void reply(Sender to, SumsRequest request, ReplicaStatus status, List<Long> sums) {

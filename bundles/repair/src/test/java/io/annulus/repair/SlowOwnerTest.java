@@ -3,11 +3,11 @@ package io.annulus.repair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.SumsReply;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.simulator.SimulatedNode;
 import java.time.Duration;
-import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Anti-entropy with owners that need minutes to read an arc. */
@@ -15,7 +15,6 @@ class SlowOwnerTest {
 
     private static final int BYTES_PER_SECOND = 64 << 10;
     private static final int ARC_SECONDS = 500;
-    private static final int RECORD_BYTES = 1 << 20;
 
     private final Movers movers = new Movers(Seeds.seed());
     private final SimulatedNode asker = movers.nodes.get(0);
@@ -26,19 +25,19 @@ class SlowOwnerTest {
     }
 
     @Test
-    void anOwnerThatIsStillReadingIsWaitedFor() {
-        byte[] record = SetVersioning.filled(RECORD_BYTES, 1);
-        List<byte[]> keys = Movers.keysOfArc(0, ARC_SECONDS * BYTES_PER_SECOND / RECORD_BYTES);
-        keys.forEach(key -> movers.put(movers.nodes.get(1), key, record));
-        movers.world.runFor(Duration.ofSeconds(1));
+    void anOwnerThatAnswersProbesIsWaitedFor() {
+        long until = movers.world.nanos() + Duration.ofSeconds(ARC_SECONDS).toNanos();
+        movers.world
+                .network()
+                .deliverOnly((from, message) -> movers.world.nanos() > until
+                        || !(message instanceof SumsReply reply && reply.status() == ReplicaStatus.DONE));
 
         asker.run(() -> movers.repairs.get(asker).compare(false));
-        movers.world.runFor(Duration.ofSeconds(ARC_SECONDS + 60));
+        movers.world.runFor(Duration.ofSeconds(ARC_SECONDS - 10));
+        assertEquals(new RepairRound(false, false, requested().total(), 0, 0, 0, 0, ""), requested());
+        movers.world.runFor(Duration.ofSeconds(200));
 
-        RepairRound round = requested();
-        assertEquals("", round.problem());
-        assertEquals(round.total(), round.compared());
-        assertTrue(round.differing() > 0);
+        assertEquals(requested().total(), requested().compared());
     }
 
     @Test

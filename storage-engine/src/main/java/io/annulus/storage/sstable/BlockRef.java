@@ -28,4 +28,9 @@ public final class BlockRef {
     TokenRange range() {
         return range;
     }
+
+    /** Its size in the file. */
+    public int bytes() {
+        return part.length();
+    }
 }

@@ -237,6 +237,11 @@ public final class SSTable {
         return block;
     }
 
+    /** Searches a block without caching it. Reads the file, and fails like {@link #load}. */
+    public Optional<StoredEntry> findUncached(BlockRef ref, EntryKey place) {
+        return lent(ref).find(place);
+    }
+
     /** How many blocks it has; 0 when its index is damaged. */
     public int blocks() {
         return index == null ? 0 : index.top().blocks();

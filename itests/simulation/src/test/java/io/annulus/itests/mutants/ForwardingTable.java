@@ -8,13 +8,15 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** A table that passes everything on; bugs override what they change. */
-abstract class ForwardingTable implements Table {
+abstract class ForwardingTable implements Table, MerkleLeaves {
 
     final Table real;
 
@@ -75,5 +77,20 @@ abstract class ForwardingTable implements Table {
     @Override
     public void remove(Token token, byte[] key, Completion<Durability> completion) {
         real.remove(token, key, completion);
+    }
+
+    @Override
+    public void keepLeaves(int bits) {
+        ((MerkleLeaves) real).keepLeaves(bits);
+    }
+
+    @Override
+    public void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion) {
+        ((MerkleLeaves) real).readParts(prefix, maxBytes, completion);
+    }
+
+    @Override
+    public void invalidateLeaves(Token first, Token last) {
+        ((MerkleLeaves) real).invalidateLeaves(first, last);
     }
 }

@@ -1,4 +1,4 @@
-package io.annulus.repair;
+package io.annulus.spi.repair;
 
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.CorruptRecordException;
@@ -6,20 +6,19 @@ import io.annulus.api.version.Versioning;
 import java.util.Arrays;
 
 /**
- * The hash of a key with its record that owners compare. What expires counts like what has expired, so that it is the same on a node
- * that has dropped it already. Pure.
+ * The hash of a key with its record that owners compare. A value that will expire counts as expired, so that the hash is the same
+ * on a node that has dropped it already. Hashes are exchanged and their sums are stored, so the function must not change. Pure.
  */
-final class RecordHash {
-
+public final class RecordHash {
     private RecordHash() {}
 
-    static long of(Versioning versioning, Entry entry) {
+    /** The hash of an entry. A corrupt record gets a hash of its own. */
+    public static long of(Versioning versioning, Entry entry) {
         long content = contentOf(versioning, entry.record());
         return mix(
                 mix(mix(content) ^ Arrays.hashCode(entry.key())) ^ entry.token().low());
     }
 
-    /** A record that is damaged is like no other one. */
     private static long contentOf(Versioning versioning, byte[] record) {
         try {
             return versioning.digest(versioning.withoutExpired(record, Long.MAX_VALUE));

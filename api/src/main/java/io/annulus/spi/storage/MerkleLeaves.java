@@ -1,0 +1,42 @@
+package io.annulus.spi.storage;
+
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import java.util.List;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * The leaves of a table's Merkle tree, which the table keeps current. A leaf is a {@link TokenPrefix}, and the hash of any prefix is the
+ * sum of the {@link io.annulus.spi.repair.RecordHash} of its records. The tables of keyspaces implement this interface. Event loop only.
+ */
+@ProviderType
+public interface MerkleLeaves {
+    /** A prefix is read in {@code 2^PART_BITS} parts. */
+    int PART_BITS = 5;
+
+    /**
+     * The outcome of one call of {@link #readParts}.
+     *
+     * @param sums the hash of each part; empty while stale leaves are left, and the caller must then call again
+     * @param bytesRead what the call read from files
+     */
+    record PartSums(List<Long> sums, long bytesRead) {
+        public PartSums {
+            sums = List.copyOf(sums);
+        }
+    }
+
+    /** Keeps leaves of at least so many bits from now on. If the table has records and coarser leaves or none, all leaves are stale. */
+    void keepLeaves(int bits);
+
+    /**
+     * Hashes the parts of a prefix, which must not be finer than the leaves. The result includes every write that has completed.
+     *
+     * @param maxBytes about how much may be read to rebuild stale leaves; at least one leaf is rebuilt
+     * @param completion fails with {@link io.annulus.api.storage.CorruptDataException} if records are needed that cannot be read
+     */
+    void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion);
+
+    /** Marks the leaves of a range as stale, because its records may have changed without a write. */
+    void invalidateLeaves(Token first, Token last);
+}

@@ -1,0 +1,209 @@
+package io.annulus.storage;
+
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.StorageFullException;
+import io.annulus.api.storage.SystemStore;
+import io.annulus.api.version.CorruptRecordException;
+import io.annulus.api.version.Versioning;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.storage.file.CheckedFile;
+import io.annulus.storage.memtable.Memtable;
+import io.annulus.storage.merge.EntryCursor;
+import io.annulus.storage.merge.EntryKey;
+import io.annulus.storage.merge.MergeCursor;
+import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.merge.ValueGoneException;
+import io.annulus.storage.merkle.Leaves;
+import java.io.IOException;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.RejectedExecutionException;
+
+/**
+ * Keeps the Merkle leaves of one table current. They cover the SSTables: a flush looks up what each of its keys held before and adds
+ * the difference, and a query does the same for the memtables. Compaction changes no hash.
+ *
+ * <p>The leaves are stored as the system value {@code merkle-N} after each flush, with the flush's log sequence. The value is only a
+ * cache. If it is missing or belongs to another sequence, as after a crash at that moment, the leaves are rebuilt from the records.
+ *
+ * <p>The methods of {@link MerkleLeaves} are called on the event loop. All state belongs to the store thread.
+ */
+final class TableLeaves implements MerkleLeaves {
+    /** Rebuilt leaves are stored after so many bytes were read, which keeps the cost of storing them small. */
+    private static final long SAVE_AFTER_BYTES = 64 << 20;
+
+    private final EngineParts parts;
+    private final LsmTable table;
+    private final Versioning versioning;
+    private final Quarantine quarantine;
+    private final TableStore store;
+    private final String fileName;
+
+    /** Empty while nobody compares the table. */
+    private Optional<Leaves> leaves = Optional.empty();
+
+    private long unsavedBytes;
+
+    /** Owned by the event loop. */
+    private int requestedBits;
+
+    TableLeaves(EngineParts parts, LsmTable table, Versioning versioning, Quarantine quarantine, TableStore store) {
+        this.parts = parts;
+        this.table = table;
+        this.versioning = versioning;
+        this.quarantine = quarantine;
+        this.store = store;
+        this.fileName = "merkle-" + table.number();
+    }
+
+    /** Takes up the stored leaves before the table's first flush. Event loop. */
+    void open(SystemStore system) {
+        try {
+            system.read(fileName).ifPresent(bytes -> onStoreThread(() -> load(bytes)));
+        } catch (CorruptDataException e) {
+            store.trouble("stored Merkle hashes are corrupt and will be rebuilt: " + e.getMessage());
+        }
+    }
+
+    @Override
+    public void keepLeaves(int bits) {
+        if (bits > requestedBits) {
+            requestedBits = bits;
+            onStoreThread(() -> {
+                if (leaves.filter(kept -> kept.bits() >= bits).isEmpty()) {
+                    leaves = Optional.of(table.view().sstables().isEmpty() ? Leaves.empty(bits) : Leaves.stale(bits));
+                }
+            });
+        }
+    }
+
+    @Override
+    public void invalidateLeaves(Token first, Token last) {
+        onStoreThread(() -> leaves.ifPresent(kept -> {
+            kept.invalidate(first, last);
+            save(kept);
+        }));
+    }
+
+    @Override
+    public void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion) {
+        if (prefix.bits() + PART_BITS > requestedBits) {
+            throw new IllegalArgumentException(
+                    "The parts of " + prefix + " are finer than the leaves of " + requestedBits + " bits.");
+        }
+        try {
+            parts.threads().store().execute(() -> parts.loop()
+                    .execute(Reads.outcome(() -> read(prefix, maxBytes), completion)));
+        } catch (RejectedExecutionException e) {
+            completion.onFailure(new StorageFullException("storage is closed", e));
+        }
+    }
+
+    /** Adds a memtable that the manifest has just taken in, before the table's view shows its SSTable. Store thread. */
+    void flushed(Memtable memtable) throws IOException {
+        if (leaves.isEmpty()) {
+            return;
+        }
+        Leaves kept = leaves.get();
+        RecordHashing hashing = hashing(table.view());
+        for (EntryCursor entries = memtable.cursor(); entries.next(); ) {
+            long leaf = kept.leafOf(entries.entry().place().token());
+            if (!kept.isStale(leaf)) {
+                OptionalLong change = changeAtFlush(hashing, entries.entry());
+                if (change.isPresent()) {
+                    kept.set(leaf, kept.sum(leaf) + change.getAsLong());
+                } else {
+                    kept.invalidate(leaf);
+                }
+            }
+        }
+        save(kept);
+    }
+
+    /** Empty leaves the leaf to a rebuild, which reports an unreadable record. Writes must not wait for lookups on a slow disk. */
+    private OptionalLong changeAtFlush(RecordHashing hashing, StoredEntry entry) {
+        boolean isBehind = table.view().frozen().size() > 1;
+        try {
+            return hashing.change(entry, isBehind ? RecordHashing.Loading.NEVER : RecordHashing.Loading.ONCE);
+        } catch (CorruptDataException | CorruptRecordException | StorageFullException | ValueGoneException e) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private PartSums read(TokenPrefix prefix, int maxBytes) throws IOException {
+        Leaves kept = leaves.orElseThrow();
+        TableView view = table.view();
+        RecordHashing hashing = hashing(view);
+        if (!rebuild(kept, prefix, hashing, maxBytes)) {
+            return new PartSums(List.of(), hashing.bytesRead());
+        }
+        long[] sums = new long[1 << PART_BITS];
+        long first = kept.leafOf(prefix.first());
+        int finerBits = kept.bits() - prefix.bits() - PART_BITS;
+        for (long i = 0; i < (long) sums.length << finerBits; i++) {
+            sums[(int) (i >>> finerBits)] += kept.sum(first + i);
+        }
+        MergeCursor unflushed = new MergeCursor(
+                LsmTable.runs(view, List.of(), EntryKey.first(prefix.first()), prefix.last()), versioning);
+        while (unflushed.next() && unflushed.place().token().compareTo(prefix.last()) <= 0) {
+            sums[prefix.partOf(unflushed.place().token(), PART_BITS)] += hashing.change(
+                            unflushed.entry(), RecordHashing.Loading.CACHED)
+                    .orElseThrow();
+        }
+        return new PartSums(Arrays.stream(sums).boxed().toList(), hashing.bytesRead());
+    }
+
+    /** Returns whether all leaves of the prefix are current. */
+    private boolean rebuild(Leaves kept, TokenPrefix prefix, RecordHashing hashing, int maxBytes) throws IOException {
+        long last = kept.leafOf(prefix.last());
+        long leaf = kept.leafOf(prefix.first());
+        while (leaf <= last && (!kept.isStale(leaf) || hashing.bytesRead() < maxBytes)) {
+            if (kept.isStale(leaf)) {
+                long end = leaf;
+                while (end < last && kept.isStale(end + 1)) {
+                    end++;
+                }
+                hashing.rebuild(kept, leaf, end, maxBytes);
+            }
+            leaf++;
+        }
+        unsavedBytes += hashing.bytesRead();
+        if (unsavedBytes >= SAVE_AFTER_BYTES) {
+            save(kept);
+        }
+        return leaf > last;
+    }
+
+    /** A range may have been repaired or dropped just before the node stopped, and its leaves not marked. */
+    private void load(byte[] bytes) {
+        leaves = Leaves.decode(bytes, store.manifest().flushedSequence(table.number()));
+        leaves.ifPresent(kept -> quarantine.state().healed().stream()
+                .filter(healed -> healed.table() == table.number())
+                .forEach(healed ->
+                        kept.invalidate(healed.range().from(), healed.range().to())));
+    }
+
+    private void save(Leaves kept) {
+        unsavedBytes = 0;
+        try {
+            CheckedFile.replace(
+                    parts.system(), fileName, kept.encode(store.manifest().flushedSequence(table.number())));
+        } catch (IOException e) {
+            store.trouble("the Merkle hashes of table " + table.name()
+                    + " could not be stored, and a restart may rebuild them: " + e.getMessage());
+        }
+    }
+
+    private RecordHashing hashing(TableView view) {
+        return new RecordHashing(versioning, view, quarantine.healed(table.number()));
+    }
+
+    private void onStoreThread(Runnable task) {
+        EngineThreads.runUnlessEnded(parts.threads().store(), task);
+    }
+}

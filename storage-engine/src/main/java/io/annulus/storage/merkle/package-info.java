@@ -1,0 +1,2 @@
+/** The stored leaves of Merkle trees. */
+package io.annulus.storage.merkle;
