@@ -48,7 +48,7 @@ public enum TrafficClass {
         return Math.min(configured, mostTermBytes);
     }
 
-    /** How much of a stream may be under way: all classes come by one socket, and what has come by it waits in line. */
+    /** How much of a stream from a near node may be under way: all classes come by one socket, and what has come by it waits in line. */
     public int windowBytes(int termBytes) {
         return Math.min(termBytes / 2, windowBytes);
     }

@@ -168,7 +168,7 @@ final class EmbeddedAeron implements AutoCloseable {
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, own) -> sealed.isPresent()
                 ? new SealedReceiveEndpoint(channel, dispatcher, status, own, sockets, sealed.get())
                 : new ReceiveEndpoint(channel, dispatcher, status, own, sockets));
-        context.congestControlSupplier(roundTrips.windows());
+        context.congestControlSupplier(roundTrips.windows(socketBufferBytes));
         return context.aeronDirectoryName(directory.resolve("driver").toString())
                 .dirDeleteOnStart(true)
                 .dirDeleteOnShutdown(true)

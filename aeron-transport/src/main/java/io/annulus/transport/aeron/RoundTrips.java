@@ -9,10 +9,13 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
-/** Has Aeron measure now and then how long the way to the other end of a stream takes, there and back. Loop only. */
+/** Has Aeron measure now and then how long the way to the other end of a stream takes, there and back, and sizes the windows by it. Loop only. */
 final class RoundTrips {
 
     private static final long PAUSE_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A window is wide enough for this rate, as far as the term and the socket buffer allow. */
+    private static final long BYTES_PER_MICRO = 64;
 
     /** By address, as Aeron names the source of a stream. */
     private final Map<String, Long> micros = new HashMap<>();
@@ -34,32 +37,43 @@ final class RoundTrips {
     }
 
     /**
-     * The windows of streams, each as wide as its class may have: Aeron itself would give all streams of a socket that of the first
-     * subscription.
+     * The windows of streams. Each begins as wide as its class needs nearby: Aeron itself would give all streams of a socket that of the
+     * first subscription.
      */
-    CongestionControlSupplier windows() {
-        return (registration, channel, stream, session, term, mtu, control, source, clock, context, counters) -> {
-            TrafficClass traffic = TrafficClass.ofStream(stream);
-            return new Window(traffic.windowBytes(term), traffic == TrafficClass.CONTROL);
-        };
+    CongestionControlSupplier windows(int socketBufferBytes) {
+        return (registration, channel, stream, session, term, mtu, control, source, clock, context, counters) ->
+                window(TrafficClass.ofStream(stream), term, socketBufferBytes);
     }
 
-    /** A window that stays as it is. */
-    private final class Window implements CongestionControl {
+    CongestionControl window(TrafficClass traffic, int termBytes, int socketBufferBytes) {
+        int least = traffic.windowBytes(termBytes);
+        int most =
+                traffic == TrafficClass.CONTROL ? least : Math.max(least, Math.min(termBytes, socketBufferBytes) / 2);
+        return new Window(least, most, traffic == TrafficClass.CONTROL);
+    }
 
-        private final int bytes;
-        private final boolean measures;
+    /** A window that follows the shortest round trip of its stream. Longer ones come from queues, which a wider window would lengthen. */
+    private final class Window implements CongestionControl {
+        private final int leastBytes;
+        private final int mostBytes;
+        private final boolean isReported;
+        private long shortestMicros = Long.MAX_VALUE;
+        private int bytes;
         private long askedNanos;
         private boolean hasAsked;
 
-        Window(int bytes, boolean measures) {
-            this.bytes = bytes;
-            this.measures = measures;
+        Window(int leastBytes, int mostBytes, boolean isReported) {
+            this.leastBytes = leastBytes;
+            this.mostBytes = mostBytes;
+            this.isReported = isReported;
+            this.bytes = leastBytes;
         }
 
+        /** A stream that is known to be near needs no further measurement. */
         @Override
         public boolean shouldMeasureRtt(long nowNs) {
-            return measures && (!hasAsked || nowNs - askedNanos > PAUSE_NANOS);
+            boolean isNeeded = isReported || shortestMicros == Long.MAX_VALUE || bytes > leastBytes;
+            return isNeeded && (!hasAsked || nowNs - askedNanos > PAUSE_NANOS);
         }
 
         @Override
@@ -70,7 +84,12 @@ final class RoundTrips {
 
         @Override
         public void onRttMeasurement(long nowNs, long rttNs, InetSocketAddress source) {
-            micros.put(Configuration.sourceIdentity(source), TimeUnit.NANOSECONDS.toMicros(rttNs));
+            long measured = TimeUnit.NANOSECONDS.toMicros(rttNs);
+            if (isReported) {
+                micros.put(Configuration.sourceIdentity(source), measured);
+            }
+            shortestMicros = Math.min(shortestMicros, measured);
+            bytes = (int) Math.max(leastBytes, Math.min(mostBytes, shortestMicros * BYTES_PER_MICRO));
         }
 
         @Override
@@ -90,12 +109,12 @@ final class RoundTrips {
 
         @Override
         public int initialWindowLength() {
-            return bytes;
+            return leastBytes;
         }
 
         @Override
         public int maxWindowLength() {
-            return bytes;
+            return mostBytes;
         }
 
         @Override

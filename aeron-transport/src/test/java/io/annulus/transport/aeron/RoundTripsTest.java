@@ -1,0 +1,44 @@
+package io.annulus.transport.aeron;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.aeron.driver.CongestionControl;
+import io.annulus.transport.TrafficClass;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.util.concurrent.TimeUnit;
+import org.junit.jupiter.api.Test;
+
+class RoundTripsTest {
+    private static final int MIB = 1 << 20;
+    private static final InetSocketAddress PEER = new InetSocketAddress(InetAddress.getLoopbackAddress(), 1);
+
+    private final RoundTrips roundTrips = new RoundTrips(() -> {});
+
+    @Test
+    void aDistantStreamGetsAWindowForItsRoundTrip() {
+        assertEquals(640_000, windowAfter(roundTrips.window(TrafficClass.BULK, 16 * MIB, 16 * MIB), 10));
+    }
+
+    @Test
+    void theWindowStaysWithinHalfOfTheTermAndOfTheSocketBuffer() {
+        assertEquals(MIB / 4, windowAfter(roundTrips.window(TrafficClass.BULK, MIB / 2, 16 * MIB), 70));
+        assertEquals(MIB / 2, windowAfter(roundTrips.window(TrafficClass.REQUEST, 16 * MIB, MIB), 70));
+    }
+
+    @Test
+    void aNearStreamKeepsItsNarrowWindowWhenItsQueuesGrow() {
+        CongestionControl window = roundTrips.window(TrafficClass.BULK, 16 * MIB, 16 * MIB);
+
+        assertEquals(TrafficClass.BULK.windowBytes(16 * MIB), windowAfter(window, 50, 1, 50));
+        assertFalse(window.shouldMeasureRtt(Long.MAX_VALUE));
+    }
+
+    private static int windowAfter(CongestionControl window, int... roundTripMillis) {
+        for (int millis : roundTripMillis) {
+            window.onRttMeasurement(0, TimeUnit.MILLISECONDS.toNanos(millis), PEER);
+        }
+        return CongestionControl.receiverWindowLength(window.onTrackRebuild(0, 0, 0, 0, 0, 0, false));
+    }
+}
