@@ -457,4 +457,35 @@
     <field name="requestId" id="1" type="int64"/>
     <data name="filler" id="2" type="Blob"/>
   </sbe:message>
+
+  <sbe:message name="JournalOffer" id="49" description="An owner offers another one its recent writes; from feature level 2 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="detail" id="3" type="uint8" description="0 writes, 1 keys, 2 records"/>
+    <field name="backlog" id="4" type="uint8" description="0 none, 1 in the journal, 2 beyond it"/>
+    <group name="items" id="5" dimensionType="groupSizeEncoding">
+      <field name="hash" id="6" type="int64"/>
+      <data name="key" id="7" type="Blob"/>
+      <data name="record" id="8" type="Blob"/>
+    </group>
+    <data name="keyspace" id="9" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="JournalReply" id="50" description="The other owner says which of them it may lack">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="status" id="2" type="StatusCode"/>
+    <field name="pauseMillis" id="5" type="int32"/>
+    <group name="wanted" id="3" dimensionType="groupSizeEncoding">
+      <field name="index" id="4" type="uint16"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="HintCheckRequest" id="51" description="A node is asked whether it stores hints; from feature level 2 on">
+    <field name="requestId" id="1" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="HintCheckReply" id="52" description="The node answers">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="mayHoldHints" id="2" type="Flag"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -43,6 +43,8 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
+import io.annulus.spi.journal.JournalOffer;
+import io.annulus.spi.journal.JournalReply;
 import io.annulus.transport.codec.MessageTypes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
@@ -120,6 +122,7 @@ public final class RandomMessages {
             case FENCE_REQUEST -> fenceRequest();
             case SUMS_REQUEST -> sumsRequest();
             case FORGET_REQUEST -> forgetRequest();
+            case JOURNAL_REPLY -> journalReply();
             case SUMS_REPLY -> sumsReply();
             case REPORT_REPLY -> new ReportReply(random.nextLong(), report());
             case ECHO_REQUEST -> new EchoRequest(random.nextLong(), random.nextInt(EchoRequest.MOST), bytes(200));
@@ -176,6 +179,14 @@ public final class RandomMessages {
                 maybe(new Custody(node(), random.nextBoolean())),
                 bytes(1024),
                 bytes(maxBytes));
+    }
+
+    private JournalReply journalReply() {
+        return new JournalReply(
+                random.nextLong(),
+                one(ReplicaStatus.values()),
+                List.of(random.nextInt(JournalOffer.MOST_ITEMS), 0),
+                random.nextInt());
     }
 
     private ForgetRequest forgetRequest() {

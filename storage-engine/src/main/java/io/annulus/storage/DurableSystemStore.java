@@ -13,11 +13,13 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.regex.Pattern;
 
 /** The values of the node itself, one checked file each; owned by the loop, written on the system thread. */
 final class DurableSystemStore implements SystemStore {
 
     private static final int MAX_WAITING = 1024;
+    private static final Pattern NAME = Pattern.compile("[a-z0-9-]{1,63}");
     private static final long MAX_WAITING_BYTES = 4L * MAX_BYTES;
 
     private final EngineParts parts;
@@ -105,7 +107,7 @@ final class DurableSystemStore implements SystemStore {
     }
 
     private static String checked(String name) {
-        if (!name.matches("[a-z0-9-]{1,63}")) {
+        if (!NAME.matcher(name).matches()) {
             throw new IllegalArgumentException(
                     "name '" + name + "' must consist of 1 to 63 lower-case letters, digits or '-'");
         }

@@ -56,6 +56,10 @@ final class Codecs {
             case DOUBT_REPLY -> new RangeCodec.OfDoubtReply();
             case HANDOVER_REQUEST -> new RangeCodec.OfHandoverRequest();
             case HANDOVER_REPLY -> new RangeCodec.OfHandoverReply();
+            case JOURNAL_OFFER -> new JournalCodec.OfJournalOffer();
+            case JOURNAL_REPLY -> new JournalCodec.OfJournalReply();
+            case HINT_CHECK_REQUEST -> new HintCodec.OfHintCheckRequest();
+            case HINT_CHECK_REPLY -> new HintCodec.OfHintCheckReply();
         };
     }
 }

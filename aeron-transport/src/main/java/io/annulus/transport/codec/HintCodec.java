@@ -2,6 +2,12 @@ package io.annulus.transport.codec;
 
 import io.annulus.api.message.HintGrant;
 import io.annulus.api.message.HintOffer;
+import io.annulus.spi.repair.HintCheckReply;
+import io.annulus.spi.repair.HintCheckRequest;
+import io.annulus.transport.sbe.HintCheckReplyDecoder;
+import io.annulus.transport.sbe.HintCheckReplyEncoder;
+import io.annulus.transport.sbe.HintCheckRequestDecoder;
+import io.annulus.transport.sbe.HintCheckRequestEncoder;
 import io.annulus.transport.sbe.HintGrantDecoder;
 import io.annulus.transport.sbe.HintGrantEncoder;
 import io.annulus.transport.sbe.HintOfferDecoder;
@@ -68,6 +74,62 @@ final class HintCodec {
             HintGrantDecoder grant = decoder.wrap(payload.view(), HEADER, HintGrantDecoder.BLOCK_LENGTH, VERSION);
             payload.end(grant.limit());
             return new HintGrant(grant.requestId());
+        }
+    }
+
+    static final class OfHintCheckRequest extends Codec<HintCheckRequest> {
+        private final HintCheckRequestEncoder encoder = new HintCheckRequestEncoder();
+        private final HintCheckRequestDecoder decoder = new HintCheckRequestDecoder();
+
+        OfHintCheckRequest() {
+            super(HintCheckRequest.class, HintCheckRequestDecoder.TEMPLATE_ID, HintCheckRequestDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(HintCheckRequest message) {
+            return 0;
+        }
+
+        @Override
+        int encode(HintCheckRequest message, MutableDirectBuffer buffer, int offset) {
+            encoder.wrapAndApplyHeader(buffer, offset, header).requestId(message.requestId());
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        HintCheckRequest decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, HintCheckRequestDecoder.BLOCK_LENGTH, VERSION);
+            payload.end(decoder.limit());
+            return new HintCheckRequest(decoder.requestId());
+        }
+    }
+
+    static final class OfHintCheckReply extends Codec<HintCheckReply> {
+        private final HintCheckReplyEncoder encoder = new HintCheckReplyEncoder();
+        private final HintCheckReplyDecoder decoder = new HintCheckReplyDecoder();
+
+        OfHintCheckReply() {
+            super(HintCheckReply.class, HintCheckReplyDecoder.TEMPLATE_ID, HintCheckReplyDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(HintCheckReply message) {
+            return 0;
+        }
+
+        @Override
+        int encode(HintCheckReply message, MutableDirectBuffer buffer, int offset) {
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(message.requestId())
+                    .mayHoldHints(Texts.flag(message.mayHoldHints()));
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        HintCheckReply decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, HintCheckReplyDecoder.BLOCK_LENGTH, VERSION);
+            payload.end(decoder.limit());
+            return new HintCheckReply(decoder.requestId(), payload.isSet(decoder.mayHoldHints()));
         }
     }
 }

@@ -86,6 +86,14 @@ public enum Verb {
     HANDOVER_REQUEST(TrafficKind.BULK),
     /** The owner says how far it is. */
     HANDOVER_REPLY(TrafficKind.BULK),
+    /** An owner offers another one its recent writes. */
+    JOURNAL_OFFER(TrafficKind.BULK),
+    /** The other owner says which of them it may lack. */
+    JOURNAL_REPLY(TrafficKind.BULK),
+    /** A node is asked whether it stores hints. */
+    HINT_CHECK_REQUEST(TrafficKind.CONTROL),
+    /** The node answers. */
+    HINT_CHECK_REPLY(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

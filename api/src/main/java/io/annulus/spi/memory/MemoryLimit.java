@@ -19,6 +19,8 @@ public enum MemoryLimit {
     IN_FLIGHT("annulus.replication", "max.in.flight.bytes", 8, 8, 64, 2048, 6),
     /** Answers cached for reads of bounded staleness. */
     RECENT_READS("annulus.replication", "max.recent.bytes", 0, 4, 16, 1024, 1),
+    /** The table in which write ids continue. While it grows, its smaller predecessor is held too. */
+    WRITE_IDS("annulus.replication", "max.write.id.bytes", 1, 1, 16, 1024, 1.5),
     /** Send queues hold the limit for requests and for bulk, and 1/16 of it for control; reassembly takes 10/16. */
     TRANSPORT("annulus.transport", "total.bytes", 28, 28, 64, 1024, 43 / 16.0);
 

@@ -6,6 +6,7 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.loop.Ticks;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -24,6 +25,7 @@ final class Auditor {
     private final ServedKeyspaces served;
     private final KnownShares shares;
     private final Round.Means means;
+    private final CatchUpRound catchUp;
     private Optional<Round> round = Optional.empty();
     private Optional<Round> requested = Optional.empty();
     private Cancellable timer = () -> {};
@@ -39,6 +41,7 @@ final class Auditor {
                 served,
                 copier,
                 new RepairHealth(environment.config().compareSeconds()));
+        this.catchUp = new CatchUpRound(means, this::pairs);
     }
 
     void start() {
@@ -47,6 +50,7 @@ final class Auditor {
 
     void close() {
         timer.cancel();
+        catchUp.close();
         round.ifPresent(Round::close);
         requested.ifPresent(Round::close);
     }
@@ -85,7 +89,9 @@ final class Auditor {
     }
 
     private void look() {
-        timer = environment.loop().schedule(LOOK_NANOS, this::look);
+        timer = environment
+                .loop()
+                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
         if (++looks % LOOKS_PER_HEALTH_CHECK == 0) {
             means.health().check(environment.nanos());
         }
@@ -95,6 +101,7 @@ final class Auditor {
             return;
         }
         Ring ring = state.ring().get();
+        catchUp.look(ring);
         requested
                 .filter(asked -> !asked.isOver() && asked.ring() != ring)
                 .ifPresent(asked -> asked.continueWith(

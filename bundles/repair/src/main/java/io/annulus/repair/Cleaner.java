@@ -8,6 +8,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.loop.Ticks;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -61,7 +62,9 @@ final class Cleaner {
 
     void start() {
         widest.start();
-        timer = environment.loop().schedule(LOOK_NANOS, this::look);
+        timer = environment
+                .loop()
+                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
     }
 
     void close() {
@@ -83,7 +86,9 @@ final class Cleaner {
     }
 
     private void look() {
-        timer = environment.loop().schedule(LOOK_NANOS, this::look);
+        timer = environment
+                .loop()
+                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
         widest.look(environment.keyspaces().get());
         if (running.isPresent() && !running.get().isCurrent()) {
             running.get().close();

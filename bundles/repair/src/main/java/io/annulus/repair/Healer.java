@@ -12,6 +12,7 @@ import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.loop.Ticks;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -80,7 +81,9 @@ final class Healer {
     }
 
     private void look() {
-        timer = environment.loop().schedule(LOOK_NANOS, this::look);
+        timer = environment
+                .loop()
+                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
         alone = "";
         Collection<Served> keyspaces = served.all();
         List<QuarantinedRange> damaged = environment.storage().integrity().quarantined();

@@ -21,6 +21,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
+import io.annulus.spi.loop.Ticks;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
@@ -189,7 +190,9 @@ public final class Repair implements Repairs {
 
     /** A keyspace must be known even if its configuration is gone before anybody asks. */
     private void look() {
-        timer = environment.loop().schedule(LOOK_NANOS, this::look);
+        timer = environment
+                .loop()
+                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
         served.ever();
         environment.rings().state().ring().ifPresent(trees::follow);
     }

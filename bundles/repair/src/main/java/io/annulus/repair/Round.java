@@ -116,6 +116,11 @@ final class Round {
         return over;
     }
 
+    /** Whether a comparison with an owner that was up has failed for good. */
+    boolean hasFailures() {
+        return !failed.isEmpty();
+    }
+
     RepairRound progress() {
         int done = over ? total : total - todo.size() - failed.size() - underway.size();
         return new RepairRound(

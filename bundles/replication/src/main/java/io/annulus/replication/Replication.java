@@ -312,6 +312,7 @@ public final class Replication {
                         node,
                         settings,
                         new Merging(definition.merge(), merges),
+                        path.writers,
                         environment.config().maxInFlight())
                 .namedFor(Clients.APPLICATION);
         annulus.add(keyspace, definition.source());

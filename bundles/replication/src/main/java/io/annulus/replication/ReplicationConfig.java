@@ -14,6 +14,8 @@ import java.util.Objects;
  * @param maxHintHours after how long an owner that takes none is left to repair, and no more are kept for it; 0 for never
  * @param hintBytesPerSecond what a node takes of what others have kept for it
  * @param maxRecentBytes what a node keeps of its answers for reads that may be a little old
+ * @param journalBytes how much of the journal is kept for owners that are behind; 0 turns it off
+ * @param writeIdBytes the size of the table in which write ids continue
  * @param tombstones when they go
  */
 public record ReplicationConfig(
@@ -22,6 +24,8 @@ public record ReplicationConfig(
         long maxHintHours,
         long hintBytesPerSecond,
         long maxRecentBytes,
+        long journalBytes,
+        long writeIdBytes,
         TombstoneConfig tombstones) {
 
     public ReplicationConfig {
@@ -30,18 +34,35 @@ public record ReplicationConfig(
         ReplicationKeys.MAX_HINT_HOURS.check(maxHintHours);
         ReplicationKeys.HINT_BYTES_PER_SECOND.check(hintBytesPerSecond);
         ReplicationKeys.MAX_RECENT_BYTES.check(maxRecentBytes);
+        ReplicationKeys.MAX_JOURNAL_BYTES.check(journalBytes);
         Objects.requireNonNull(tombstones, "tombstones");
     }
 
     /** One that remembers deletes as long as is usual. */
     public ReplicationConfig(
             LoadConfig load, long maxHintBytes, long maxHintHours, long hintBytesPerSecond, long maxRecentBytes) {
-        this(load, maxHintBytes, maxHintHours, hintBytesPerSecond, maxRecentBytes, TombstoneConfig.defaults());
+        this(
+                load,
+                maxHintBytes,
+                maxHintHours,
+                hintBytesPerSecond,
+                maxRecentBytes,
+                ReplicationKeys.MAX_JOURNAL_BYTES.defaultValue(),
+                MemoryLimit.WRITE_IDS.defaultBytes(Long.MAX_VALUE),
+                TombstoneConfig.defaults());
     }
 
     /** The same with other rules for tombstones. */
     public ReplicationConfig with(TombstoneConfig other) {
-        return new ReplicationConfig(load, maxHintBytes, maxHintHours, hintBytesPerSecond, maxRecentBytes, other);
+        return new ReplicationConfig(
+                load,
+                maxHintBytes,
+                maxHintHours,
+                hintBytesPerSecond,
+                maxRecentBytes,
+                journalBytes,
+                writeIdBytes,
+                other);
     }
 
     /** The defaults for a large heap. */
@@ -57,6 +78,8 @@ public record ReplicationConfig(
                 values.get(ReplicationKeys.MAX_HINT_HOURS),
                 values.get(ReplicationKeys.HINT_BYTES_PER_SECOND),
                 values.get(ReplicationKeys.MAX_RECENT_BYTES).orElse(MemoryLimit.RECENT_READS.defaultBytes(heapBytes)),
+                values.get(ReplicationKeys.MAX_JOURNAL_BYTES),
+                values.get(ReplicationKeys.MAX_WRITE_ID_BYTES).orElse(MemoryLimit.WRITE_IDS.defaultBytes(heapBytes)),
                 TombstoneConfig.ofHours(values.get(ReplicationKeys.TOMBSTONE_HOURS)));
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.replication;
 
+import io.annulus.api.cluster.MemberView;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
@@ -12,6 +13,7 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.admin.Drain;
 import io.annulus.replication.admin.StoreAnnulus;
+import io.annulus.replication.catchup.CatchUp;
 import io.annulus.replication.client.Clients;
 import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
@@ -22,6 +24,7 @@ import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.handoff.HintedHandoff;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintStore;
+import io.annulus.replication.journal.Journal;
 import io.annulus.replication.keyspace.ClientReads;
 import io.annulus.replication.keyspace.ClientWrites;
 import io.annulus.replication.keyspace.Discards;
@@ -35,8 +38,10 @@ import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.tombstone.Forgetter;
+import io.annulus.replication.type.WriterStore;
 import io.annulus.replication.write.RecordComposer;
 import io.annulus.replication.write.Writes;
+import io.annulus.spi.repair.MissedWrites;
 
 /** Constructs, starts and closes the areas of one node's request path. No area refers to it. Event loop only. */
 final class RequestPath {
@@ -52,6 +57,7 @@ final class RequestPath {
     final Discards discards;
     final LocalReads localReads;
     final Operations operations;
+    final WriterStore writers;
     final Drain drain;
     final StoreAnnulus annulus;
 
@@ -64,6 +70,7 @@ final class RequestPath {
     private final Outcomes outcomes;
     private final Forgetter forgetter;
     private final HintedHandoff handoff;
+    private final CatchUp catchUp;
     private Cancellable statusTick = () -> {};
 
     RequestPath(Environment environment) {
@@ -91,26 +98,37 @@ final class RequestPath {
         keeper = new HintKeeper(node, hints, versioning);
         age = new DirectoryAge(node, storage.system(), versioning, retention);
         intake = new Intake(versioning, storage.system(), runtime.time(), this::resolve);
-        local = new LocalReplica(node, environment.rings(), storage, versioning, intake, age);
+        Journal journal = new Journal(node, storage, versioning, config.journalBytes());
+        local = new LocalReplica(node, environment.rings(), storage, versioning, intake, journal, age);
 
         reads = new Reads(node, local, versioning, admission, maintenance, load);
         composer = new RecordComposer(node, versioning, environment.dots(), retention);
         writes = new Writes(node, local, keeper, composer, reads, admission, load);
         outcomes = new Outcomes(node, versioning, retention, intake, local, reads, writes);
 
-        WriteIds writeIds = new WriteIds(runtime.time(), runtime.random().nextLong());
+        WriteIds writeIds = new WriteIds(runtime.time(), runtime.random().nextLong(), config.writeIdBytes());
         discards = new Discards(runtime);
         ClientReads clientReads =
                 new ClientReads(node, versioning, reads, new RecentReads(config.maxRecentBytes(), runtime.time()));
         ClientWrites clientWrites = new ClientWrites(node, versioning, reads, writes, writeIds, discards);
-        localReads = new LocalReads(node, local, versioning, writeIds);
+        localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         operations = new Operations(node, admission, clientReads, localReads, clientWrites, outcomes, writeIds);
 
+        writers = new WriterStore(storage, runtime.random());
         drain = new Drain(node, clients, writes, hints, storage);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
-        forgetter = new Forgetter(node, versioning, retention, age, hints, intake, annulus::askViews);
+        forgetter = new Forgetter(
+                node, new Forgetter.Records(storage, versioning), retention, age, hints, intake, annulus::askViews);
         annulus.tombstones(forgetter::status);
         handoff = new HintedHandoff(node, hints, versioning, local, age, reads, config.hintBytesPerSecond());
+        catchUp = new CatchUp(
+                node,
+                versioning,
+                journal,
+                local,
+                handoff.intake(),
+                new MissedWrites(storage.system()),
+                this::announceCatchingUp);
     }
 
     void start() {
@@ -118,15 +136,17 @@ final class RequestPath {
         reads.register(routes);
         outcomes.register(routes);
         handoff.register(routes);
+        catchUp.register(routes);
         forgetter.register(routes);
         routes.add(environment.rings().listen(this::onRing));
         routes.add(environment.storage().integrity().listen(this::onDamage));
-        routes.add(node.membership().listen(member -> localReads.revoke()));
+        routes.add(node.membership().listen(this::onMember));
         writes.register(routes);
         annulus.register(routes);
         routes.add(node.loop().onFault(operations::onLoopFault));
         onRing(node.ring().state());
         handoff.start();
+        catchUp.start();
         forgetter.start();
         age.start();
         refreshStatus();
@@ -135,6 +155,7 @@ final class RequestPath {
     void close() {
         localReads.revoke();
         statusTick.cancel();
+        catchUp.close();
         handoff.close();
         forgetter.close();
         age.close();
@@ -146,6 +167,17 @@ final class RequestPath {
     /** The one upward call: an append that meets a bar needs the read and write paths to resolve it. */
     private void resolve(Table table, Token token, byte[] key, Dot dot, long ringEpoch, Runnable ended) {
         outcomes.resolve(table, token, key, dot, ringEpoch, ended);
+    }
+
+    private void onMember(MemberView view) {
+        localReads.revoke();
+        maintenance.onMember(view.member());
+    }
+
+    private void announceCatchingUp(boolean is) {
+        if (maintenance.announceCatchingUp(is)) {
+            localReads.revoke();
+        }
     }
 
     private void onRing(RingState state) {
@@ -172,6 +204,6 @@ final class RequestPath {
         maintenance.refresh();
         annulus.hints(hints.status(), hints.byOwner());
         annulus.reads(reads.operations(), reads.extraRequests());
-        statusTick = node.after(StoreAnnulus.STATUS_MILLIS, this::refreshStatus);
+        statusTick = node.atNextTick(StoreAnnulus.STATUS_MILLIS, this::refreshStatus);
     }
 }

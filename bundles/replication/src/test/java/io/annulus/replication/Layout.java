@@ -16,6 +16,8 @@ import java.util.List;
  */
 record Layout(List<RingMember> members, int copies, int reads, int writes) {
 
+    static final int ARC_BITS = 6;
+
     Layout {
         members = List.copyOf(members);
     }
@@ -39,7 +41,7 @@ record Layout(List<RingMember> members, int copies, int reads, int writes) {
     }
 
     private PreferenceList walk(Token token, int owners) {
-        int first = (int) Long.remainderUnsigned(token.high(), members.size());
+        int first = token.arc(ARC_BITS) % members.size();
         List<RingMember> walk = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
             walk.add(members.get((first + i) % members.size()));

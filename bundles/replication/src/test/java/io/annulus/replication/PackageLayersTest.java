@@ -26,10 +26,10 @@ class PackageLayersTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("quorum", "load", "fence", "type"),
             Set.of("context", "client"),
-            Set.of("hint", "health"),
+            Set.of("hint", "health", "journal"),
             Set.of("replica"),
             Set.of("read", "tombstone"),
-            Set.of("write", "handoff"),
+            Set.of("write", "handoff", "catchup"),
             Set.of("outcome"),
             Set.of("keyspace"),
             Set.of("admin"),

@@ -85,8 +85,10 @@ final class SlowReplicaTest {
             cluster.runMillis(10);
         }
         int before = slow.messenger.sent(ReadReply.class).size();
-        read(outsider, 20);
-        assertTrue(slow.messenger.sent(ReadReply.class).size() >= before + 19);
+        read(outsider, 300);
+        int replies = slow.messenger.sent(ReadReply.class).size() - before;
+        // The key is hot, so its reads are spread over all three owners.
+        assertTrue(replies >= 180, replies + " replies");
         cluster.settle();
     }
 

@@ -116,12 +116,12 @@ final class TestRing implements Ring {
 
     @Override
     public int arcBits() {
-        return 0;
+        return Layout.ARC_BITS;
     }
 
     @Override
     public RingMember ownerOf(int arc) {
-        return layout.members().get(arc);
+        return layout.members().get(arc % layout.members().size());
     }
 
     @Override

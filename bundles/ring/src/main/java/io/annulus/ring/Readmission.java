@@ -12,6 +12,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.spi.loop.Ticks;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
@@ -67,7 +68,7 @@ final class Readmission {
     }
 
     private void look(int seconds) {
-        timer = runtime.loop().schedule(LOOK_NANOS, () -> look(seconds));
+        timer = runtime.loop().schedule(Ticks.untilNext(runtime.time(), LOOK_NANOS), () -> look(seconds));
         // A moved directory that waits for its witnesses has lost nothing.
         boolean isLost = formation.state().standing() == Standing.AMNESIAC
                 && formation.directoryCheck().verdict().waiting().isEmpty();

@@ -15,6 +15,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.ring.vote.Electorate;
+import io.annulus.spi.loop.Ticks;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -126,7 +127,7 @@ final class RingMover {
     }
 
     private void tick() {
-        timer = runtime.loop().schedule(INTERVAL_NANOS, this::tick);
+        timer = runtime.loop().schedule(Ticks.untilNext(runtime.time(), INTERVAL_NANOS), this::tick);
         Optional<EvenRing> ring = formation.ring();
         ring.ifPresent(present -> health.check(present, votersOf(present)));
         if (ring.isPresent() && !stepping && leads(ring.get())) {

@@ -18,6 +18,7 @@ import io.annulus.storage.identity.Identity;
 import io.annulus.storage.log.CommitLog;
 import io.annulus.storage.manifest.Manifest;
 import io.annulus.storage.sstable.BlockCodec;
+import io.annulus.storage.sstable.Damage;
 import io.annulus.storage.sstable.SSTableInfo;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -194,10 +195,23 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     public boolean corruptRecords(long choice) {
         try {
             return Manifest.read(root).tables().values().stream()
+                    .filter(table -> !table.name().startsWith("_"))
                     .flatMap(table -> table.sstables().stream())
                     .max(Comparator.comparingLong(SSTableInfo::sizeBytes))
                     .map(largest -> files.damage(Damage.FLIPPED_BIT, path -> path.endsWith(largest.fileName())))
                     .orElse(false);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Whether a file is an SSTable of one of the node's own tables, such as its journal. */
+    public boolean isInternal(String path) {
+        try {
+            return Manifest.read(root).tables().values().stream()
+                    .filter(table -> table.name().startsWith("_"))
+                    .flatMap(table -> table.sstables().stream())
+                    .anyMatch(sstable -> path.endsWith(sstable.fileName()));
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

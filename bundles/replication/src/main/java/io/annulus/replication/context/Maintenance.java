@@ -4,15 +4,22 @@ import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 
-/** Which nodes are in maintenance, as they said themselves. Owned by the event loop, but for what says otherwise. */
+/** Which nodes are in maintenance or catching up, as they said themselves. Owned by the event loop, but for what says otherwise. */
 public final class Maintenance {
 
     public static final long MAX_MILLIS = 30L * 86_400_000;
 
+    /** Gossip announces a node that is catching up by this end of maintenance. It lies in the past, so earlier releases ignore it. */
+    private static final long CATCHING_UP = 1;
+
     private final NodeContext node;
+    private final Set<NodeId> catchingUp = new HashSet<>();
+    private boolean isSelfCatchingUp;
 
     /** How many milliseconds each has left; written by the event loop, read by any thread. */
     private volatile Map<NodeId, Long> left = Map.of();
@@ -36,12 +43,43 @@ public final class Maintenance {
         refresh();
     }
 
+    /** Whether a node lacks many writes, so that reads should avoid it. */
+    public boolean isCatchingUp(NodeId member) {
+        return !catchingUp.isEmpty() && catchingUp.contains(member);
+    }
+
+    /** Announces whether this node is catching up, and returns whether that has changed. */
+    public boolean announceCatchingUp(boolean is) {
+        boolean hasChanged = is != isSelfCatchingUp;
+        isSelfCatchingUp = is;
+        if (hasChanged) {
+            refresh();
+        }
+        return hasChanged;
+    }
+
+    /** Takes note of a member's news without waiting for the next {@link #refresh}. */
+    public void onMember(Member member) {
+        boolean is = member.node().equals(node.self()) ? isSelfCatchingUp : member.maintenanceUntil() == CATCHING_UP;
+        if (is) {
+            catchingUp.add(member.node());
+        } else {
+            catchingUp.remove(member.node());
+        }
+    }
+
     /** Nobody tells when the time is over. */
     public void refresh() {
         long now = now();
+        long announced = node.membership().self().maintenanceUntil();
+        if (announced <= now && isSelfCatchingUp != (announced == CATCHING_UP)) {
+            node.membership().announceMaintenance(isSelfCatchingUp ? CATCHING_UP : 0);
+        }
+        catchingUp.clear();
         Map<NodeId, Long> next = new TreeMap<>();
         for (MemberView view : node.membership().members()) {
             Member member = view.member();
+            onMember(member);
             if (member.maintenanceUntil() > now) {
                 next.put(member.node(), Math.min(MAX_MILLIS, member.maintenanceUntil() - now));
             }

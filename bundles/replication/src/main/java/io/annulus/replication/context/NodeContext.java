@@ -18,6 +18,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.replication.load.RequestAges;
+import io.annulus.spi.loop.Ticks;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -73,6 +74,11 @@ public final class NodeContext {
 
     public Cancellable after(long millis, Runnable task) {
         return runtime.loop().schedule(millis * 1_000_000L, task);
+    }
+
+    /** Runs a periodic check within a period, together with the node's other checks. */
+    public Cancellable atNextTick(long periodMillis, Runnable task) {
+        return runtime.loop().schedule(Ticks.untilNext(runtime.time(), periodMillis * 1_000_000L), task);
     }
 
     public RingInUse ring() {

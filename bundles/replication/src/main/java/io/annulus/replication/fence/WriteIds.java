@@ -1,16 +1,21 @@
 package io.annulus.replication.fence;
 
 import io.annulus.api.WriteId;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
+import java.nio.charset.StandardCharsets;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.concurrent.atomic.AtomicLong;
 
 /**
- * Issues the names of writes. Those of one key are numbered without a gap by an origin of their own, so that they take one entry in the
- * key's context, however many there are. An id that is not used leaves a gap, above which each version is an entry; so after 64 more
- * ids the key gets another origin. So it does when it was forgotten, since a bounded number of keys is remembered. Any thread.
+ * Issues write ids. The ids of one key are numbered without gaps under an origin of their own, so they take one entry in the key's
+ * context however many there are. An unused id leaves a gap, above which each version takes an entry, so 64 ids later the key gets
+ * its next origin.
+ *
+ * <p>The origin follows from the key, a random seed and a count of the key's origins. A key that was not used recently therefore needs
+ * only a slot in {@link RestingIds}. When those run out, all keys start again under a new seed. Any thread.
  */
 public final class WriteIds {
 
@@ -19,28 +24,44 @@ public final class WriteIds {
     private static final long STEP = 0x9e3779b97f4a7c15L;
     private static final int COUNTER_BITS = 16;
 
+    /** The low bits of a mark are the last sequence, and the high bits count the key's origins. */
+    private static final int SEQUENCE_BITS = 20;
+
+    private static final int MOST_SEQUENCE = (1 << SEQUENCE_BITS) - 1;
+
+    /** A key with this count has used up its derived origins, and gets random ones. */
+    private static final int EXHAUSTED = (1 << RestingIds.MARK_BITS - SEQUENCE_BITS) - 1;
+
     /**
      * What was issued for one key.
      *
+     * @param seed under which the origin was derived
+     * @param origins how many origins the key had before, under that seed
      * @param origin of its ids
      * @param last sequence that was issued last
      * @param open which of the last 64 are not known to be settled; the lowest bit is the last one
      */
-    private record Issued(long origin, long last, long open) {
-
+    private record Issued(long seed, int origins, long origin, long last, long open) {
         boolean isOldestOpen() {
             return open < 0;
         }
 
         Issued next() {
-            return new Issued(origin, last + 1, open << 1 | 1);
+            return new Issued(seed, origins, origin, last + 1, open << 1 | 1);
         }
 
         Issued settled(WriteId id) {
             long age = last - id.sequence();
             return id.origin() == origin && age >= 0 && age < Long.SIZE
-                    ? new Issued(origin, last, open & ~(1L << age))
+                    ? new Issued(seed, origins, origin, last, open & ~(1L << age))
                     : this;
+        }
+
+        /** Where the key continues. An origin that may have a gap is not continued. */
+        int mark() {
+            return open == 0 && last <= MOST_SEQUENCE
+                    ? origins << SEQUENCE_BITS | (int) last
+                    : Math.min(EXHAUSTED, origins + 1) << SEQUENCE_BITS;
         }
     }
 
@@ -48,35 +69,37 @@ public final class WriteIds {
     private record Reading(long timestamp, long nanos, long ringEpoch) {}
 
     private final TimeSource time;
-    /** The least recently used first: a key that is written to all the time keeps its origin. Guarded by itself. */
-    private final Map<RecordKey, Issued> issued = new LinkedHashMap<>(16, 0.75f, true) {
-        private static final long serialVersionUID = 1L;
+    /** The least recently used first. Its lock guards the next three fields too. */
+    private final Map<RecordKey, Issued> issued = new LinkedHashMap<>(16, 0.75f, true);
 
-        @Override
-        protected boolean removeEldestEntry(Map.Entry<RecordKey, Issued> eldest) {
-            return size() > MOST_KEYS;
-        }
-    };
-
-    private final AtomicLong origins;
+    private final RestingIds resting;
+    private long random;
+    private long seed;
 
     /** Written by the event loop, read by all who ask for ids. */
     private volatile Reading reading = new Reading(0, 0, 0);
 
-    /** A source whose origins follow from a random number. */
-    public WriteIds(TimeSource time, long random) {
+    /**
+     * A source whose origins follow from a random number.
+     *
+     * @param maxBytes the size of the table of keys that were not used recently
+     */
+    public WriteIds(TimeSource time, long random, long maxBytes) {
         this.time = time;
-        this.origins = new AtomicLong(random);
+        this.resting = new RestingIds(maxBytes);
+        this.random = random;
+        this.seed = nextRandom();
     }
 
-    /** A fresh name for a write of a key, which is copied. */
+    /** A new id for a write of a key, which is copied. */
     public WriteId next(String keyspace, byte[] key) {
         Issued now;
         synchronized (issued) {
-            now = issued.compute(
-                    new RecordKey(keyspace, key.clone()),
-                    (same, before) ->
-                            before == null || before.isOldestOpen() ? new Issued(nextOrigin(), 1, 1) : before.next());
+            now = issued.compute(new RecordKey(keyspace, key.clone()), (id, before) -> continued(id, before)
+                    .next());
+            if (issued.size() > MOST_KEYS) {
+                restEldest();
+            }
         }
         Reading last = reading;
         return new WriteId(now.origin(), now.last(), timestamp(last), last.ringEpoch());
@@ -113,9 +136,43 @@ public final class WriteIds {
         }
     }
 
-    /** The finisher of SplitMix64, as for origins that are abandoned: a bijection. */
-    private long nextOrigin() {
-        long mixed = origins.addAndGet(STEP);
+    /** @param before null if the key was not used recently */
+    private Issued continued(RecordKey id, Issued before) {
+        if (before != null && !before.isOldestOpen()) {
+            return before;
+        }
+        long hash = hashOf(id);
+        int mark = before != null && before.seed() == seed ? before.mark() : resting.markOf(hash);
+        int origins = mark >>> SEQUENCE_BITS;
+        return origins == EXHAUSTED
+                ? new Issued(seed, origins, nextRandom(), 0, 0)
+                : new Issued(seed, origins, mix(hash + (origins + 1) * STEP), mark & MOST_SEQUENCE, 0);
+    }
+
+    private void restEldest() {
+        Iterator<Map.Entry<RecordKey, Issued>> keys = issued.entrySet().iterator();
+        Map.Entry<RecordKey, Issued> eldest = keys.next();
+        if (eldest.getValue().seed() == seed
+                && !resting.raise(hashOf(eldest.getKey()), eldest.getValue().mark())) {
+            resting.clear();
+            seed = nextRandom();
+        }
+        keys.remove();
+    }
+
+    private long hashOf(RecordKey id) {
+        return mix(mix(seed ^ Token.of(id.key()).low())
+                + Token.of(id.keyspace().getBytes(StandardCharsets.UTF_8)).low());
+    }
+
+    private long nextRandom() {
+        random += STEP;
+        return mix(random);
+    }
+
+    /** The finisher of SplitMix64, a bijection. */
+    private static long mix(long value) {
+        long mixed = value;
         mixed = (mixed ^ mixed >>> 30) * 0xbf58476d1ce4e5b9L;
         mixed = (mixed ^ mixed >>> 27) * 0x94d049bb133111ebL;
         return mixed ^ mixed >>> 31;

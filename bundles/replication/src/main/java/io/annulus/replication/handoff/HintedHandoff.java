@@ -43,6 +43,11 @@ public final class HintedHandoff {
         routes.replies(Verb.HINT_GRANT, HintGrant.class, HintGrant::requestId);
     }
 
+    /** The throttle of incoming hints. */
+    public HintIntake intake() {
+        return intake;
+    }
+
     public void start() {
         replayer.start();
     }

@@ -7,6 +7,7 @@ import io.annulus.api.runtime.TimeSource;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /**
  * Lets in what other nodes have kept for this one, at a bounded pace over all of them together (a token bucket), each in turn. So a node
@@ -17,12 +18,15 @@ public final class HintIntake {
     /** What a quiet node takes at once, in parts of what it takes in a second. */
     private static final int BURST_PARTS = 4;
 
+    private static final long RECEIVING_NANOS = 3_000_000_000L;
+
     private record Offer(Optional<NodeId> from, int bytes, Runnable granted) {}
 
     private final EventLoop loop;
     private final TimeSource time;
     private final long bytesPerSecond;
     private final List<Offer> waiting = new ArrayList<>();
+    private OptionalLong offeredNanos = OptionalLong.empty();
     private double room;
     private long filledNanos;
     private Cancellable next = () -> {};
@@ -41,6 +45,7 @@ public final class HintIntake {
      * @param granted run when it may send them
      */
     public void offered(NodeId from, int bytes, Runnable granted) {
+        offeredNanos = OptionalLong.of(time.nanos());
         Offer offer = new Offer(Optional.of(from), bytes, granted);
         if (waiting.stream().anyMatch(other -> other.from().equals(offer.from()))) {
             waiting.replaceAll(other -> other.from().equals(offer.from()) ? offer : other);
@@ -63,6 +68,18 @@ public final class HintIntake {
     }
 
     /** Whoever is granted something gets it whole, so that no hint is too large; the next one waits the longer. */
+    /** Counts bytes that have arrived without an offer, and returns the nanoseconds until there is room again. */
+    public long charge(int bytes) {
+        grant();
+        room -= bytes;
+        return room > 0 ? 0 : (long) (-room / bytesPerSecond * 1e9);
+    }
+
+    /** Whether another node has offered hints in the last few seconds. */
+    public boolean isReceiving() {
+        return offeredNanos.isPresent() && time.nanos() - offeredNanos.getAsLong() < RECEIVING_NANOS;
+    }
+
     private void grant() {
         next.cancel();
         long now = time.nanos();

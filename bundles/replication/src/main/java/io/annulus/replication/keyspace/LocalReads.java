@@ -14,6 +14,7 @@ import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.read.GetCommand;
@@ -65,6 +66,7 @@ public final class LocalReads {
 
     private final NodeContext node;
     private final LocalReplica local;
+    private final Maintenance maintenance;
     private final Versioning versioning;
     private final WriteIds writeIds;
     private final TimeSource time;
@@ -73,7 +75,9 @@ public final class LocalReads {
     /** By keyspace. Written by the event loop, read by callers. */
     private final Map<String, Lease> leases = new ConcurrentHashMap<>();
 
-    public LocalReads(NodeContext node, LocalReplica local, Versioning versioning, WriteIds writeIds) {
+    public LocalReads(
+            NodeContext node, LocalReplica local, Maintenance maintenance, Versioning versioning, WriteIds writeIds) {
+        this.maintenance = maintenance;
         this.node = node;
         this.local = local;
         this.versioning = versioning;
@@ -97,6 +101,7 @@ public final class LocalReads {
         }
         if (ring.standing() == Standing.OWNER
                 && !local.isChecking()
+                && !maintenance.isCatchingUp(node.self())
                 && node.membership().isCurrent()) {
             long wall = time.wallMillis();
             Lease last = leases.get(keyspace.name());

@@ -24,6 +24,7 @@ import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.type.TypedReads;
+import io.annulus.replication.type.WriterStore;
 import io.annulus.spi.health.Callbacks;
 import java.util.List;
 import java.util.Objects;
@@ -58,13 +59,14 @@ public final class StoreKeyspace implements Keyspace {
             NodeContext node,
             KeyspaceSettings settings,
             Merging merging,
+            WriterStore writers,
             int maxWaitingChanges) {
         this.clients = clients;
         this.operations = operations;
         this.settings = new AtomicReference<>(settings);
         this.merging = merging;
         this.node = node;
-        this.typed = new TypedKeys(this, node.runtime(), merging.isAsked(), maxWaitingChanges);
+        this.typed = new TypedKeys(this, node.runtime(), writers, merging.isAsked(), maxWaitingChanges);
         this.access = clients.own(settings.name(), Callbacks.NODE);
         this.callbacks = access.callbacks();
         this.updates = new Updates(this, node, callbacks);

@@ -10,6 +10,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.replication.type.TypedChanges;
+import io.annulus.replication.type.WriterStore;
 import java.util.Objects;
 import java.util.function.Consumer;
 
@@ -27,10 +28,10 @@ final class TypedKeys {
      * @param merges whether the keyspace merges values by a function of a consumer
      * @param mostWaiting changes that may wait at a time
      */
-    TypedKeys(Keyspace store, NodeRuntime runtime, boolean merges, int mostWaiting) {
+    TypedKeys(Keyspace store, NodeRuntime runtime, WriterStore writers, boolean merges, int mostWaiting) {
         this.store = store;
         this.merges = merges;
-        this.changes = new TypedChanges(store, runtime, mostWaiting);
+        this.changes = new TypedChanges(store, runtime, writers, mostWaiting);
     }
 
     /**

@@ -184,13 +184,17 @@ final class ReadAttempt {
     private void hedgeAfter(long nanos, boolean needsBudget) {
         if (canAskMore()) {
             hedge = node.loop().schedule(nanos, () -> {
-                if (!needsBudget || hedging.takeFromBudget()) {
+                if (!needsBudget || mayHedgeEarly() && hedging.takeFromBudget()) {
                     askNext(false);
                 }
                 hedgeAfter(hedging.longestNanos(), false);
                 step();
             });
         }
+    }
+
+    private boolean mayHedgeEarly() {
+        return canAskMore() && !plan.isLastResort(owners.get(order[asked]));
     }
 
     private boolean canAskMore() {

@@ -11,7 +11,7 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Orders the owners of a key for a read: this node, the other fast owners, slow owners, then suspects. Owners of one
+ * Orders the owners of a key for a read: this node, the other fast owners, slow owners, owners that are catching up, then suspects. Owners of one
  * rank keep ring order, so that a key is cached on few nodes; reads of a hot key start at a random position.
  *
  * <p>An owner is slow if it is in maintenance or takes more than twice as long as the fastest other owner, plus a
@@ -97,9 +97,17 @@ final class ReadPlan {
         return expectedNanos > 2 * leastNanos + MARGIN_NANOS;
     }
 
+    /** Whether an owner is asked only if too few others reply. */
+    boolean isLastResort(RingMember owner) {
+        return maintenance.isCatchingUp(owner.node());
+    }
+
     private int rank(RingMember owner, MemberStatus status, boolean isSelf, boolean isSlow) {
         if (status != MemberStatus.UP) {
-            return 3;
+            return 5;
+        }
+        if (isLastResort(owner)) {
+            return isSelf ? 3 : 4;
         }
         if (isSlow || !isSelf && maintenance.isIn(owner.node())) {
             return 2;

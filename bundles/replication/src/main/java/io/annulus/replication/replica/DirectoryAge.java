@@ -35,6 +35,7 @@ public final class DirectoryAge {
     private static final long MOST_PAUSE_MILLIS = 600_000;
 
     private static final long LOOK_MILLIS = 1_000;
+    private static final long AWAY_MILLIS = 60_000;
 
     /** Whoever has not looked for so long was asleep. */
     private static final long ASLEEP_MILLIS = 10_000;
@@ -76,6 +77,11 @@ public final class DirectoryAge {
     /** Whether it was idle for too long, and nothing was done about it since. */
     public boolean isOutdated() {
         return outdated;
+    }
+
+    /** Whether the directory was last known to be in use more than a minute ago. Ask before {@link #start}. */
+    boolean mayHaveBeenAway() {
+        return nowMillis() - lastMillis > AWAY_MILLIS;
     }
 
     /** Whether what is here may have been deleted, and that forgotten: not where the ring waits for this node. */
@@ -120,7 +126,7 @@ public final class DirectoryAge {
             isUsed = true;
             use();
         }
-        timer = node.loop().schedule(Math.min(LOOK_MILLIS, pause) * 1_000_000L, this::start);
+        timer = node.atNextTick(Math.min(LOOK_MILLIS, pause), this::start);
     }
 
     /**

@@ -1,5 +1,6 @@
 package io.annulus.replication.replica;
 
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.message.ReadRequest;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.Verb;
@@ -23,6 +24,7 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.fence.BarredException;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.hint.HintKeeper;
+import io.annulus.replication.journal.Journal;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -34,6 +36,7 @@ public final class LocalReplica {
     private final StorageEngine storage;
     private final Versioning versioning;
     private final Intake intake;
+    private final Journal journal;
     private final DirectoryAge age;
 
     private final LaterWrites laterWrites;
@@ -45,12 +48,14 @@ public final class LocalReplica {
             StorageEngine storage,
             Versioning versioning,
             Intake intake,
+            Journal journal,
             DirectoryAge age) {
         this.node = node;
         this.rings = rings;
         this.storage = storage;
         this.versioning = versioning;
         this.intake = intake;
+        this.journal = journal;
         this.age = age;
         this.laterWrites = new LaterWrites(versioning);
     }
@@ -58,10 +63,7 @@ public final class LocalReplica {
     /** Serves the reads and writes of other coordinators. Stand-in writes go to {@code hints}. */
     public void register(Routes routes, HintKeeper hints) {
         routes.on(Verb.READ_REQUEST, ReadRequest.class, new ReplicaReadHandler(node, this)::onRequest);
-        routes.on(
-                Verb.WRITE_REQUEST,
-                WriteRequest.class,
-                new ReplicaWriteHandler(node, this, hints, versioning)::onRequest);
+        routes.on(Verb.WRITE_REQUEST, WriteRequest.class, new ReplicaWriteHandler(node, this, hints)::onRequest);
     }
 
     /**
@@ -99,13 +101,34 @@ public final class LocalReplica {
 
     /** Appends a record that this node coordinates; see {@link Intake#append}. */
     public void append(KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        intake.append(keyspace.table(), token, key, record, done);
+        intake.append(keyspace.table(), token, key, record, journal.note(keyspace, token, key, record, done));
     }
 
     /** Appends a record from another node; see {@link Intake#appendInTime}. */
     public void appendInTime(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        intake.appendInTime(keyspace.table(), token, key, record, done);
+        intake.appendInTime(keyspace.table(), token, key, record, journal.note(keyspace, token, key, record, done));
+    }
+
+    /** Appends a record from another owner's journal, without an entry in this node's. */
+    public void appendCopy(
+            KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
+        if (isSound(record)) {
+            observe(keyspace, record);
+        }
+        intake.append(keyspace.table(), token, key, record, done);
+    }
+
+    /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. */
+    void observe(KeyspaceState keyspace, byte[] record) {
+        if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
+            node.clock().observe(versioning.floor(record).timestamp());
+        }
+    }
+
+    /** Whether the node may have been stopped for more than a minute before this start. */
+    public boolean mayHaveBeenAway() {
+        return age.mayHaveBeenAway();
     }
 
     /** Bars a version unless this node has seen it; see {@link Intake#bar}. */

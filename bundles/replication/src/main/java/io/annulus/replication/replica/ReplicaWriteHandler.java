@@ -1,6 +1,5 @@
 package io.annulus.replication.replica;
 
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
@@ -9,7 +8,6 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageFencedException;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.hint.HintKeeper;
@@ -29,13 +27,11 @@ final class ReplicaWriteHandler {
     private final NodeContext node;
     private final LocalReplica local;
     private final HintKeeper hints;
-    private final Versioning versioning;
 
-    ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hints, Versioning versioning) {
+    ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hints) {
         this.node = node;
         this.local = local;
         this.hints = hints;
-        this.versioning = versioning;
     }
 
     void onRequest(Sender from, WriteRequest request) {
@@ -53,7 +49,7 @@ final class ReplicaWriteHandler {
             reply(from, request, refusal.get(), Durability.MEMORY, false);
             return;
         }
-        observe(keyspace.get(), request);
+        local.observe(keyspace.get(), request.record());
         Append append = new Append(from, request, keyspace.get(), token, epoch);
         if (request.hintFor().isPresent()) {
             hints.standInFor(request.hintFor().get(), request.keyspace(), request.key(), request.record(), append);
@@ -139,14 +135,6 @@ final class ReplicaWriteHandler {
                         .filter(placement ->
                                 request.ringEpoch() >= placement.replicas().writesSince())
                         .isPresent();
-    }
-
-    /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. */
-    private void observe(KeyspaceState keyspace, WriteRequest request) {
-        if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
-
-            node.clock().observe(versioning.floor(request.record()).timestamp());
-        }
     }
 
     private static ReplicaStatus statusOf(Throwable cause) {

@@ -3,20 +3,29 @@ package io.annulus.replication.tombstone;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.NodeOpinion;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ForgetReply;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.hint.HintStore;
+import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.replica.DirectoryAge;
+import io.annulus.spi.repair.HintCheckReply;
+import io.annulus.spi.repair.HintCheckRequest;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -32,53 +41,81 @@ public final class Forgetter {
         void begin(int timeoutMillis, Consumer<Map<NodeId, NodeOpinion>> receiver);
     }
 
+    /** Where the records are, and what opens them. */
+    public record Records(StorageEngine storage, Versioning versioning) {}
+
     private static final long LEAST_PAUSE_MILLIS = 1_000;
     private static final long FIRST_PAUSE_MILLIS = 300_000;
 
     /** So many looks there are in the time that a tombstone is kept at least. */
     private static final int LOOKS = 20;
 
+    /** The purge is reported as behind when no round has been complete for this part of the time that a tombstone is kept. */
+    private static final int BEHIND_PARTS = 5;
+
+    private static final long LEAST_BEHIND_MILLIS = TimeUnit.HOURS.toMillis(2);
+
+    private static final String TABLE = "_purge";
+
     private final NodeContext node;
-    private final Versioning versioning;
     private final Retention retention;
     private final DirectoryAge age;
     private final HintStore hints;
     private final Views views;
-    private final ForgetHandler handler;
+    private final ForgetRound.Means means;
     private final long keepMillis;
     private Optional<ForgetRound> round = Optional.empty();
     private Cancellable timer = () -> {};
+    private boolean isLogOpen;
     private long forgotten;
 
     /** Written on the event loop, read by any thread. */
     private volatile TombstoneStatus status;
 
+    /** When the first round after the last complete one began. Written on the event loop, read by health checks. */
+    private volatile OptionalLong incompleteSinceNanos = OptionalLong.empty();
+
     public Forgetter(
             NodeContext node,
-            Versioning versioning,
+            Records parts,
             Retention retention,
             DirectoryAge age,
             HintStore hints,
             Intake intake,
             Views views) {
         this.node = node;
-        this.versioning = versioning;
         this.retention = retention;
         this.age = age;
         this.hints = hints;
         this.views = views;
-        this.handler = new ForgetHandler(node, versioning, intake);
+        KeyLog log = new KeyLog(node.loop(), parts.storage(), TABLE);
+        this.means = new ForgetRound.Means(
+                node,
+                parts.versioning(),
+                retention,
+                new ForgetHandler(node, parts.versioning(), intake),
+                log,
+                new HashMap<>());
         this.keepMillis = retention.keepMillis();
         this.status = status(0, "");
     }
 
     public void register(Routes routes) {
-        routes.on(Verb.FORGET_REQUEST, ForgetRequest.class, handler::onRequest);
+        routes.on(Verb.FORGET_REQUEST, ForgetRequest.class, means.handler()::onRequest);
+        routes.on(
+                Verb.HINT_CHECK_REQUEST,
+                HintCheckRequest.class,
+                (from, request) -> node.send(
+                        from.endpoint(),
+                        new HintCheckReply(request.requestId(), !HintClearance.hasNoHints(hints.status()))));
+        routes.replies(Verb.HINT_CHECK_REPLY, HintCheckReply.class, HintCheckReply::requestId);
+        routes.add(node.runtime().problems().add(this::problems));
         routes.replies(Verb.FORGET_REPLY, ForgetReply.class, ForgetReply::requestId);
     }
 
     /** The first look comes soon: a node may be restarted often. */
     public void start() {
+        means.log().open(cursors -> isLogOpen = true);
         begin(FIRST_PAUSE_MILLIS);
     }
 
@@ -92,6 +129,7 @@ public final class Forgetter {
     public void close() {
         timer.cancel();
         round.ifPresent(ForgetRound::close);
+        means.log().close();
     }
 
     public TombstoneStatus status() {
@@ -99,29 +137,53 @@ public final class Forgetter {
     }
 
     private void begin() {
-        round = Optional.of(new ForgetRound(node, versioning, retention, views, handler, new Progress()));
-        round.get().start();
+        if (incompleteSinceNanos.isEmpty()) {
+            incompleteSinceNanos = OptionalLong.of(node.now());
+        }
+        if (isLogOpen && means.log().isWritten()) {
+            round = Optional.of(new ForgetRound(means, new HintClearance(node, hints, views), new Progress()));
+            round.get().start();
+        } else {
+            begin(LEAST_PAUSE_MILLIS);
+        }
     }
 
-    private TombstoneStatus status(int waiting, String problem) {
+    private List<Problem> problems() {
+        long millis = (node.now() - incompleteSinceNanos.orElse(node.now())) / 1_000_000;
+        if (millis <= Math.max(keepMillis / BEHIND_PARTS, LEAST_BEHIND_MILLIS)) {
+            return List.of();
+        }
+        String cause = status.problem().isEmpty()
+                ? "the ring keeps changing, or the round is still running"
+                : status.problem();
+        return List.of(Problem.degraded(
+                "purge",
+                "Tombstone purge has not completed for " + TimeUnit.MILLISECONDS.toHours(millis) + " hours: " + cause
+                        + ". Deleted and expired keys keep using disk space. Run kv:tombstones and remove the cause."));
+    }
+
+    private TombstoneStatus status(long waiting, String problem) {
         return new TombstoneStatus(forgotten, waiting, problem, age.isOutdated(), retention.idleMillis());
     }
 
     private final class Progress implements ForgetRound.Teller {
 
         @Override
-        public void tell(int gone, int waiting, String problem) {
+        public void tell(int gone, long waiting, String problem) {
             forgotten += gone;
             status = status(waiting, problem);
         }
 
         @Override
         public void cleanedUp() {
-            age.caughtUp(!ForgetRound.hasNoHints(hints.status()));
+            age.caughtUp(!HintClearance.hasNoHints(hints.status()));
         }
 
         @Override
-        public void ended() {
+        public void ended(boolean isComplete) {
+            if (isComplete) {
+                incompleteSinceNanos = OptionalLong.empty();
+            }
             begin(age.isOutdated() ? FIRST_PAUSE_MILLIS : Long.MAX_VALUE);
         }
     }

@@ -30,6 +30,12 @@ final class KeyQueue {
     Optional<Latest> latest = Optional.empty();
     boolean isBusy;
 
+    /** Whether the {@link WriterStore} has an entry for the key. */
+    boolean isStored;
+
+    /** Whether it is being written there, and has not changed since. */
+    boolean isLeaving;
+
     KeyQueue(byte[] key, Writer writer) {
         this.key = key;
         this.writer = writer;

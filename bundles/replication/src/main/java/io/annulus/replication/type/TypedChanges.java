@@ -11,7 +11,6 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import java.nio.ByteBuffer;
-import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -24,14 +23,18 @@ import java.util.stream.Collectors;
  */
 public final class TypedChanges {
 
-    /** Keys at rest that are remembered; one that is forgotten gets another writer when it is changed again. */
+    /** Keys at rest that are held in memory; the writers of the others are in the {@link WriterStore}. */
     private static final int MOST_KEYS = 1 << 15;
 
     private final Keyspace store;
     private final NodeRuntime runtime;
     private final int mostWaiting;
     private final Map<ByteBuffer, KeyQueue> keys = new LinkedHashMap<>(16, 0.75f, true);
+    private final WriterStore writers;
+    private final long user;
     private int waiting;
+    private int leaving;
+    private boolean hasStored;
 
     /**
      * Nothing is waiting.
@@ -39,7 +42,9 @@ public final class TypedChanges {
      * @param store reads and writes values
      * @param mostWaiting changes that may wait at a time; more are refused
      */
-    public TypedChanges(Keyspace store, NodeRuntime runtime, int mostWaiting) {
+    public TypedChanges(Keyspace store, NodeRuntime runtime, WriterStore writers, int mostWaiting) {
+        this.writers = writers;
+        this.user = writers.newUser();
         this.store = store;
         this.runtime = runtime;
         this.mostWaiting = mostWaiting;
@@ -72,15 +77,31 @@ public final class TypedChanges {
             return;
         }
         long millis = write.timeoutMillis() == 0 ? store.settings().timeoutMillis() : write.timeoutMillis();
+        boolean mayBeStored = hasStored && !keys.containsKey(ByteBuffer.wrap(key));
         KeyQueue queue = keys.computeIfAbsent(
                 ByteBuffer.wrap(key),
                 ignored -> new KeyQueue(key, new Writer(runtime.random().nextLong())));
         waiting++;
         queue.waiting.add(
                 new WaitingChange(type, change, read, write, runtime.time().nanos() + millis * 1_000_000, done));
-        if (!queue.isBusy) {
+        queue.isLeaving = false;
+        if (mayBeStored) {
+            resume(queue);
+        } else if (!queue.isBusy) {
             begin(queue);
         }
+    }
+
+    private void resume(KeyQueue queue) {
+        queue.isBusy = true;
+        writers.get(user, queue.key, stored -> {
+            stored.ifPresent(resting -> {
+                queue.writer = resting.writer();
+                queue.inDoubt = resting.inDoubt();
+                queue.isStored = true;
+            });
+            begin(queue);
+        });
     }
 
     private void begin(KeyQueue queue) {
@@ -91,7 +112,7 @@ public final class TypedChanges {
             batch.start(queue.latest, (result, failure) -> ended(queue, batch, result, failure));
         } else {
             queue.latest = Optional.empty();
-            forgetEldest();
+            storeEldest();
         }
     }
 
@@ -130,12 +151,29 @@ public final class TypedChanges {
         }
     }
 
-    private void forgetEldest() {
-        Iterator<KeyQueue> eldest = keys.values().iterator();
-        while (keys.size() > MOST_KEYS && eldest.hasNext()) {
-            if (!eldest.next().isBusy) {
-                eldest.remove();
+    private void storeEldest() {
+        List<KeyQueue> eldest = keys.size() - leaving <= MOST_KEYS
+                ? List.of()
+                : keys.values().stream()
+                        .filter(queue -> !queue.isBusy && !queue.isLeaving)
+                        .limit(keys.size() - leaving - MOST_KEYS)
+                        .toList();
+        eldest.forEach(this::store);
+    }
+
+    /** A key that is changed again before its entry is stored stays in memory. */
+    private void store(KeyQueue queue) {
+        Writer stored = queue.writer;
+        boolean isNew = !queue.isStored;
+        hasStored = true;
+        leaving++;
+        queue.isLeaving = true;
+        queue.isStored = true;
+        writers.put(user, queue.key, new WriterStore.Resting(stored, queue.inDoubt), isNew, () -> {
+            leaving--;
+            if (queue.isLeaving && queue.writer == stored) {
+                keys.remove(ByteBuffer.wrap(queue.key), queue);
             }
-        }
+        });
     }
 }

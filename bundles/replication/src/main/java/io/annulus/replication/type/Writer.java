@@ -1,6 +1,7 @@
 package io.annulus.replication.type;
 
 import io.annulus.api.version.Dot;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.TreeMap;
 
@@ -30,6 +31,31 @@ final class Writer {
         copy.dots = dots;
         copy.increments.putAll(increments);
         return copy;
+    }
+
+    /** The id, the number of dots, and the number of increments of each field. */
+    byte[] encode() {
+        int fieldBytes = increments.keySet().stream()
+                .mapToInt(field -> Integer.BYTES + field.length + Long.BYTES)
+                .sum();
+        ByteBuffer out = ByteBuffer.allocate(2 * Long.BYTES + Integer.BYTES + fieldBytes)
+                .putLong(id)
+                .putLong(dots)
+                .putInt(increments.size());
+        increments.forEach(
+                (field, number) -> out.putInt(field.length).put(field).putLong(number));
+        return out.array();
+    }
+
+    static Writer decode(ByteBuffer in) {
+        Writer writer = new Writer(in.getLong());
+        writer.dots = in.getLong();
+        for (int left = in.getInt(); left > 0; left--) {
+            byte[] field = new byte[in.getInt()];
+            in.get(field);
+            writer.increments.put(field, in.getLong());
+        }
+        return writer;
     }
 
     Dot nextDot() {

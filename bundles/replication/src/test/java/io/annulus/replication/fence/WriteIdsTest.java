@@ -3,12 +3,18 @@ package io.annulus.replication.fence;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteId;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 final class WriteIdsTest {
@@ -26,7 +32,7 @@ final class WriteIdsTest {
         }
     };
 
-    private final WriteIds ids = new WriteIds(STANDING, 42);
+    private final WriteIds ids = new WriteIds(STANDING, 42, 1 << 18);
     private long shown = 5_000L << 16;
     private boolean trusted = true;
     private final HybridClock clock = new HybridClock() {
@@ -126,6 +132,47 @@ final class WriteIdsTest {
             ids.next("ks", new byte[] {(byte) i, (byte) (i >> 8), 3});
         }
         assertEquals(WriteIds.MOST_KEYS, ids.keys());
+    }
+
+    @Test
+    void aKeyContinuesItsIdsAfterManyOtherKeys() {
+        WriteId first = next();
+        ids.settled("ks", KEY, first);
+        useOtherKeys(2 * WriteIds.MOST_KEYS);
+
+        WriteId second = next();
+
+        assertEquals(List.of(first.origin(), 2L), List.of(second.origin(), second.sequence()));
+    }
+
+    @Test
+    void aKeyWithAnUnsettledIdDoesNotContinueAboveTheGap() {
+        WriteId first = next();
+        useOtherKeys(2 * WriteIds.MOST_KEYS);
+
+        assertNotEquals(first.origin(), next().origin());
+    }
+
+    /** The table holds about 29,000 keys here, so it is cleared several times. */
+    @Test
+    void noIdOfAKeyIsIssuedTwice() {
+        SplittableRandom random = new SplittableRandom(Long.getLong("annulus.seed", 1));
+        Set<List<Long>> seen = new HashSet<>();
+        for (int i = 0; i < 300_000; i++) {
+            int number = random.nextInt(random.nextBoolean() ? 50 : random.nextBoolean() ? 12_000 : 100_000);
+            byte[] key = ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
+            WriteId id = ids.next("ks", key);
+            assertTrue(seen.add(List.of((long) number, id.origin(), id.sequence())), id::toString);
+            if (number > 3 && random.nextInt(8) > 0) {
+                ids.settled("ks", key, id);
+            }
+        }
+    }
+
+    private void useOtherKeys(int count) {
+        for (int i = 0; i < count; i++) {
+            ids.next("ks", ByteBuffer.allocate(Long.BYTES).putLong(i).array());
+        }
     }
 
     @Test

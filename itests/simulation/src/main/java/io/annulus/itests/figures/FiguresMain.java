@@ -1,5 +1,9 @@
 package io.annulus.itests.figures;
 
+import io.annulus.itests.scale.LargeArcs;
+import io.annulus.itests.scale.LongAbsence;
+import io.annulus.itests.scale.PurgeRate;
+import io.annulus.itests.scale.RecordGrowth;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -29,7 +33,12 @@ public final class FiguresMain {
             new UpkeepFigures());
 
     /** Those that take long, and run only when they are named. */
-    private static final List<Measurement> LONG = List.of(MembershipFigures.day());
+    private static final List<Measurement> LONG = List.of(
+            MembershipFigures.day(),
+            new LargeArcs(3_200_000_000L, 2_048, 86_400),
+            new LongAbsence(50, 1L << 30),
+            new PurgeRate(1_500_000),
+            new RecordGrowth(1_000_000, 1_000_000, 25));
 
     private FiguresMain() {}
 

@@ -318,6 +318,7 @@ class CleanupTest {
         return cluster.files(i).contents().entrySet().stream()
                 .filter(file ->
                         file.getKey().contains("sstables/") || file.getKey().contains("values/"))
+                .filter(file -> !cluster.isInternal(i, file.getKey()))
                 .mapToLong(file -> file.getValue().length)
                 .sum();
     }

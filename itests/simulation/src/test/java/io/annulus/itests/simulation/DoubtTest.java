@@ -49,11 +49,12 @@ class DoubtTest {
         cluster.fill(200, 60);
         cluster.node(1).stop();
         cluster.node(2).stop();
+        cluster.files(2).powerOn();
         Map.Entry<String, byte[]> table = cluster.files(2).contents().entrySet().stream()
-                .filter(file -> file.getKey().endsWith(".sst"))
+                .filter(file -> file.getKey().endsWith(".sst") && !cluster.isInternal(2, file.getKey()))
                 .max(Comparator.comparingInt(file -> file.getValue().length))
                 .orElseThrow();
-        cluster.files(2).powerOn();
+
         cluster.files(2).flip(table.getKey(), table.getValue().length / 3, 2);
         cluster.node(1).wipe();
         cluster.node(1).restart();

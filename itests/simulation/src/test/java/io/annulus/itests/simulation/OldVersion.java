@@ -11,7 +11,8 @@ import java.util.Set;
 /** Keeps a cluster at the first feature level until it is upgraded. */
 final class OldVersion implements Seams {
 
-    private static final Set<Verb> NEW = Set.of(Verb.DOUBT_REQUEST, Verb.HANDOVER_REQUEST);
+    private static final Set<Verb> NEW =
+            Set.of(Verb.DOUBT_REQUEST, Verb.HANDOVER_REQUEST, Verb.JOURNAL_OFFER, Verb.HINT_CHECK_REQUEST);
 
     private boolean isUpgraded;
 

@@ -137,6 +137,10 @@ final class OperatedCluster {
         return ((LsmStore) node(i).store()).files();
     }
 
+    boolean isInternal(int i, String path) {
+        return ((LsmStore) node(i).store()).isInternal(path);
+    }
+
     Ring ring(int i) {
         return annulus(i).ring().ring().orElseThrow();
     }

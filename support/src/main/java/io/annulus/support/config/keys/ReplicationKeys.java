@@ -56,11 +56,18 @@ public final class ReplicationKeys {
             "Hint window: time after which no more hints are stored for an owner that stays down. "
                     + "Anti-entropy repairs the rest. 0 means no limit.");
 
+    public static final Setting<Long> MAX_JOURNAL_BYTES = FILE.declare(
+            "max.journal.bytes",
+            Types.longs(Unit.BYTES, 0, 1L << 40),
+            "1073741824",
+            "Maximum size of the journal of changed keys, from which this node repairs the writes that another owner missed. "
+                    + "A write takes its key and 11 bytes. An owner that missed more runs anti-entropy. 0 turns the journal off.");
+
     public static final Setting<Long> HINT_BYTES_PER_SECOND = FILE.declare(
             "hint.bytes.per.second",
             Types.longs(Unit.BYTES_PER_SECOND, 1 << 10, 1L << 40),
             "8388608",
-            "Maximum rate at which this node accepts hinted handoff.");
+            "Maximum rate at which this node accepts hinted handoff and repairs from journals.");
 
     public static final Setting<Optional<Long>> MAX_RECENT_BYTES = FILE.declare(
             "max.recent.bytes",
@@ -68,6 +75,13 @@ public final class ReplicationKeys {
             "auto",
             "Size of the cache of recent results for reads with bounded staleness. auto derives it from "
                     + "the heap size.");
+
+    public static final Setting<Optional<Long>> MAX_WRITE_ID_BYTES = FILE.declare(
+            "max.write.id.bytes",
+            Types.autoOr(Types.longs(Unit.BYTES, 1 << 13, 1L << 32)),
+            "auto",
+            "Maximum size of the table in which the write ids of each key continue, at 9 bytes per key. When it is full, it is cleared, "
+                    + "and each key's next write with an id adds 16 bytes to its record. auto derives it from the heap size.");
 
     public static final Setting<Long> TOMBSTONE_HOURS = FILE.declare(
             "tombstone.hours",

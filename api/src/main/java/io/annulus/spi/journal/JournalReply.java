@@ -1,0 +1,28 @@
+package io.annulus.spi.journal;
+
+import io.annulus.api.message.ExtensionMessage;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.message.Verb;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * An owner's reply to a {@link JournalOffer}.
+ *
+ * @param requestId number of the offer
+ * @param status whether the offer was handled
+ * @param wanted indexes of the items that the owner may lack
+ * @param pauseMillis how long the sender must wait before its next offer
+ */
+public record JournalReply(long requestId, ReplicaStatus status, List<Integer> wanted, int pauseMillis)
+        implements ExtensionMessage {
+    public JournalReply {
+        Objects.requireNonNull(status, "status");
+        wanted = List.copyOf(wanted);
+    }
+
+    @Override
+    public Verb verb() {
+        return Verb.JOURNAL_REPLY;
+    }
+}

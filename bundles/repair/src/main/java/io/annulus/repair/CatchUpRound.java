@@ -1,0 +1,66 @@
+package io.annulus.repair;
+
+import io.annulus.api.ring.Ring;
+import io.annulus.api.runtime.Completion;
+import io.annulus.spi.repair.MissedWrites;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Runs anti-entropy at once when this node has missed more writes than the other owners' journals hold. Owned by the event loop. */
+final class CatchUpRound {
+    private static final long RETRY_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final RepairEnvironment environment;
+    private final MissedWrites missed;
+    private final Function<Ring, List<ArcPair>> pairs;
+    private final Round.Means means;
+    private final Round.Manner manner = new Round.Manner(0, 1, true);
+    private Optional<Round> round = Optional.empty();
+    private long report;
+    private long notBeforeNanos;
+
+    CatchUpRound(Round.Means means, Function<Ring, List<ArcPair>> pairs) {
+        this.environment = means.copier().environment();
+        this.missed = new MissedWrites(environment.storage().system());
+        this.pairs = pairs;
+        this.means = means;
+        // The keyspaces open first, because a round covers only those that are served.
+        this.notBeforeNanos = environment.nanos() + TimeUnit.SECONDS.toNanos(10);
+    }
+
+    /** Called once a second while there is a ring. */
+    void look(Ring ring) {
+        if (round.isEmpty()) {
+            begin(ring);
+        } else if (round.get().isOver()) {
+            end(round.get());
+        } else if (round.get().ring() != ring) {
+            round.get().continueWith(ring, pairs.apply(ring), manner);
+        }
+    }
+
+    void close() {
+        round.ifPresent(Round::close);
+    }
+
+    private void begin(Ring ring) {
+        OptionalLong pending = missed.pending();
+        if (pending.isPresent() && environment.nanos() - notBeforeNanos >= 0) {
+            report = pending.getAsLong();
+            round = Optional.of(new Round(means, ring, pairs.apply(ring), manner));
+            round.get().start();
+        }
+    }
+
+    /** Owners that are down are not waited for. A report that stays pending, also because it cannot be cleared, causes another round. */
+    private void end(Round ended) {
+        round = Optional.empty();
+        notBeforeNanos = environment.nanos() + RETRY_NANOS;
+        if (!ended.hasFailures()) {
+            missed.repaired(report, Completion.of(stored -> notBeforeNanos = environment.nanos(), failure -> {}));
+        }
+    }
+}

@@ -1,0 +1,96 @@
+package io.annulus.replication.catchup;
+
+import io.annulus.api.admin.Problem;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.message.Verb;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Sender;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Routes;
+import io.annulus.replication.hint.HintIntake;
+import io.annulus.replication.journal.Journal;
+import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.journal.JournalOffer;
+import io.annulus.spi.journal.JournalReply;
+import io.annulus.spi.repair.MissedWrites;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Repairs recent writes between owners from their journals, and announces when this node is catching up, so that reads avoid it.
+ * Owned by the event loop.
+ */
+public final class CatchUp {
+    private static final long TICK_MILLIS = 1_000;
+
+    private static final Problem CATCHING_UP = Problem.degraded(
+            "catching-up",
+            "This node missed writes while it was away and is copying them. It takes writes, and serves reads only where too few"
+                    + " other replicas are up. Wait, or raise hint.bytes.per.second in annulus.replication.");
+
+    private final NodeContext node;
+    private final JournalSender sender;
+    private final JournalReceiver receiver;
+    private final Arrears arrears;
+    private final Consumer<Boolean> announcer;
+    private Cancellable timer = () -> {};
+
+    /** Written by the event loop, read by health checks. */
+    private volatile boolean isBehind;
+
+    /** @param announcer is told repeatedly whether this node is catching up */
+    public CatchUp(
+            NodeContext node,
+            Versioning versioning,
+            Journal journal,
+            LocalReplica local,
+            HintIntake intake,
+            MissedWrites missed,
+            Consumer<Boolean> announcer) {
+        this.node = node;
+        this.sender = new JournalSender(node, versioning, journal, local);
+        this.receiver = new JournalReceiver(node, versioning, journal, local, intake);
+        this.arrears = new Arrears(node, missed, local.mayHaveBeenAway());
+        this.announcer = announcer;
+    }
+
+    public void register(Routes routes) {
+        routes.on(Verb.JOURNAL_OFFER, JournalOffer.class, this::onOffer);
+        routes.replies(Verb.JOURNAL_REPLY, JournalReply.class, JournalReply::requestId);
+        routes.add(node.runtime().problems().add(() -> isBehind ? List.of(CATCHING_UP) : List.of()));
+    }
+
+    public void start() {
+        sender.start();
+        tick();
+    }
+
+    public void close() {
+        timer.cancel();
+        sender.close();
+    }
+
+    private void tick() {
+        timer = node.atNextTick(TICK_MILLIS, this::tick);
+        sender.tick();
+        arrears.tick(receiver.isReceiving());
+        announce();
+    }
+
+    private void onOffer(Sender from, JournalOffer offer) {
+        arrears.report(
+                from.node(),
+                offer.backlog(),
+                Completion.of(
+                        stored -> receiver.onOffer(from, offer),
+                        failure -> receiver.reply(from, offer, ReplicaStatus.OVERLOADED, List.of())));
+        announce();
+    }
+
+    private void announce() {
+        isBehind = arrears.isConfirmed();
+        announcer.accept(arrears.isCatchingUp());
+    }
+}

@@ -1,0 +1,171 @@
+package io.annulus.replication.catchup;
+
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Sender;
+import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.fence.BarredException;
+import io.annulus.replication.hint.HintIntake;
+import io.annulus.replication.journal.Journal;
+import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.journal.JournalOffer;
+import io.annulus.spi.journal.JournalOffer.Backlog;
+import io.annulus.spi.journal.JournalOffer.Detail;
+import io.annulus.spi.journal.JournalOffer.Item;
+import io.annulus.spi.journal.JournalReply;
+import io.annulus.spi.repair.RecordHash;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Answers the offers of other owners. It takes records from one owner at a time, because all of them offer the same ones, and at the
+ * rate that it allows for hints. Owned by the event loop.
+ */
+final class JournalReceiver {
+    /** An owner keeps its turn for this long after a reply. */
+    private static final long TURN_NANOS = TimeUnit.SECONDS.toNanos(2);
+
+    /** Hints bring the same records, so a backlog waits for them, but not for hints that never end. */
+    private static final long HINTS_FIRST_NANOS = TimeUnit.MINUTES.toNanos(10);
+
+    private final NodeContext node;
+    private final Versioning versioning;
+    private final Journal journal;
+    private final LocalReplica local;
+    private final HintIntake intake;
+    private Optional<NodeId> turn = Optional.empty();
+    private long turnEndNanos;
+    private boolean isBusy;
+    private OptionalLong waitingSinceNanos = OptionalLong.empty();
+
+    JournalReceiver(NodeContext node, Versioning versioning, Journal journal, LocalReplica local, HintIntake intake) {
+        this.node = node;
+        this.versioning = versioning;
+        this.journal = journal;
+        this.local = local;
+        this.intake = intake;
+    }
+
+    void onOffer(Sender from, JournalOffer offer) {
+        Optional<KeyspaceState> keyspace = node.keyspaces().find(offer.keyspace());
+        if (offer.items().isEmpty() && offer.detail() == Detail.WRITES) {
+            reply(from, offer, ReplicaStatus.DONE, List.of());
+        } else if (keyspace.isEmpty()) {
+            reply(from, offer, ReplicaStatus.UNKNOWN_KEYSPACE, List.of());
+        } else if (offer.detail() == Detail.WRITES) {
+            List<Item> items = offer.items();
+            reply(
+                    from,
+                    offer,
+                    ReplicaStatus.DONE,
+                    IntStream.range(0, items.size())
+                            .filter(index -> !journal.hasStored(items.get(index).hash()))
+                            .boxed()
+                            .toList());
+        } else if (offer.ringEpoch() != node.ring().epoch()
+                || node.ring().state().standing() != Standing.OWNER) {
+            reply(from, offer, ReplicaStatus.WRONG_EPOCH, List.of());
+        } else if (isBusy || isTurnOfAnother(from.node()) || waitsForHints(offer)) {
+            reply(from, offer, ReplicaStatus.OVERLOADED, List.of());
+        } else {
+            isBusy = true;
+            if (offer.detail() == Detail.KEYS) {
+                compare(from, offer, keyspace.get());
+            } else {
+                store(from, offer, keyspace.get());
+            }
+        }
+    }
+
+    /** Whether an owner is sending records, or was told to pause. */
+    boolean isReceiving() {
+        return turn.isPresent() && node.now() - turnEndNanos < 0;
+    }
+
+    private boolean isTurnOfAnother(NodeId owner) {
+        return isReceiving() && !turn.get().equals(owner);
+    }
+
+    private boolean waitsForHints(JournalOffer offer) {
+        if (!intake.isReceiving()) {
+            waitingSinceNanos = OptionalLong.empty();
+        } else if (offer.backlog() != Backlog.NONE) {
+            waitingSinceNanos = OptionalLong.of(waitingSinceNanos.orElse(node.now()));
+            return node.now() - waitingSinceNanos.getAsLong() < HINTS_FIRST_NANOS;
+        }
+        return false;
+    }
+
+    private void compare(Sender from, JournalOffer offer, KeyspaceState keyspace) {
+        List<Integer> wanted = new ArrayList<>();
+        RecordReads.Reader comparing = (index, record) -> {
+            Item item = offer.items().get(index);
+            if (record.isEmpty()
+                    || RecordHash.of(versioning, new Entry(Token.of(item.key()), item.key(), record.get()))
+                            != item.hash()) {
+                wanted.add(index);
+            }
+        };
+        RecordReads.read(
+                node.loop(),
+                keyspace.table(),
+                offer.items().stream().map(Item::key).toList(),
+                comparing,
+                Completion.of(
+                        count -> end(from, offer, ReplicaStatus.DONE, wanted, 0),
+                        failure -> end(from, offer, ReplicaStatus.OVERLOADED, List.of(), 0)));
+    }
+
+    private void store(Sender from, JournalOffer offer, KeyspaceState keyspace) {
+        int bytes = offer.items().stream()
+                .mapToInt(item -> item.key().length + item.record().length)
+                .sum();
+        int[] open = {offer.items().size() + 1};
+        boolean[] isRefused = {false};
+        Runnable oneEnded = () -> {
+            if (--open[0] == 0) {
+                end(
+                        from,
+                        offer,
+                        isRefused[0] ? ReplicaStatus.OVERLOADED : ReplicaStatus.DONE,
+                        List.of(),
+                        intake.charge(bytes));
+            }
+        };
+        for (Item item : offer.items()) {
+            local.appendCopy(
+                    keyspace,
+                    Token.of(item.key()),
+                    item.key(),
+                    item.record(),
+                    Completion.of(stored -> oneEnded.run(), cause -> {
+                        // A barred or corrupt record would be refused again, and is left to anti-entropy.
+                        isRefused[0] |= !(cause instanceof BarredException || cause instanceof CorruptDataException);
+                        oneEnded.run();
+                    }));
+        }
+        oneEnded.run();
+    }
+
+    private void end(Sender from, JournalOffer offer, ReplicaStatus status, List<Integer> wanted, long pauseNanos) {
+        isBusy = false;
+        turn = Optional.of(from.node()).filter(owner -> offer.detail() == Detail.RECORDS || !wanted.isEmpty());
+        turnEndNanos = node.now() + pauseNanos + TURN_NANOS;
+        node.send(from.endpoint(), new JournalReply(offer.requestId(), status, wanted, (int) (pauseNanos / 1_000_000)));
+    }
+
+    void reply(Sender to, JournalOffer offer, ReplicaStatus status, List<Integer> wanted) {
+        node.send(to.endpoint(), new JournalReply(offer.requestId(), status, wanted, 0));
+    }
+}

@@ -1,0 +1,87 @@
+package io.annulus.replication.catchup;
+
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.Table;
+import java.util.List;
+import java.util.Optional;
+
+/** Reads the local records of several keys, a few at a time, so that large records do not pile up in memory. Used once, on the event loop. */
+final class RecordReads {
+    private static final int AT_ONCE = 16;
+
+    /** Takes the results, in any order. */
+    interface Reader {
+        /** @param record empty if the key is absent or its record is corrupt */
+        void accept(int index, Optional<byte[]> record);
+
+        /** Whether further reads may begin. */
+        default boolean wantsMore() {
+            return true;
+        }
+    }
+
+    private final EventLoop loop;
+    private final Table table;
+    private final List<byte[]> keys;
+    private final Reader reader;
+    private final Completion<Integer> ended;
+    private Optional<Throwable> failure = Optional.empty();
+    private int begun;
+    private int open;
+
+    private RecordReads(EventLoop loop, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
+        this.loop = loop;
+        this.table = table;
+        this.keys = keys;
+        this.reader = reader;
+        this.ended = ended;
+    }
+
+    /** @param ended takes the number of keys that were read, or fails if storage is overloaded or closed */
+    static void read(EventLoop loop, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
+        new RecordReads(loop, table, keys, reader, ended).readSome();
+    }
+
+    private void readSome() {
+        open++;
+        for (int i = 0; i < AT_ONCE && hasMore(); i++) {
+            int index = begun++;
+            open++;
+            table.read(
+                    Token.of(keys.get(index)),
+                    keys.get(index),
+                    Completion.of(
+                            record -> {
+                                reader.accept(index, record);
+                                oneEnded();
+                            },
+                            cause -> {
+                                if (cause instanceof CorruptDataException) {
+                                    reader.accept(index, Optional.empty());
+                                } else {
+                                    failure = Optional.of(cause);
+                                }
+                                oneEnded();
+                            }));
+        }
+        oneEnded();
+    }
+
+    private boolean hasMore() {
+        return begun < keys.size() && failure.isEmpty() && reader.wantsMore();
+    }
+
+    private void oneEnded() {
+        if (--open > 0) {
+            return;
+        }
+        if (hasMore()) {
+            loop.execute(this::readSome);
+        } else {
+            failure.ifPresentOrElse(ended::onFailure, () -> ended.onResult(begun));
+        }
+    }
+}

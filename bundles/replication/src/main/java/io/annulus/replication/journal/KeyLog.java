@@ -1,0 +1,203 @@
+package io.annulus.replication.journal;
+
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.storage.Compression;
+import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.storage.Retention;
+import io.annulus.api.storage.StorageEngine;
+import io.annulus.api.storage.Table;
+import io.annulus.api.storage.TableOptions;
+import io.annulus.api.storage.TableSpec;
+import io.annulus.spi.storage.LaterWins;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * An append-only log of keys in an internal table. Positions count bytes and rise across restarts. The entries of one turn of the
+ * event loop share a page, which reaches the disk with the commit log's next write. No write waits for it, so a crash or a full disk
+ * can lose entries, and readers must tolerate that. Owned by the event loop.
+ */
+public final class KeyLog {
+    /**
+     * Entries that were read.
+     *
+     * @param next the position from which to continue
+     */
+    public record Batch(List<LoggedKey> entries, long next) {}
+
+    private static final byte[] KEY = {0};
+    private static final Token CHECKPOINT = new Token(1, 0);
+    private static final int CHECKPOINT_BYTES = 1 + 3 * Long.BYTES;
+    private static final int SCAN_PAGES = 256;
+    private static final int MOST_PAGES_BEFORE_OPEN = 256;
+    private static final long RETRY_NANOS = 1_000_000_000;
+
+    private final EventLoop loop;
+    private final Table table;
+    private final KeyPage page = new KeyPage();
+    private final List<byte[]> early = new ArrayList<>();
+    private boolean isOpen;
+    private boolean closed;
+    private long version;
+    private long next;
+    private long end;
+
+    /** Written by the event loop, read by compaction. */
+    private volatile long first;
+
+    public KeyLog(EventLoop loop, StorageEngine storage, String name) {
+        this.loop = loop;
+        Retention unread = (token, key, record, now) ->
+                token.high() == 0 && token.low() < first ? Optional.empty() : Optional.of(record);
+        this.table = storage.openTable(new TableSpec(
+                name,
+                new LaterWins(KeyPage.FORMAT),
+                TableOptions.DEFAULT
+                        .with(Durability.MEMORY)
+                        .with(Compression.NONE)
+                        .with(unread)));
+    }
+
+    /**
+     * Finds the end of the log, and keeps trying while its table cannot be read.
+     *
+     * @param opened takes the cursors of the last checkpoint, which are empty in a new log
+     */
+    public void open(Consumer<ByteBuffer> opened) {
+        table.read(
+                CHECKPOINT,
+                KEY,
+                Completion.of(
+                        checkpoint -> {
+                            ByteBuffer in = ByteBuffer.wrap(checkpoint.orElse(new byte[CHECKPOINT_BYTES]))
+                                    .position(1);
+                            version = in.getLong();
+                            first = in.getLong();
+                            findEnd(in.getLong(), in, opened);
+                        },
+                        failure -> retry(opened)));
+    }
+
+    /** Appends an entry. */
+    public void add(LoggedKey entry) {
+        if (page.isEmpty()) {
+            loop.execute(this::seal);
+        }
+        if (!page.add(entry)) {
+            seal();
+            page.add(entry);
+        }
+    }
+
+    /** The position of the oldest entry that is kept. */
+    public long first() {
+        return first;
+    }
+
+    /** The position after the last entry that can be read. */
+    public long end() {
+        return end;
+    }
+
+    /** Whether every entry that was added can be read, or is lost. */
+    public boolean isWritten() {
+        return page.isEmpty() && early.isEmpty() && end == next;
+    }
+
+    /** Reads up to so many pages of at most 3.5 kB between two positions. */
+    public void read(long from, long to, int pages, Completion<Batch> completion) {
+        table.scan(
+                new Token(0, from),
+                new Token(0, to - 1),
+                Optional.empty(),
+                pages,
+                Completion.of(
+                        found -> {
+                            List<LoggedKey> entries = new ArrayList<>();
+                            found.forEach(entry -> KeyPage.decode(entry.record(), entries));
+                            completion.onResult(new Batch(entries, found.size() < pages ? to : endOf(found)));
+                        },
+                        completion::onFailure));
+    }
+
+    /** Lets compaction drop the entries before a position, and stores the reader's cursors. */
+    public void checkpoint(long firstNeeded, byte[] cursors) {
+        first = Math.max(first, firstNeeded);
+        byte[] record = ByteBuffer.allocate(CHECKPOINT_BYTES + cursors.length)
+                .put(KeyPage.FORMAT)
+                .putLong(++version)
+                .putLong(first)
+                .putLong(end)
+                .put(cursors)
+                .array();
+        // After a failure the previous checkpoint holds, and a restart reads some entries again.
+        table.append(CHECKPOINT, KEY, record, Completion.of(stored -> {}, failure -> {}));
+    }
+
+    /** Writes the current page, and nothing after it. */
+    public void close() {
+        seal();
+        closed = true;
+    }
+
+    private void findEnd(long from, ByteBuffer cursors, Consumer<ByteBuffer> opened) {
+        table.scan(
+                new Token(0, from),
+                new Token(0, -1),
+                Optional.empty(),
+                SCAN_PAGES,
+                Completion.of(
+                        found -> {
+                            long position = found.isEmpty() ? from : endOf(found);
+                            if (found.size() == SCAN_PAGES) {
+                                findEnd(position, cursors, opened);
+                            } else if (!closed) {
+                                isOpen = true;
+                                next = position;
+                                end = position;
+                                opened.accept(cursors);
+                                early.forEach(this::append);
+                                early.clear();
+                            }
+                        },
+                        failure -> retry(opened)));
+    }
+
+    /** A corrupt range of an internal table is reported by the storage engine, and then dropped by repair. */
+    private void retry(Consumer<ByteBuffer> opened) {
+        if (!closed) {
+            loop.schedule(RETRY_NANOS, () -> open(opened));
+        }
+    }
+
+    private void seal() {
+        if (page.isEmpty()) {
+            return;
+        }
+        byte[] record = page.take();
+        if (isOpen && !closed) {
+            append(record);
+        } else if (early.size() < MOST_PAGES_BEFORE_OPEN) {
+            early.add(record);
+        }
+    }
+
+    private void append(byte[] record) {
+        Token token = new Token(0, next);
+        next += record.length;
+        long after = next;
+        Runnable passed = () -> end = Math.max(end, after);
+        table.append(token, KEY, record, Completion.of(stored -> passed.run(), lost -> passed.run()));
+    }
+
+    private static long endOf(List<Entry> pages) {
+        Entry last = pages.get(pages.size() - 1);
+        return last.token().low() + last.record().length;
+    }
+}

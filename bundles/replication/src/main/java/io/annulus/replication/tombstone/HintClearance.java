@@ -1,0 +1,107 @@
+package io.annulus.replication.tombstone;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.HintStatus;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.replication.context.Call;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.hint.HintStore;
+import io.annulus.spi.repair.HintCheckReply;
+import io.annulus.spi.repair.HintCheckRequest;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+
+/**
+ * Finds out since when no node has held a hint. Nodes are asked one by one until each has said that it stores none; they need not be
+ * free of hints at the same moment. Owned by the event loop.
+ */
+final class HintClearance {
+    private static final int TIMEOUT_MILLIS = 1_000;
+
+    private final NodeContext node;
+    private final HintStore hints;
+    private final Forgetter.Views views;
+
+    /** When each node was asked the last time that it had no hints. */
+    private final Map<NodeId, Long> clearNanos = new HashMap<>();
+
+    HintClearance(NodeContext node, HintStore hints, Forgetter.Views views) {
+        this.node = node;
+        this.hints = hints;
+        this.views = views;
+    }
+
+    /** Until the hints were counted, there may be some. */
+    static boolean hasNoHints(HintStatus status) {
+        return status.records() == 0 && status.oldestMillis() != Long.MAX_VALUE;
+    }
+
+    /** The nodes that have not been free of hints at or after a time. */
+    Set<NodeId> missing(long nanos) {
+        Set<NodeId> missing = node.hintHolders();
+        missing.removeIf(holder -> clearNanos.containsKey(holder) && clearNanos.get(holder) - nanos >= 0);
+        return missing;
+    }
+
+    /** Asks some nodes. While one of them is down nobody is asked, because no answer could help. */
+    void ask(Set<NodeId> holders, Runnable ended) {
+        long now = node.now();
+        if (holders.stream()
+                .anyMatch(holder ->
+                        !holder.equals(node.self()) && node.membership().statusOf(holder) == MemberStatus.DOWN)) {
+            ended.run();
+        } else if (node.ring().state().ring().orElseThrow().featureLevel() < FeatureLevel.SECOND) {
+            askForViews(now, ended);
+        } else {
+            int[] open = {holders.size()};
+            holders.forEach(holder -> ask(holder, isClear -> {
+                if (isClear) {
+                    clearNanos.put(holder, now);
+                }
+                if (--open[0] == 0) {
+                    ended.run();
+                }
+            }));
+        }
+    }
+
+    private void ask(NodeId holder, Consumer<Boolean> receiver) {
+        Optional<MemberView> view = node.membership().member(holder);
+        if (holder.equals(node.self()) || view.isEmpty()) {
+            receiver.accept(holder.equals(node.self()) && hasNoHints(hints.status()));
+        } else {
+            Call.send(
+                    node,
+                    holder,
+                    view.get().member().endpoint(),
+                    TIMEOUT_MILLIS,
+                    HintCheckRequest::new,
+                    HintCheckReply.class,
+                    reply -> receiver.accept(
+                            reply.filter(answer -> !answer.mayHoldHints()).isPresent()));
+        }
+    }
+
+    /** The first release reports its hints only in its view, which lists all members. */
+    private void askForViews(long now, Runnable ended) {
+        try {
+            views.begin(TIMEOUT_MILLIS, opinions -> {
+                opinions.forEach((holder, opinion) -> {
+                    if (hasNoHints(opinion.hints())) {
+                        clearNanos.put(holder, now);
+                    }
+                });
+                ended.run();
+            });
+        } catch (AnnulusException tooManySurveys) {
+            // The nodes stay missing, and are asked again.
+            ended.run();
+        }
+    }
+}

@@ -1,0 +1,235 @@
+package io.annulus.replication.tombstone;
+
+import io.annulus.api.message.ForgetRequest;
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.CorruptRecordException;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
+import io.annulus.replication.context.Retention;
+import io.annulus.spi.storage.TokenPrefix;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * The first step of a round: finds the old tombstones of which this node is the first owner, and passes on those that all owners hold.
+ * It also removes old records of arcs that this node no longer owns, because the others may purge their deletes. Other arcs are not
+ * read. Used once, on the event loop.
+ */
+final class PurgeScan {
+    private static final int PAGE_BYTES = 1 << 20;
+
+    /** The pause after a page without tombstones, which keeps a scan of live data cheap. */
+    private static final int IDLE_PAUSE_MILLIS = 20;
+
+    /** The round that the scan belongs to. */
+    interface Round {
+        /** Takes a tombstone that all owners hold. */
+        void agreed(KeyspaceState keyspace, Tombstone tombstone);
+
+        /** Whether so many tombstones wait that the scan must pause. */
+        boolean isFull();
+
+        void hindered(String problem);
+
+        /** @param isWhole whether everything was read under one settled ring */
+        void scanned(boolean isWhole);
+    }
+
+    /** Neighbouring arcs that need the same treatment. */
+    private record Stretch(KeyspaceState keyspace, Token first, Token last, boolean isOwned) {}
+
+    private final NodeContext node;
+    private final Versioning versioning;
+    private final Retention retention;
+    private final OwnerPoll owners;
+    private final Round round;
+    private final Map<String, Token> positions;
+    private final long oldMillis;
+    private final Deque<Stretch> stretches = new ArrayDeque<>();
+    private Optional<Entry> after = Optional.empty();
+    private boolean isWhole = true;
+    private int limit = 1;
+    private Cancellable timer = () -> {};
+    private boolean closed;
+
+    /** @param positions where the scan of each keyspace has got to; the next scan begins there, so that no arc is always last */
+    PurgeScan(
+            NodeContext node,
+            Versioning versioning,
+            Retention retention,
+            OwnerPoll owners,
+            Map<String, Token> positions,
+            Round round) {
+        this.node = node;
+        this.versioning = versioning;
+        this.retention = retention;
+        this.owners = owners;
+        this.positions = positions;
+        this.round = round;
+        this.oldMillis = node.clock().millis() - retention.keepMillis();
+    }
+
+    void start() {
+        if (owners.isSettled() && node.ring().state().ring().orElseThrow().owningMembers() > 0) {
+            node.keyspaces().all().forEach(this::plan);
+        }
+        next();
+    }
+
+    void close() {
+        closed = true;
+        timer.cancel();
+    }
+
+    private void plan(KeyspaceState keyspace) {
+        int bits = node.ring().state().ring().orElseThrow().arcBits();
+        int start = positions
+                .computeIfAbsent(
+                        keyspace.name(),
+                        name -> new Token(node.runtime().random().nextLong(), 0))
+                .arc(bits);
+        boolean extendsLast = false;
+        for (int i = 0; i < 1 << bits; i++) {
+            TokenPrefix arc = new TokenPrefix(bits, start + i & (1 << bits) - 1);
+            Placement placement = node.ring().place(keyspace, arc.first());
+            boolean isOwned = placement.replicas().takesWrites(node.self());
+            if (!isOwned) {
+                Token first =
+                        extendsLast && arc.index() > 0 ? stretches.removeLast().first() : arc.first();
+                stretches.add(new Stretch(keyspace, first, arc.last(), false));
+            } else if (node.isSelf(placement.readers().get(0))) {
+                stretches.add(new Stretch(keyspace, arc.first(), arc.last(), true));
+            }
+            extendsLast = !isOwned;
+        }
+    }
+
+    private void next() {
+        if (!owners.isSettled() || stretches.isEmpty()) {
+            round.scanned(isWhole && owners.isSettled());
+        } else if (round.isFull()) {
+            later(TimeUnit.SECONDS.toNanos(1));
+        } else {
+            Stretch stretch = stretches.getFirst();
+            long began = node.now();
+            positions.put(stretch.keyspace().name(), stretch.first());
+            stretch.keyspace()
+                    .table()
+                    .scan(
+                            after.map(Entry::token).orElse(stretch.first()),
+                            stretch.last(),
+                            after.map(Entry::key),
+                            limit,
+                            Completion.of(entries -> take(stretch, entries, began), cause -> {
+                                isWhole = false;
+                                round.hindered("keyspace '" + stretch.keyspace().name()
+                                        + "' cannot be read completely on this node");
+                                endStretch();
+                                later(TimeUnit.MILLISECONDS.toNanos(IDLE_PAUSE_MILLIS));
+                            }));
+        }
+    }
+
+    private void take(Stretch stretch, List<Entry> entries, long beganNanos) {
+        if (closed || !owners.isSettled()) {
+            later(0);
+            return;
+        }
+        if (entries.size() < limit) {
+            endStretch();
+        } else {
+            after = Optional.of(entries.get(entries.size() - 1));
+        }
+        limit = fitting(entries);
+        List<Tombstone> old = stretch.isOwned()
+                ? entries.stream()
+                        .flatMap(entry -> oldTombstone(entry).stream())
+                        .toList()
+                : List.of();
+        if (!stretch.isOwned()) {
+            removeLeftovers(stretch.keyspace(), entries);
+        }
+        if (old.isEmpty() || !areOwnersUp(stretch)) {
+            later(TimeUnit.MILLISECONDS.toNanos(IDLE_PAUSE_MILLIS) * entries.size() / ForgetRequest.MOST);
+        } else {
+            owners.ask(stretch.keyspace(), old, false, agreed -> {
+                if (!closed) {
+                    agreed.forEach(tombstone -> round.agreed(stretch.keyspace(), tombstone));
+                    later(ForgetRound.pauseNanos(node.now() - beganNanos, entries.size()));
+                }
+            });
+        }
+    }
+
+    private void endStretch() {
+        stretches.removeFirst();
+        after = Optional.empty();
+    }
+
+    private void later(long nanos) {
+        if (!closed) {
+            timer = node.loop().schedule(nanos, this::next);
+        }
+    }
+
+    /** Records may be large, so a page holds about {@value #PAGE_BYTES} bytes by its largest, and grows only gradually. */
+    private int fitting(List<Entry> entries) {
+        long largest =
+                entries.stream().mapToLong(entry -> entry.record().length).max().orElse(PAGE_BYTES / limit);
+        return (int) Math.max(1, Math.min(Math.min(ForgetRequest.MOST, 4L * limit), PAGE_BYTES / largest));
+    }
+
+    private boolean areOwnersUp(Stretch stretch) {
+        Optional<RingMember> down = node.ring().place(stretch.keyspace(), stretch.first()).readers().stream()
+                .filter(owner -> !node.isReachable(owner))
+                .findFirst();
+        down.ifPresent(owner -> round.hindered(owner.node() + " is down and may still hold the deleted values"));
+        return down.isEmpty();
+    }
+
+    /** A young record may come from a node with a newer ring, which knows better who owns it. */
+    private void removeLeftovers(KeyspaceState keyspace, List<Entry> entries) {
+        if (entries.isEmpty()
+                || node.membership().members().stream()
+                        .anyMatch(
+                                view -> view.member().ringEpoch() > node.ring().epoch())) {
+            return;
+        }
+        for (Entry entry : entries) {
+            if (timestampMillis(entry.record()) < node.clock().millis() - retention.idleMillis() / 2) {
+                // What stays after a failure is found again.
+                keyspace.table().remove(entry.token(), entry.key(), Completion.of(done -> {}, failure -> {}));
+            }
+        }
+    }
+
+    private Optional<Tombstone> oldTombstone(Entry entry) {
+        if (timestampMillis(entry.record()) > oldMillis) {
+            return Optional.empty();
+        }
+        OptionalLong digest = Tombstones.digest(versioning, Optional.of(entry.record()), oldMillis);
+        return digest.isPresent() ? Optional.of(new Tombstone(entry.key(), digest.getAsLong())) : Optional.empty();
+    }
+
+    /** A corrupt record is never old; the scrub finds it. */
+    private long timestampMillis(byte[] record) {
+        try {
+            return HybridClock.millisOf(versioning.view(record).timestamp());
+        } catch (CorruptRecordException e) {
+            return Long.MAX_VALUE;
+        }
+    }
+}

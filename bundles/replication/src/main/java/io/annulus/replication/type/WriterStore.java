@@ -1,0 +1,120 @@
+package io.annulus.replication.type;
+
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.RandomSource;
+import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.Retention;
+import io.annulus.api.storage.StorageEngine;
+import io.annulus.api.storage.Table;
+import io.annulus.api.storage.TableOptions;
+import io.annulus.api.storage.TableSpec;
+import io.annulus.spi.storage.LaterWins;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Holds on disk the {@link Writer} of each CRDT key that no longer fits in memory, so that the key keeps its writer for as long as the
+ * node runs. Nothing in it outlasts the run: entries of earlier runs are never read, and compaction drops them. Owned by the event
+ * loop.
+ *
+ * <p>An entry's key is the i64 id of the run, the i64 number of its user and the CRDT's key. Its record is u8 format 1, an i64
+ * version, the writer, and the delta that is in doubt, if any.
+ */
+public final class WriterStore {
+    private static final String TABLE = "_writers";
+    private static final byte FORMAT = 1;
+    private static final int HEADER_BYTES = 1 + Long.BYTES;
+
+    /** About 2 GB. Beyond it the store begins empty again, and every key gets one more writer. */
+    private static final long MOST_ENTRIES = 20_000_000;
+
+    /** What a key continues from. */
+    record Resting(Writer writer, Optional<byte[]> inDoubt) {}
+
+    private final Table table;
+    private final RandomSource random;
+    private long users;
+    private long version;
+    private long entries;
+
+    /** Written by the event loop, read by compaction. */
+    private volatile long run;
+
+    public WriterStore(StorageEngine storage, RandomSource random) {
+        this.random = random;
+        this.run = random.nextLong();
+        Retention ofThisRun = (token, key, record, now) ->
+                ByteBuffer.wrap(key).getLong() == run ? Optional.of(record) : Optional.empty();
+        this.table = storage.openTable(new TableSpec(
+                TABLE,
+                new LaterWins(FORMAT),
+                TableOptions.DEFAULT.with(Durability.MEMORY).with(ofThisRun)));
+    }
+
+    /** A number that keeps one user's keys apart from those of the others. Any thread. */
+    synchronized long newUser() {
+        return ++users;
+    }
+
+    /**
+     * Stores a key's writer. Until {@code ended} runs, a read may still return the previous one, so the caller must keep the key.
+     *
+     * @param isNew whether the key has no entry yet
+     */
+    void put(long user, byte[] key, Resting resting, boolean isNew, Runnable ended) {
+        entries += isNew ? 1 : 0;
+        if (entries > MOST_ENTRIES) {
+            discardAll();
+        }
+        byte[] writer = resting.writer().encode();
+        byte[] inDoubt = resting.inDoubt().orElse(new byte[0]);
+        byte[] record = ByteBuffer.allocate(HEADER_BYTES + writer.length + inDoubt.length)
+                .put(FORMAT)
+                .putLong(++version)
+                .put(writer)
+                .put(inDoubt)
+                .array();
+        byte[] stored = storedKey(user, key);
+        table.append(Token.of(stored), stored, record, Completion.of(durability -> ended.run(), failure -> {
+            // The previous entry would give the same numbers a second time.
+            discardAll();
+            ended.run();
+        }));
+    }
+
+    /** Reads a key's writer. One that cannot be read counts as absent, because a new writer is always safe. */
+    void get(long user, byte[] key, Consumer<Optional<Resting>> receiver) {
+        byte[] stored = storedKey(user, key);
+        table.read(
+                Token.of(stored),
+                stored,
+                Completion.of(
+                        record -> receiver.accept(record.map(WriterStore::decode)),
+                        failure -> receiver.accept(Optional.empty())));
+    }
+
+    private void discardAll() {
+        run = random.nextLong();
+        entries = 0;
+    }
+
+    private byte[] storedKey(long user, byte[] key) {
+        return ByteBuffer.allocate(2 * Long.BYTES + key.length)
+                .putLong(run)
+                .putLong(user)
+                .put(key)
+                .array();
+    }
+
+    private static Resting decode(byte[] record) {
+        ByteBuffer in = ByteBuffer.wrap(record).position(HEADER_BYTES);
+        Writer writer = Writer.decode(in);
+        return new Resting(
+                writer,
+                Optional.of(Arrays.copyOfRange(record, in.position(), record.length))
+                        .filter(delta -> delta.length > 0));
+    }
+}

@@ -1,0 +1,156 @@
+package io.annulus.itests.scale;
+
+import io.annulus.api.Annulus;
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Stage;
+import io.annulus.api.storage.Table;
+import io.annulus.itests.simulation.StoreKind;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.SimulatedWorld;
+import io.annulus.support.config.Configuration;
+import io.annulus.support.config.KeyspaceValues;
+import io.annulus.testkit.wiring.Seams;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
+import io.annulus.testkit.wiring.Upkeep;
+import io.annulus.testkit.wiring.Wiring;
+import io.annulus.versioning.RecordVersioning;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Function;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+
+/** Whole simulated nodes with one keyspace of three replicas. Nodes are numbered from 0. One thread. */
+final class ScaleWorld {
+    static final String KEYSPACE = "scale";
+
+    private static final Duration LIMIT = Duration.ofMinutes(10);
+    private static final Duration STEP = Duration.ofMillis(100);
+
+    final SimulatedWorld world;
+    final List<SimulatedAnnulus> nodes = new ArrayList<>();
+
+    /** Makes a node's program. */
+    interface Program extends Function<SimulatedNode, SimulatedAnnulus> {}
+
+    ScaleWorld(long seed, int size, StoreKind store, Program program) {
+        world = new SimulatedWorld(seed);
+        store.useIn(world);
+        world.addNodes(size).forEach(node -> nodes.add(program.apply(node)));
+        awaitUp();
+    }
+
+    /** Nodes with the default settings, but for the given keys and values. */
+    static Program configured(KeyspaceMode mode, Map<String, String> settings) {
+        Configuration keys =
+                KeyspaceValues.withKeyspaces(Configuration.EMPTY, List.of(KeyspaceSettings.of(KEYSPACE, mode, 3)));
+        for (Map.Entry<String, String> setting : settings.entrySet()) {
+            keys = keys.with(setting.getKey(), setting.getValue());
+        }
+        Wiring wiring = new Wiring(keys, List.of(), List.of());
+        return node -> new SimulatedAnnulus(node, wiring, Seams.NONE);
+    }
+
+    /** Nodes with the default settings, but for repair and purge. */
+    static Program with(KeyspaceMode mode, Upkeep upkeep) {
+        return node -> new SimulatedAnnulus(node, List.of(KeyspaceSettings.of(KEYSPACE, mode, 3)), Seams.NONE, upkeep);
+    }
+
+    /** A key of 16 bytes. */
+    static byte[] key(long number) {
+        return ByteBuffer.allocate(2 * Long.BYTES).putLong(Long.BYTES, number).array();
+    }
+
+    static byte[] value(long number, int bytes) {
+        byte[] value = new byte[bytes];
+        new Random(number).nextBytes(value);
+        return value;
+    }
+
+    SimulatedNode node(int i) {
+        return nodes.get(i).node();
+    }
+
+    Annulus annulus(int i) {
+        return nodes.get(i).annulus().orElseThrow();
+    }
+
+    Keyspace keyspace(int i) {
+        return nodes.get(i).keyspace(KEYSPACE).orElseThrow();
+    }
+
+    /** Waits until the running nodes serve and see each other. */
+    void awaitUp() {
+        long running = nodes.stream().filter(node -> node.node().isRunning()).count();
+        boolean isUp = until(LIMIT, () -> nodes.stream()
+                .filter(node -> node.node().isRunning())
+                .allMatch(node -> node.serves()
+                        && node.keyspace(KEYSPACE).isPresent()
+                        && node.annulus().orElseThrow().status().membersUp() == running));
+        if (!isUp) {
+            throw new IllegalStateException("Not all nodes serve after " + LIMIT + " (seed " + world.seed() + ").");
+        }
+    }
+
+    /** Runs until a condition holds, which is checked ten times a second. Returns false if the limit passes first. */
+    boolean until(Duration limit, BooleanSupplier condition) {
+        long end = world.nanos() + limit.toNanos();
+        while (!condition.getAsBoolean()) {
+            if (world.nanos() >= end) {
+                return false;
+            }
+            world.runFor(STEP);
+        }
+        return true;
+    }
+
+    <T> T await(CompletionStage<T> stage) {
+        CompletableFuture<T> future = stage.toCompletableFuture();
+        if (!world.runUntil(future::isDone, LIMIT)) {
+            throw new IllegalStateException("No result after " + LIMIT + " (seed " + world.seed() + ").");
+        }
+        return future.join();
+    }
+
+    /** Runs numbered operations, 256 at a time. Throws if one fails. */
+    void each(long count, LongFunction<CompletionStage<?>> operation) {
+        for (long from = 0; from < count; from += 256) {
+            LongStream.range(from, Math.min(count, from + 256))
+                    .mapToObj(operation)
+                    .toList()
+                    .forEach(this::await);
+        }
+    }
+
+    /** Whether a node's own table has a record of a key. Unlike a read, this repairs nothing. */
+    boolean holds(int i, byte[] key) {
+        CompletableFuture<Optional<byte[]>> found = new CompletableFuture<>();
+        Table table = node(i).storage().openTable(keyspace(i).settings().table(new RecordVersioning()));
+        node(i).run(() -> table.read(Token.of(key), key, Completion.of(found::complete, found::completeExceptionally)));
+        return await(found).isPresent();
+    }
+
+    /** The bytes that repair has read on a node since it started. */
+    long repairReads(int i) {
+        return nodes.get(i).repairs().orElseThrow().stages().stream()
+                .filter(stage -> stage.name().equals("repair.reads"))
+                .mapToLong(Stage::done)
+                .sum();
+    }
+
+    double seconds(long sinceNanos) {
+        return (world.nanos() - sinceNanos) / 1e9;
+    }
+}

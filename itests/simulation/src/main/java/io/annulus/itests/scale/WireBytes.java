@@ -1,0 +1,75 @@
+package io.annulus.itests.scale;
+
+import io.annulus.api.message.Message;
+import io.annulus.api.message.Verb;
+import java.lang.reflect.RecordComponent;
+import java.util.Collection;
+import java.util.EnumMap;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/** Adds up what messages would take on a network: their fields as the SBE schema lays them out, and the headers of each. */
+final class WireBytes {
+    /** The frame, Aeron's header, the seal, UDP and IP. */
+    private static final int HEADER_BYTES = 42 + 32 + 60;
+
+    private final Map<Class<?>, RecordComponent[]> components = new HashMap<>();
+    private final Map<Verb, Long> bytes = new EnumMap<>(Verb.class);
+
+    /** Counts a message. Always returns true, so that it can serve as the filter of a simulated network. */
+    boolean count(Message message) {
+        bytes.merge(message.verb(), HEADER_BYTES + sizeOf(message), Long::sum);
+        return true;
+    }
+
+    long of(Predicate<Verb> verbs) {
+        return bytes.entrySet().stream()
+                .filter(verb -> verbs.test(verb.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
+    }
+
+    @Override
+    public String toString() {
+        return bytes.toString();
+    }
+
+    private long sizeOf(Object value) {
+        if (value instanceof byte[] blob) {
+            return Integer.BYTES + blob.length;
+        }
+        if (value instanceof String text) {
+            return Short.BYTES + text.length();
+        }
+        if (value instanceof Optional<?> optional) {
+            return optional.map(this::sizeOf).orElse(1L);
+        }
+        if (value instanceof Collection<?> items) {
+            return Integer.BYTES + items.stream().mapToLong(this::sizeOf).sum();
+        }
+        if (value instanceof Map<?, ?> map) {
+            return sizeOf(map.keySet()) + sizeOf(map.values());
+        }
+        if (value instanceof Boolean || value instanceof Enum<?>) {
+            return 1;
+        }
+        if (value.getClass().isRecord()) {
+            return sizeOfRecord(value);
+        }
+        return value instanceof Integer ? Integer.BYTES : Long.BYTES;
+    }
+
+    private long sizeOfRecord(Object record) {
+        long size = 0;
+        for (RecordComponent component : components.computeIfAbsent(record.getClass(), Class::getRecordComponents)) {
+            try {
+                size += sizeOf(component.getAccessor().invoke(record));
+            } catch (ReflectiveOperationException e) {
+                throw new IllegalStateException("Cannot read " + component + " of a message.", e);
+            }
+        }
+        return size;
+    }
+}
