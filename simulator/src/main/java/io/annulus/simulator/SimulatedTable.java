@@ -159,7 +159,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves(Token first, Token last) {
+    public void invalidateLeaves() {
         // No hash is kept that could be stale.
     }
 

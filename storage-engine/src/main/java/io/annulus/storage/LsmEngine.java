@@ -81,7 +81,8 @@ public final class LsmEngine implements StorageEngine {
         this.identity = identity;
         this.fence = new Fence(parts.events(), parts.root());
         this.jobs = new Jobs(parts.loop());
-        this.quarantine = new Quarantine(parts, manifest);
+        this.quarantine =
+                new Quarantine(parts, manifest, healed -> tables.values().forEach(table -> table.hidden(healed)));
         manifest.tables().forEach((number, table) -> quarantine.named(number, table.name()));
         CompactionPacing pacing = new CompactionPacing(
                 parts.loop(), parts.config().compaction().bytesPerSecond(), this::isForegroundPressed);

@@ -23,6 +23,7 @@ import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.MergeCursor;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.quarantine.Healed;
+import io.annulus.storage.quarantine.HealedRange;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.quarantine.TokenRanges;
 import io.annulus.storage.sstable.Damage;
@@ -237,8 +238,17 @@ final class LsmTable implements Table, MemoryReads, MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves(Token first, Token last) {
-        leaves.orElseThrow().invalidateLeaves(first, last);
+    public void invalidateLeaves() {
+        leaves.orElseThrow().invalidateLeaves();
+    }
+
+    /** Takes note of the ranges among these that are now hidden in this table's older SSTables; any thread. */
+    void hidden(List<HealedRange> healed) {
+        List<TokenRange> own = healed.stream()
+                .filter(range -> range.table() == number)
+                .map(HealedRange::range)
+                .toList();
+        leaves.filter(kept -> !own.isEmpty()).ifPresent(kept -> kept.invalidate(own));
     }
 
     void use(TableLeaves merkleLeaves) {

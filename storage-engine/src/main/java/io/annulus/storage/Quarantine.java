@@ -20,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -57,12 +58,16 @@ final class Quarantine implements DamageSink {
     /** Set by the opening thread, read by finders: the last sequence in the sorted tables of a table. */
     private volatile IntToLongFunction flushed;
 
+    private final Consumer<List<HealedRange>> onHidden;
+
     private record Index(List<HealedRange> of, Map<Integer, Healed> byTable) {}
 
     /** The SSTables of a table up to a sequence, from which ranges may be dropped. */
     record Cut(int table, long sequence) {}
 
-    Quarantine(EngineParts parts, Manifest manifest) {
+    /** @param onHidden is told of ranges once readers no longer see them */
+    Quarantine(EngineParts parts, Manifest manifest, Consumer<List<HealedRange>> onHidden) {
+        this.onHidden = onHidden;
         this.parts = parts;
         QuarantineState kept = manifest.quarantine();
         this.flushed = manifest::flushedSequence;
@@ -238,6 +243,7 @@ final class Quarantine implements DamageSink {
      */
     void show(List<HealedRange> healed) {
         seen.updateAndGet(now -> now.withHealed(healed));
+        onHidden.accept(healed);
     }
 
     private void keepSoon() {

@@ -1,6 +1,5 @@
 package io.annulus.storage;
 
-import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
@@ -17,6 +16,7 @@ import io.annulus.storage.merge.MergeCursor;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.merge.ValueGoneException;
 import io.annulus.storage.merkle.Leaves;
+import io.annulus.storage.quarantine.TokenRange;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -36,6 +36,11 @@ import java.util.concurrent.RejectedExecutionException;
 final class TableLeaves implements MerkleLeaves {
     /** Rebuilt leaves are stored after so many bytes were read, which keeps the cost of storing them small. */
     private static final long SAVE_AFTER_BYTES = 64 << 20;
+
+    /** A flush may read this much, and two blocks for each key. More is needed only to replace many large values with small ones. */
+    private static final long FLUSH_BYTES = 256 << 20;
+
+    private static final long FLUSH_BYTES_PER_KEY = 8 << 10;
 
     private final EngineParts parts;
     private final LsmTable table;
@@ -83,9 +88,14 @@ final class TableLeaves implements MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves(Token first, Token last) {
+    public void invalidateLeaves() {
+        invalidate(List.of(TokenRange.ALL));
+    }
+
+    /** Marks the leaves of ranges as stale, because a repair or a drop has hidden their older records. Any thread. */
+    void invalidate(List<TokenRange> ranges) {
         onStoreThread(() -> leaves.ifPresent(kept -> {
-            kept.invalidate(first, last);
+            ranges.forEach(range -> kept.invalidate(range.from(), range.to()));
             save(kept);
         }));
     }
@@ -111,10 +121,11 @@ final class TableLeaves implements MerkleLeaves {
         }
         Leaves kept = leaves.get();
         RecordHashing hashing = hashing(table.view());
+        long maxBytes = FLUSH_BYTES + (long) memtable.count() * FLUSH_BYTES_PER_KEY;
         for (EntryCursor entries = memtable.cursor(); entries.next(); ) {
             long leaf = kept.leafOf(entries.entry().place().token());
             if (!kept.isStale(leaf)) {
-                OptionalLong change = changeAtFlush(hashing, entries.entry());
+                OptionalLong change = changeAtFlush(hashing, entries.entry(), maxBytes);
                 if (change.isPresent()) {
                     kept.set(leaf, kept.sum(leaf) + change.getAsLong());
                 } else {
@@ -126,8 +137,8 @@ final class TableLeaves implements MerkleLeaves {
     }
 
     /** Empty leaves the leaf to a rebuild, which reports an unreadable record. Writes must not wait for lookups on a slow disk. */
-    private OptionalLong changeAtFlush(RecordHashing hashing, StoredEntry entry) {
-        boolean isBehind = table.view().frozen().size() > 1;
+    private OptionalLong changeAtFlush(RecordHashing hashing, StoredEntry entry, long maxBytes) {
+        boolean isBehind = table.view().frozen().size() > 1 || hashing.bytesRead() > maxBytes;
         try {
             return hashing.change(entry, isBehind ? RecordHashing.Loading.NEVER : RecordHashing.Loading.ONCE);
         } catch (CorruptDataException | CorruptRecordException | StorageFullException | ValueGoneException e) {

@@ -47,8 +47,9 @@ final class RoundTrips {
 
     CongestionControl window(TrafficClass traffic, int termBytes, int socketBufferBytes) {
         int least = traffic.windowBytes(termBytes);
-        int most =
-                traffic == TrafficClass.CONTROL ? least : Math.max(least, Math.min(termBytes, socketBufferBytes) / 2);
+        int most = traffic == TrafficClass.CONTROL
+                ? least
+                : Math.max(least, Math.min(termBytes / 2, socketBufferBytes / 4));
         return new Window(least, most, traffic == TrafficClass.CONTROL);
     }
 

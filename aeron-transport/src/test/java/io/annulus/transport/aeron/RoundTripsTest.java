@@ -22,9 +22,9 @@ class RoundTripsTest {
     }
 
     @Test
-    void theWindowStaysWithinHalfOfTheTermAndOfTheSocketBuffer() {
+    void theWindowStaysWithinHalfOfTheTermAndAQuarterOfTheSocketBuffer() {
         assertEquals(MIB / 4, windowAfter(roundTrips.window(TrafficClass.BULK, MIB / 2, 16 * MIB), 70));
-        assertEquals(MIB / 2, windowAfter(roundTrips.window(TrafficClass.REQUEST, 16 * MIB, MIB), 70));
+        assertEquals(MIB / 4, windowAfter(roundTrips.window(TrafficClass.REQUEST, 16 * MIB, MIB), 70));
     }
 
     @Test

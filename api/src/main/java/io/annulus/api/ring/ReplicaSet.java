@@ -1,6 +1,7 @@
 package io.annulus.api.ring;
 
 import io.annulus.api.cluster.NodeId;
+import java.util.List;
 import java.util.Objects;
 
 /**
@@ -24,6 +25,12 @@ public record ReplicaSet(int copies, int reads, int writes, PreferenceList list)
 
     /** Whether a member is one of the owners. */
     public boolean isOwner(NodeId node) {
-        return list.owners().stream().anyMatch(owner -> owner.node().equals(node));
+        List<RingMember> owners = list.owners();
+        for (int i = 0; i < owners.size(); i++) {
+            if (owners.get(i).node().equals(node)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

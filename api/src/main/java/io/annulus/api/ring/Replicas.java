@@ -30,6 +30,11 @@ public record Replicas(long epoch, ReplicaSet read, List<ReplicaSet> write, long
 
     /** Whether a member keeps a copy now, or is to keep one. */
     public boolean takesWrites(NodeId node) {
-        return write.stream().anyMatch(set -> set.isOwner(node));
+        for (int i = 0; i < write.size(); i++) {
+            if (write.get(i).isOwner(node)) {
+                return true;
+            }
+        }
+        return false;
     }
 }

@@ -1,6 +1,5 @@
 package io.annulus.spi.storage;
 
-import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
@@ -37,6 +36,6 @@ public interface MerkleLeaves {
      */
     void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion);
 
-    /** Marks the leaves of a range as stale, because its records may have changed without a write. */
-    void invalidateLeaves(Token first, Token last);
+    /** Marks all leaves as stale, so that they are rebuilt from what the disk holds. */
+    void invalidateLeaves();
 }

@@ -55,11 +55,11 @@ final class CatchUpRound {
         }
     }
 
-    /** Owners that are down are not waited for. A report that stays pending, also because it cannot be cleared, causes another round. */
+    /** A report that stays pending, also because it cannot be cleared, causes another round. */
     private void end(Round ended) {
         round = Optional.empty();
         notBeforeNanos = environment.nanos() + RETRY_NANOS;
-        if (!ended.hasFailures()) {
+        if (ended.isThorough(pairs.apply(ended.ring()))) {
             missed.repaired(report, Completion.of(stored -> notBeforeNanos = environment.nanos(), failure -> {}));
         }
     }

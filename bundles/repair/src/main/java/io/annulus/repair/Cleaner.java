@@ -39,7 +39,7 @@ final class Cleaner {
     private final Requests<HandoverReply> requests;
     private final ServedKeyspaces served;
     private final KnownShares shares;
-    private final HashTrees trees;
+
     private final KnownKeyspaces widest;
     private final Map<String, Attempt> attempts = new TreeMap<>();
     private Optional<Cleanup> running = Optional.empty();
@@ -50,13 +50,12 @@ final class Cleaner {
             RepairEnvironment environment,
             Requests<HandoverReply> requests,
             ServedKeyspaces served,
-            KnownShares shares,
-            HashTrees trees) {
+            KnownShares shares) {
         this.environment = environment;
         this.requests = requests;
         this.served = served;
         this.shares = shares;
-        this.trees = trees;
+
         this.widest = KnownKeyspaces.widest(environment.storage().system());
     }
 
@@ -129,7 +128,7 @@ final class Cleaner {
     private void ended(Cleanup cleanup) {
         running = Optional.empty();
         dropped += cleanup.dropped().size();
-        cleanup.dropped().forEach(arc -> trees.invalidate(arc.keyspace(), arc.first(), arc.last()));
+
         boolean isClean = cleanup.dropped().isEmpty()
                 && cleanup.pending() == 0
                 && cleanup.problem().isEmpty();

@@ -46,6 +46,7 @@ final class Comparison {
     private long beganNanos;
     private long records;
     private String problem = "";
+    private boolean isUnserved;
     private boolean closed;
 
     /**
@@ -97,6 +98,11 @@ final class Comparison {
     /** Why it came to nothing, or not to all; empty when the whole arc was compared. */
     String problem() {
         return problem;
+    }
+
+    /** Whether the other owner does not serve the keyspace. */
+    boolean isUnserved() {
+        return isUnserved;
     }
 
     /** Parts of the arc that differed, of 1024. */
@@ -164,6 +170,8 @@ final class Comparison {
                 reply.map(SumsReply::status).map(Comparison::refusal).orElse(Optional.of("does not respond"));
         if (refusal.isPresent()) {
             problem = pair.other().node() + " " + refusal.get();
+            isUnserved = reply.filter(it -> it.status() == ReplicaStatus.UNKNOWN_KEYSPACE)
+                    .isPresent();
         } else {
             List<Long> theirs = reply.get().sums();
 

@@ -1,7 +1,6 @@
 package io.annulus.repair;
 
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.storage.MerkleLeaves;
@@ -66,13 +65,7 @@ final class HashTrees {
 
     /** Has all leaves rebuilt, because the disk may not hold what was written. */
     void invalidateAll() {
-        TokenPrefix all = new TokenPrefix(0, 0);
-        served.all().forEach(keyspace -> leavesOf(keyspace).invalidateLeaves(all.first(), all.last()));
-    }
-
-    /** Has the leaves of a range rebuilt. */
-    void invalidate(String keyspace, Token first, Token last) {
-        served.named(keyspace).ifPresent(known -> leavesOf(known).invalidateLeaves(first, last));
+        served.all().forEach(keyspace -> leavesOf(keyspace).invalidateLeaves());
     }
 
     private void step(Subtree subtree) {

@@ -25,6 +25,7 @@ import java.util.Optional;
 final class Healer {
 
     private static final long LOOK_NANOS = 500_000_000;
+    private static final String HINTS = "_hints";
 
     /** Most ranges that are begun and not done. Those that wait for an owner do not hold up the others, up to this many. */
     private static final int MOST_RANGES = 256;
@@ -33,7 +34,7 @@ final class Healer {
     private final Asking asking;
     private final ServedKeyspaces served;
     private final KnownShares shares;
-    private final HashTrees trees;
+
     private final Pacer pacer;
     private final List<RangeHealing> underway = new ArrayList<>();
     private String alone = "";
@@ -41,18 +42,12 @@ final class Healer {
     private Optional<QuarantineEnd> lifting = Optional.empty();
     private Cancellable timer = () -> {};
 
-    Healer(
-            RepairEnvironment environment,
-            Asking asking,
-            Pacer pacer,
-            ServedKeyspaces served,
-            KnownShares shares,
-            HashTrees trees) {
+    Healer(RepairEnvironment environment, Asking asking, Pacer pacer, ServedKeyspaces served, KnownShares shares) {
         this.environment = environment;
         this.asking = asking;
         this.served = served;
         this.shares = shares;
-        this.trees = trees;
+
         this.pacer = pacer;
     }
 
@@ -95,9 +90,14 @@ final class Healer {
         }
         Ring ring = state.ring().get();
         damaged.stream()
-                .filter(range -> range.table().startsWith("_"))
+                .filter(range -> range.table().equals(HINTS))
                 .findFirst()
                 .ifPresent(this::lift);
+        // The other internal tables can lose records safely, but must not get older ones back.
+        damaged.stream()
+                .filter(range -> range.table().startsWith("_") && !range.table().equals(HINTS))
+                .findFirst()
+                .ifPresent(this::drop);
         List<RangeHealing> going = underway.stream()
                 .filter(healing -> !healing.isOver(ring))
                 .flatMap(healing -> healing.parts().stream())
@@ -152,7 +152,7 @@ final class Healer {
                     new RangeTask(keyspace, 0, damaged, false, environment),
                     healedRange -> {
                         // What is hidden now was in the sums, and nothing was written there.
-                        trees.invalidate(keyspace.name(), healedRange.first(), healedRange.last());
+
                         oneHealed();
                     },
                     this::lookSoon));

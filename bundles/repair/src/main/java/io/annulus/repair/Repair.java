@@ -67,13 +67,13 @@ public final class Repair implements Repairs {
 
         this.copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
         this.trees = new HashTrees(copier, served, shares);
-        this.healer = new Healer(environment, asking, pacer, served, shares, trees);
+        this.healer = new Healer(environment, asking, pacer, served, shares);
         this.sums = new SumSource(environment, served, trees);
         this.scrubber = new Scrubber(environment, trees);
         this.auditor = new Auditor(copier, asking.sums(), served, shares, trees);
         this.doubts = new DoubtDesk(environment, asking.doubts(), served);
         this.handovers = new HandoverHandler(environment, asking, pacer, served);
-        this.cleaner = new Cleaner(environment, asking.handovers(), served, shares, trees);
+        this.cleaner = new Cleaner(environment, asking.handovers(), served, shares);
     }
 
     /**

@@ -12,8 +12,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -62,6 +64,7 @@ final class Round {
     private int differing;
     private long records;
     private String problem = "";
+    private final Set<ArcPair.Id> unserved = new HashSet<>();
     private int tries;
     private int resting;
     private long notBeforeNanos;
@@ -116,9 +119,14 @@ final class Round {
         return over;
     }
 
-    /** Whether a comparison with an owner that was up has failed for good. */
-    boolean hasFailures() {
-        return !failed.isEmpty();
+    /** Whether each arc was compared with some owner, and with all that are up and serve its keyspace. */
+    boolean isThorough(List<ArcPair> pairs) {
+        Predicate<ArcPair> isDone =
+                pair -> unserved.contains(pair.id()) || pair.id().enclosing().anyMatch(finished::contains);
+        Map<List<?>, List<ArcPair>> byArc =
+                pairs.stream().collect(Collectors.groupingBy(pair -> List.of(pair.keyspace(), pair.arc())));
+        return failed.stream().allMatch(isDone)
+                && byArc.values().stream().allMatch(owners -> owners.stream().anyMatch(isDone));
     }
 
     RepairRound progress() {
@@ -187,6 +195,9 @@ final class Round {
         } else {
             problem = comparison.problem();
             failed.add(comparison.pair());
+            if (comparison.isUnserved()) {
+                unserved.add(comparison.pair().id());
+            }
             means.health().failed(comparison.pair(), problem, environment.nanos());
         }
         resting++;

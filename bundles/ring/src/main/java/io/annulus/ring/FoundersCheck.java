@@ -11,6 +11,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /**
  * Decides whether a first ring may be formed. The founder of the least endpoint forms it, alone, so that two founders that
@@ -63,8 +64,9 @@ final class FoundersCheck {
         List<Member> present = new ArrayList<>();
         List<Endpoint> missing = new ArrayList<>();
         List<Endpoint> unsure = new ArrayList<>();
+        Map<Endpoint, List<Member>> up = upByAddress(views);
         for (Endpoint founder : founders) {
-            List<Member> there = upAt(founder, views);
+            List<Member> there = up.getOrDefault(founder, List.of());
             if (there.size() > 1) {
                 return Outcome.wait(
                         "Members " + there.stream().map(Member::node).toList() + " both claim the address " + founder
@@ -116,12 +118,11 @@ final class FoundersCheck {
                 .findFirst();
     }
 
-    private static List<Member> upAt(Endpoint founder, List<MemberView> views) {
+    private static Map<Endpoint, List<Member>> upByAddress(List<MemberView> views) {
         return views.stream()
                 .filter(view -> view.status() == MemberStatus.UP)
                 .map(MemberView::member)
-                .filter(member -> member.endpoint().equals(founder))
-                .toList();
+                .collect(Collectors.groupingBy(Member::endpoint));
     }
 
     private boolean isFresh(Member member) {

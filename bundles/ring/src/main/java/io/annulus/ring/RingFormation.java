@@ -79,6 +79,7 @@ final class RingFormation implements RingService {
     private Optional<EvenRing> ring = Optional.empty();
     private Optional<RingValue> latest = Optional.empty();
     private long persistingEpoch;
+    private boolean isEvaluationDue;
     private Optional<String> trouble = Optional.empty();
 
     /** A later ring of another cluster, which was not taken, and when it came. */
@@ -128,7 +129,7 @@ final class RingFormation implements RingService {
         directory.start();
         stored.ifPresentOrElse(this::use, () -> membership.announceRing(0, FoundersCheck.LOOKED));
         cancellables.add(messenger.listen(Set.of(Verb.RING_REQUEST, Verb.RING_REPLY), this::onMessage));
-        cancellables.add(membership.listen(view -> evaluate()));
+        cancellables.add(membership.listen(view -> onMember()));
         tick();
     }
 
@@ -237,6 +238,21 @@ final class RingFormation implements RingService {
     /** Sends a node the ring in use, if there is one. */
     void tell(Endpoint node) {
         ring.ifPresent(known -> messenger.send(node, new RingReply(RingCodec.encode(known.value()))));
+    }
+
+    /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
+    private void onMember() {
+        if (ring.isPresent()) {
+            evaluate();
+        } else if (!isEvaluationDue) {
+            isEvaluationDue = true;
+            loop.execute(() -> {
+                isEvaluationDue = false;
+                if (!cancellables.isEmpty()) {
+                    evaluate();
+                }
+            });
+        }
     }
 
     private void evaluate() {

@@ -23,6 +23,9 @@ final class Cursors {
         Backlog backlog = Backlog.NONE;
         boolean isServed;
 
+        /** Without that, it may have all the writes, and only no longer remember their hashes. */
+        boolean wasDown;
+
         /** Offers that it refused because it does not serve the keyspace. */
         int unknownKeyspaces;
 

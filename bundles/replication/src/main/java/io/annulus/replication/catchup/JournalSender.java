@@ -28,11 +28,13 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.Deque;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -56,11 +58,14 @@ final class JournalSender {
     private static final int PASS_PAGES = 128;
     private static final int MOST_SERVED = 4;
 
-    /** An owner that lags for longer is told to stay out of read quorums. */
+    /** An owner that was down, and lags for longer, is told to stay out of read quorums. */
     private static final long BEHIND_NANOS = TimeUnit.SECONDS.toNanos(60);
 
     /** A keyspace that is still not served after so many ticks, here or by the other owner, is left to anti-entropy. */
     private static final int KEYSPACE_TICKS = 30;
+
+    /** Such a node has handed its records over, or is still copying them, and the other owners need nothing from it. */
+    private static final Set<Standing> OWNS_NOTHING = EnumSet.of(Standing.CLIENT, Standing.JOINING, Standing.AMNESIAC);
 
     private final NodeContext node;
     private final Versioning versioning;
@@ -105,8 +110,7 @@ final class JournalSender {
             ends.remove();
         }
         enforceLimit();
-        if (node.ring().state().standing() == Standing.CLIENT) {
-            // A node that owns nothing has handed its records over.
+        if (OWNS_NOTHING.contains(node.ring().state().standing())) {
             cursors.shared = log.end();
             cursors.lagging.clear();
         }
@@ -143,8 +147,13 @@ final class JournalSender {
     private void enforceLimit() {
         long oldest = log.end() - journal.maxBytes();
         cursors.shared = Math.max(cursors.shared, oldest);
-        for (Lag lag : cursors.lagging.values()) {
-            if (lag.position < oldest) {
+        for (Map.Entry<NodeId, Lag> owner : cursors.lagging.entrySet()) {
+            Lag lag = owner.getValue();
+            lag.wasDown |=
+                    lag.backlog != Backlog.NONE || node.membership().statusOf(owner.getKey()) == MemberStatus.DOWN;
+            if (!lag.wasDown) {
+                lag.position = Math.max(lag.position, oldest);
+            } else if (lag.position < oldest) {
                 lag.backlog = Backlog.BEYOND_JOURNAL;
             } else if (lag.backlog == Backlog.NONE && node.now() - lag.sinceNanos > BEHIND_NANOS) {
                 lag.backlog = Backlog.IN_JOURNAL;

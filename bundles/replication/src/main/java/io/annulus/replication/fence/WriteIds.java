@@ -50,6 +50,10 @@ public final class WriteIds {
             return new Issued(seed, origins, origin, last + 1, open << 1 | 1);
         }
 
+        Issued withGap() {
+            return new Issued(seed, origins, origin, last, open | Long.MIN_VALUE);
+        }
+
         Issued settled(WriteId id) {
             long age = last - id.sequence();
             return id.origin() == origin && age >= 0 && age < Long.SIZE
@@ -114,6 +118,15 @@ public final class WriteIds {
     public void settled(String keyspace, byte[] key, WriteId id) {
         synchronized (issued) {
             issued.computeIfPresent(new RecordKey(keyspace, key), (same, before) -> before.settled(id));
+        }
+    }
+
+    /** The key's record lacks earlier ids of this origin, as after a purge, so every further one would take an entry. */
+    public void abandonOrigin(String keyspace, byte[] key, WriteId id) {
+        synchronized (issued) {
+            issued.computeIfPresent(
+                    new RecordKey(keyspace, key),
+                    (same, before) -> before.origin() == id.origin() ? before.withGap() : before);
         }
     }
 

@@ -128,6 +128,9 @@ public final class KeyLog {
 
     /** Lets compaction drop the entries before a position, and stores the reader's cursors. */
     public void checkpoint(long firstNeeded, byte[] cursors) {
+        if (closed) {
+            return;
+        }
         first = Math.max(first, firstNeeded);
         byte[] record = ByteBuffer.allocate(CHECKPOINT_BYTES + cursors.length)
                 .put(KeyPage.FORMAT)

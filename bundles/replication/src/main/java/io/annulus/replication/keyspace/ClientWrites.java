@@ -5,11 +5,14 @@ import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.Context;
 import io.annulus.api.DiscardedWrite;
 import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
+import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Failures;
@@ -163,12 +166,23 @@ public final class ClientWrites {
                 discards.tell(new DiscardedWrite(keyspace.name(), request.key(), request.value(), outcome.dot()));
             }
             if (level.writeId().isPresent()) {
-                writeIds.settled(keyspace.name(), request.key(), level.writeId().get());
+                settle(level.writeId().get(), outcome);
             }
             Receipt receipt = node.sure(
                     fallbacks == 0 ? outcome.receipt() : outcome.receipt().afterFallbacks(fallbacks));
             completion.onResult(new WriteResult(
                     outcome.dot(), outcome.siblings(), Context.of(outcome.context()), outcome.discarded(), receipt));
+        }
+
+        /** Only a write that leaves no other sibling returns the whole context of the record. */
+        private void settle(WriteId id, PutOutcome outcome) {
+            writeIds.settled(keyspace.name(), request.key(), id);
+            Floor firstOfOrigin = new Floor(0, List.of(new Dot(id.origin(), 1)));
+            if (keyspace.settings().mode() == KeyspaceMode.CAUSAL
+                    && outcome.siblings() <= 1
+                    && !versioning.covers(Optional.empty(), outcome.context(), firstOfOrigin)) {
+                writeIds.abandonOrigin(keyspace.name(), request.key(), id);
+            }
         }
 
         private long leftMillis() {

@@ -96,7 +96,7 @@ final class ForgetRound implements PurgeScan.Round {
         this.means = means;
         this.clearance = clearance;
         this.teller = teller;
-        this.owners = new OwnerPoll(node, node.ring().epoch());
+        this.owners = new OwnerPoll(node, node.ring().epoch(), this::hindered);
         this.scan = new PurgeScan(node, means.versioning(), means.retention(), owners, means.positions(), this);
         this.position = means.log().end();
         this.groupedNanos = node.now();

@@ -26,8 +26,11 @@ final class OwnerPoll {
 
     private final NodeContext node;
     private final long epoch;
+    private final Consumer<String> refusals;
 
-    OwnerPoll(NodeContext node, long epoch) {
+    /** @param refusals is told why an owner did not take part */
+    OwnerPoll(NodeContext node, long epoch, Consumer<String> refusals) {
+        this.refusals = refusals;
         this.node = node;
         this.epoch = epoch;
     }
@@ -74,6 +77,11 @@ final class OwnerPoll {
                 id -> new ForgetRequest(id, epoch, keyspace.name(), purges, asked),
                 ForgetReply.class,
                 reply -> {
+                    if (reply.isEmpty() || reply.get().status() != ReplicaStatus.DONE) {
+                        refusals.accept(owner.node()
+                                + reply.map(answer -> " refuses with " + answer.status())
+                                        .orElse(" does not reply") + " for keyspace '" + keyspace.name() + "'");
+                    }
                     lacking.addAll(reply.filter(answer -> answer.status() == ReplicaStatus.DONE)
                             .map(answer ->
                                     answer.others().stream().map(asked::get).toList())

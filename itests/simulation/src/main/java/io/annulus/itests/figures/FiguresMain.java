@@ -1,6 +1,7 @@
 package io.annulus.itests.figures;
 
 import io.annulus.itests.scale.LargeArcs;
+import io.annulus.itests.scale.LargeRing;
 import io.annulus.itests.scale.LongAbsence;
 import io.annulus.itests.scale.PurgeRate;
 import io.annulus.itests.scale.RecordGrowth;
@@ -37,6 +38,7 @@ public final class FiguresMain {
             MembershipFigures.day(),
             new LargeArcs(3_200_000_000L, 2_048, 86_400),
             new LongAbsence(50, 1L << 30),
+            new LargeRing(1_000),
             new PurgeRate(1_500_000),
             new RecordGrowth(1_000_000, 1_000_000, 25));
 

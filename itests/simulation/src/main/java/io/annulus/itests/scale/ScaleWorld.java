@@ -4,6 +4,9 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Stage;
@@ -19,6 +22,7 @@ import io.annulus.testkit.wiring.Upkeep;
 import io.annulus.testkit.wiring.Wiring;
 import io.annulus.versioning.RecordVersioning;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -42,12 +46,15 @@ final class ScaleWorld {
     final SimulatedWorld world;
     final List<SimulatedAnnulus> nodes = new ArrayList<>();
 
+    private final Program program;
+
     /** Makes a node's program. */
     interface Program extends Function<SimulatedNode, SimulatedAnnulus> {}
 
     ScaleWorld(long seed, int size, StoreKind store, Program program) {
         world = new SimulatedWorld(seed);
         store.useIn(world);
+        this.program = program;
         world.addNodes(size).forEach(node -> nodes.add(program.apply(node)));
         awaitUp();
     }
@@ -89,6 +96,26 @@ final class ScaleWorld {
 
     Keyspace keyspace(int i) {
         return nodes.get(i).keyspace(KEYSPACE).orElseThrow();
+    }
+
+    /** Starts a node that is no member of the ring, and returns it as the member that it can become. */
+    RingMember add() {
+        int number = nodes.size() + 1;
+        NodeSettings settings = new NodeSettings(
+                new NodeId("n" + number),
+                SimulatedWorld.endpoint(number),
+                "r" + number,
+                100,
+                List.of(SimulatedWorld.endpoint(1)),
+                Path.of("/simulated/n" + number));
+        SimulatedNode node = world.addNode(settings);
+        nodes.add(program.apply(node));
+        return new RingMember(
+                settings.node(),
+                settings.endpoint(),
+                node.storage().identity().storeId(),
+                settings.rack(),
+                settings.weight());
     }
 
     /** Waits until the running nodes serve and see each other. */

@@ -90,7 +90,7 @@ abstract class ForwardingTable implements Table, MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves(Token first, Token last) {
-        ((MerkleLeaves) real).invalidateLeaves(first, last);
+    public void invalidateLeaves() {
+        ((MerkleLeaves) real).invalidateLeaves();
     }
 }

@@ -1,7 +1,17 @@
 package io.annulus.itests.scale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Context;
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.WriteOptions;
+import io.annulus.itests.simulation.StoreKind;
+import io.annulus.repair.RepairConfig;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.testkit.wiring.Upkeep;
+import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** Records do not grow with the other keys that a node writes. */
@@ -16,5 +26,30 @@ class GrowthTest {
     @Test
     void writeIdsKeepTheirOrigin() {
         assertEquals(0, new RecordGrowth(2, 17_000, 2).ofWriteIds(SEED));
+    }
+
+    @Test
+    void writeIdsLeaveOneGapAfterAPurge() {
+        Upkeep purging = new Upkeep(RepairConfig.defaults(), new TombstoneConfig(2_000, 1_000, Integer.MAX_VALUE), 0);
+        ScaleWorld store = new ScaleWorld(SEED, 1, StoreKind.MAP, ScaleWorld.with(KeyspaceMode.CAUSAL, purging));
+        Keyspace keyspace = store.keyspace(0);
+        byte[] key = ScaleWorld.key(1);
+        Context first = write(store, key, Context.NONE);
+        store.await(keyspace.delete(key, WriteOptions.replacing(first)));
+        assertTrue(store.until(Duration.ofMinutes(1), () -> !store.holds(0, key)));
+
+        Context seen = Context.NONE;
+        for (int i = 0; i < 20; i++) {
+            seen = write(store, key, seen);
+        }
+
+        assertEquals(first.toBytes().length + 16, seen.toBytes().length);
+    }
+
+    private static Context write(ScaleWorld store, byte[] key, Context seen) {
+        Keyspace keyspace = store.keyspace(0);
+        return store.await(keyspace.put(
+                        key, new byte[8], WriteOptions.replacing(seen).withWriteId(keyspace.newWriteId(key))))
+                .context();
     }
 }

@@ -12,7 +12,10 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.itests.simulation.StoreKind;
+import io.annulus.storage.testkit.LsmStore;
+import java.io.IOException;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +76,33 @@ class JournalRepairTest {
                 .findFirst()
                 .orElseThrow();
         assertTrue(journal.userBytes() > 100_000 && journal.liveBytes() < 2_000, journal::toString);
+    }
+
+    @Test
+    void aCorruptJournalIsDroppedAndGoesOn() throws IOException {
+        ScaleWorld store = cluster(StoreKind.LSM);
+        store.node(2).stop();
+        store.each(1_000, i -> store.keyspace(0).put(ScaleWorld.key(i + 2), new byte[8]));
+        store.world.runFor(Duration.ofSeconds(20));
+        store.node(1).stop();
+        LsmStore disk = (LsmStore) store.node(1).store();
+        disk.files().powerOn();
+        for (Map.Entry<String, byte[]> file : disk.files().contents().entrySet()) {
+            if (disk.isInternal(file.getKey())) {
+                disk.files().flip(file.getKey(), file.getValue().length / 3, 2);
+            }
+        }
+        store.node(1).restart();
+        store.node(2).restart();
+        store.awaitUp();
+        store.world.runFor(Duration.ofMinutes(1));
+        assertEquals(List.of(), store.annulus(1).diagnose());
+
+        missOnTheThird(store);
+        store.node(0).crash();
+        store.world.runFor(Duration.ofSeconds(15));
+
+        assertTrue(store.holds(2, KEY));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.SumsReply;
 import io.annulus.api.message.SumsRequest;
 import io.annulus.api.repair.RepairRound;
@@ -13,6 +14,7 @@ import io.annulus.api.repair.Repairs;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
+import io.annulus.api.storage.Integrity;
 import io.annulus.api.storage.Table;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
@@ -25,6 +27,7 @@ import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -39,7 +42,6 @@ import org.junit.jupiter.params.provider.EnumSource;
 class StoredHashesTest {
     private static final long SEED = Long.getLong("annulus.seed", 1);
     private static final int KEYS = 1_500;
-    private static final TokenPrefix ALL = new TokenPrefix(0, 0);
 
     private final RecordVersioning versioning = new RecordVersioning();
 
@@ -89,7 +91,7 @@ class StoredHashesTest {
     @Test
     void staleLeavesAreRebuiltFromTheRecords() {
         ScaleWorld store = filled();
-        store.node(0).run(() -> ((MerkleLeaves) table(store, 0)).invalidateLeaves(ALL.first(), ALL.last()));
+        store.node(0).run(() -> ((MerkleLeaves) table(store, 0)).invalidateLeaves());
 
         assertEquals(0, round(store).differing());
         long read = store.repairReads(0);
@@ -97,6 +99,28 @@ class StoredHashesTest {
 
         assertTrue(read > KEYS * 200L, read + " bytes");
         assertEquals(read, store.repairReads(0));
+    }
+
+    @Test
+    void theyForgetARangeThatIsDropped() {
+        ScaleWorld store = filled();
+        TokenPrefix dropped = new TokenPrefix(3, 5);
+        CompletableFuture<Integer> healed = new CompletableFuture<>();
+        Integrity integrity = store.node(0).storage().integrity();
+        store.node(0)
+                .run(() -> integrity.prepareDrop(
+                        ScaleWorld.KEYSPACE,
+                        Completion.of(
+                                drop -> drop.commit(
+                                        List.of(new KeyspaceRange(
+                                                ScaleWorld.KEYSPACE, dropped.first(), dropped.last())),
+                                        Completion.of(healed::complete, healed::completeExceptionally)),
+                                healed::completeExceptionally)));
+        store.await(healed);
+
+        assertEquals(Collections.nCopies(1 << MerkleLeaves.PART_BITS, 0L), stored(store, 0, dropped));
+        assertTrue(round(store).records() > 0);
+        assertEquals(0, round(store).differing());
     }
 
     @Test

@@ -1,0 +1,174 @@
+package io.annulus.itests.scale;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Topology;
+import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.Measurement;
+import io.annulus.itests.simulation.StoreKind;
+import io.annulus.repair.RepairConfig;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.testkit.wiring.Upkeep;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.BitSet;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+
+/**
+ * A large ring of whole nodes under requests, with anti-entropy and purge. First the purge runs on the healthy ring; then 1 % of the
+ * nodes crash and one node joins. Each key has one client, so a quorum read must return exactly its last acknowledged change.
+ *
+ * @param size the number of nodes
+ */
+public record LargeRing(int size) implements Measurement {
+    private static final int KEYS = 5_000;
+    private static final int CHANGES_PER_STEP = 20;
+    private static final Duration STEP = Duration.ofMillis(100);
+    private static final int PHASE_SECONDS = 30;
+    private static final int MOST_BYTES_PER_SECOND = 20_000;
+
+    /** Seconds instead of days, so that the purge completes within the run. */
+    private static final TombstoneConfig TOMBSTONES = new TombstoneConfig(8_000, 6_000, Integer.MAX_VALUE);
+
+    private static final Set<Verb> FOREGROUND = EnumSet.of(
+            Verb.WRITE_REQUEST,
+            Verb.WRITE_REPLY,
+            Verb.READ_REQUEST,
+            Verb.READ_REPLY,
+            Verb.COORDINATE_REQUEST,
+            Verb.COORDINATE_REPLY);
+
+    @Override
+    public String name() {
+        return "large-ring";
+    }
+
+    @Override
+    public List<Figure> measure(long seed, int runs) {
+        ScaleWorld store = new ScaleWorld(
+                seed,
+                size,
+                StoreKind.MAP,
+                ScaleWorld.with(KeyspaceMode.LAST_WRITE_WINS, new Upkeep(RepairConfig.defaults(), TOMBSTONES, 0)));
+        Clients clients = new Clients(store, seed);
+        clients.run(PHASE_SECONDS);
+        long purged = IntStream.range(0, size)
+                .mapToLong(i -> store.annulus(i).tombstones().forgotten())
+                .sum();
+
+        RingMember joining = store.add();
+        store.awaitUp();
+        Topology topology = store.nodes.get(0).topology().orElseThrow();
+        store.await(topology.add(new RingChange.Join(joining)));
+        store.await(topology.commit(true));
+        for (int down = 1; down <= Math.max(1, size / 100); down++) {
+            store.node(size - down).crash();
+        }
+        WireBytes wire = new WireBytes();
+        store.world.network().deliverOnly((from, message) -> wire.count(message));
+        long start = store.world.nanos();
+        clients.run(PHASE_SECONDS);
+        double background = wire.of(verb -> !FOREGROUND.contains(verb)) / store.seconds(start) / size;
+        clients.readAll();
+
+        return List.of(new Figure(
+                String.format(
+                        Locale.ROOT,
+                        "Simulated: %,d whole nodes with requests, repair and purge, 1 %% of them down, one joining",
+                        size),
+                "no broken promise; background traffic under 20 kB/s a node",
+                String.format(
+                        Locale.ROOT,
+                        "%d wrong reads and %d failures in %,d operations; %,d tombstones purged before the crashes; %.1f kB/s",
+                        clients.wrong,
+                        clients.failed,
+                        clients.operations,
+                        purged,
+                        background / 1e3),
+                clients.wrong == 0 && purged > 0 && background < MOST_BYTES_PER_SECOND));
+    }
+
+    /** Reads and changes keys through the first half of the nodes, and checks every read. */
+    private static final class Clients {
+        private static final long DELETED = 0;
+        private static final long UNKNOWN = -1;
+
+        private final ScaleWorld store;
+        private final SplittableRandom random;
+        private final long[] expected = new long[KEYS];
+        private final BitSet busy = new BitSet();
+        private long operations;
+        private long failed;
+        private long wrong;
+
+        Clients(ScaleWorld store, long seed) {
+            this.store = store;
+            this.random = new SplittableRandom(seed);
+        }
+
+        void run(int seconds) {
+            long start = store.world.nanos();
+            while (store.seconds(start) < seconds) {
+                random.ints(CHANGES_PER_STEP, 0, KEYS)
+                        .filter(key -> !busy.get(key) && expected[key] != UNKNOWN)
+                        .forEach(this::readAndChange);
+                store.world.runFor(STEP);
+            }
+        }
+
+        void readAll() {
+            store.until(Duration.ofMinutes(1), busy::isEmpty);
+            store.each(KEYS, key -> read((int) key));
+        }
+
+        private void readAndChange(int key) {
+            busy.set(key);
+            long next = random.nextInt(3) == 0 ? DELETED : operations + 1;
+            byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(next).array();
+            read(key)
+                    .thenCompose(done -> next == DELETED
+                            ? anyNode().delete(ScaleWorld.key(key), WriteOptions.quorum())
+                            : anyNode().put(ScaleWorld.key(key), value))
+                    .whenComplete((result, failure) -> {
+                        count(failure);
+                        expected[key] = failure == null ? next : UNKNOWN;
+                        busy.clear(key);
+                    });
+        }
+
+        private CompletionStage<Boolean> read(int key) {
+            return anyNode().get(ScaleWorld.key(key), ReadOptions.quorum()).handle((result, failure) -> {
+                count(failure);
+                if (failure == null && expected[key] != UNKNOWN) {
+                    wrong += result.value()
+                                            .map(value -> ByteBuffer.wrap(value).getLong())
+                                            .orElse(DELETED)
+                                    == expected[key]
+                            ? 0
+                            : 1;
+                }
+                return failure == null;
+            });
+        }
+
+        private void count(Throwable failure) {
+            operations++;
+            failed += failure == null ? 0 : 1;
+        }
+
+        private Keyspace anyNode() {
+            return store.keyspace(random.nextInt(store.nodes.size() / 2));
+        }
+    }
+}
