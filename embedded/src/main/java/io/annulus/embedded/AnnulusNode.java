@@ -5,7 +5,10 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.repair.RepairRound;
+import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.ring.Topology;
+import io.annulus.api.runtime.Stage;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.membership.GossipConfig;
 import io.annulus.membership.GossipMembership;
@@ -55,6 +58,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -260,6 +264,21 @@ public final class AnnulusNode implements AutoCloseable {
     /** The ranges in doubt of all members, as {@code kv:repair --doubts} lists them; waits a few seconds at most. */
     public DoubtReport doubts() {
         return loop.await(repair::doubts);
+    }
+
+    /** Starts a round of anti-entropy, as {@code kv:repair} does, or returns the one that is running. */
+    public RepairRound startRepair() {
+        return loop.call(() -> repair.compare(true));
+    }
+
+    /** The progress of anti-entropy, including the round of {@link #startRepair}. */
+    public RepairStatus repairStatus() {
+        return loop.call(repair::status);
+    }
+
+    /** The queues and counters of repair, as {@code kv:stages} lists them. */
+    public List<Stage> repairStages() {
+        return loop.call(repair::stages);
     }
 
     /** Accepts the possible loss in all ranges in doubt, as {@code kv:repair --accept-loss} does; waits a few seconds at most. */

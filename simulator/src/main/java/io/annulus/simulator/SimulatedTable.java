@@ -159,7 +159,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves() {
+    public void invalidateLeaves(TokenPrefix prefix) {
         // No hash is kept that could be stale.
     }
 

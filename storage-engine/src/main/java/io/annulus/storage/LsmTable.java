@@ -238,8 +238,8 @@ final class LsmTable implements Table, MemoryReads, MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves() {
-        leaves.orElseThrow().invalidateLeaves();
+    public void invalidateLeaves(TokenPrefix prefix) {
+        leaves.orElseThrow().invalidateLeaves(prefix);
     }
 
     /** Takes note of the ranges among these that are now hidden in this table's older SSTables; any thread. */

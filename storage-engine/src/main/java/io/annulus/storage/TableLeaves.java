@@ -88,8 +88,8 @@ final class TableLeaves implements MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves() {
-        invalidate(List.of(TokenRange.ALL));
+    public void invalidateLeaves(TokenPrefix prefix) {
+        onStoreThread(() -> leaves.ifPresent(kept -> kept.invalidate(prefix.first(), prefix.last())));
     }
 
     /** Marks the leaves of ranges as stale, because a repair or a drop has hidden their older records. Any thread. */

@@ -36,6 +36,6 @@ public interface MerkleLeaves {
      */
     void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion);
 
-    /** Marks all leaves as stale, so that they are rebuilt from what the disk holds. */
-    void invalidateLeaves();
+    /** Marks the leaves of a prefix as stale, so that they are rebuilt from what the disk holds. A restart may undo that. */
+    void invalidateLeaves(TokenPrefix prefix);
 }

@@ -9,8 +9,8 @@ import io.annulus.api.ring.Topology;
 import io.annulus.embedded.AnnulusNode;
 import java.io.IOException;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
 
 /**
  * Measures streaming to a node that joins three others over links with a long round trip. The arguments are the megabytes of
@@ -28,8 +28,10 @@ public final class DistantCopy {
     public static void main(String[] arguments) throws IOException, InterruptedException {
         long megabytes = arguments.length < 1 ? 1_000 : Long.parseLong(arguments[0]);
         long roundTripMillis = arguments.length < 2 ? 70 : Long.parseLong(arguments[1]);
+        List<String> settings = Stream.of(arguments).skip(2).toList();
         try (DelayRelay relay = new DelayRelay();
                 LoopbackNodes nodes = new LoopbackNodes(JOINING + 1, relay::portFor)) {
+            nodes.configure(settings);
             AnnulusNode first = nodes.startRing();
             nodes.fill(megabytes * 1_000_000 / VALUE_BYTES, VALUE_BYTES, 128);
             relay.setRoundTrip(roundTripMillis);
@@ -44,10 +46,12 @@ public final class DistantCopy {
             long bytes = awaitCopy(topology);
             double seconds = (System.nanoTime() - start) / 1e9;
 
-            System.out.printf(
-                    Locale.ROOT,
-                    "bulk copy at a round trip of %d ms: %.1f MB/s (goal: 20 MB/s or more at 70 ms); %.0f MB in %.1f s%n",
-                    roundTripMillis,
+            ScaleRow.print(
+                    "a bulk copy over a round trip of " + roundTripMillis + " ms, "
+                            + (settings.isEmpty() ? "default settings" : String.join(", ", settings)),
+                    "20 MB/s or more at 70 ms",
+                    bytes / seconds >= 20e6,
+                    "%.1f MB/s; %.0f MB in %.0f s",
                     bytes / 1e6 / seconds,
                     bytes / 1e6,
                     seconds);

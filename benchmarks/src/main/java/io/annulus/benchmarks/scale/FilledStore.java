@@ -48,11 +48,7 @@ record FilledStore(Path directory, int keys, int valueBytes) {
         });
     }
 
-    static void print(String format, Object... values) {
-        System.out.println(String.format(Locale.ROOT, format, values));
-    }
-
-    private static FilledStore filled(Path root, int keys, int valueBytes) throws IOException, InterruptedException {
+    static FilledStore filled(Path root, int keys, int valueBytes) throws IOException, InterruptedException {
         FilledStore store = new FilledStore(root.resolve(keys + "-keys-of-" + valueBytes), keys, valueBytes);
         Path marker = store.directory.resolve("filled");
         if (!Files.exists(marker)) {

@@ -19,9 +19,15 @@ public final class HeapPerKey {
         long smallBytes = small.run(Step.RESTART).get("heapBytes");
         long largeBytes = large.run(Step.RESTART).get("heapBytes");
         double perKey = (double) (largeBytes - smallBytes) / (large.keys() - small.keys());
-        FilledStore.print(
-                "Heap: %.1f MB at %,d keys, %.1f MB at %,d keys. Each further key: %.2f B (goal: at most %.0f B).",
-                smallBytes / 1e6, small.keys(), largeBytes / 1e6, large.keys(), perKey, MAX_BYTES_PER_KEY);
-        return perKey <= MAX_BYTES_PER_KEY;
+        return ScaleRow.print(
+                "heap kept, keys of 1 kB, `-Xmx768m`",
+                "at most 2 B for each further key",
+                perKey <= MAX_BYTES_PER_KEY,
+                "%.2f B; %.1f MB at %,d keys, %.1f MB at %,d",
+                perKey,
+                smallBytes / 1e6,
+                small.keys(),
+                largeBytes / 1e6,
+                large.keys());
     }
 }

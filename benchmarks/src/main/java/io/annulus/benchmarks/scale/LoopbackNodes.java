@@ -33,6 +33,7 @@ final class LoopbackNodes implements AutoCloseable {
     private final Path directory = Files.createTempDirectory("annulus-scale");
     private final List<Integer> boundPorts = new ArrayList<>();
     private final List<Integer> advertisedPorts = new ArrayList<>();
+    private final List<String> settings = new ArrayList<>();
     private final List<AnnulusNode> nodes = new ArrayList<>();
 
     /** Maps the port that a node binds to the port at which other nodes reach it. */
@@ -62,8 +63,36 @@ final class LoopbackNodes implements AutoCloseable {
     }
 
     AnnulusNode startNext() {
-        int number = nodes.size();
-        AnnulusNode node = AnnulusConfig.in(directoryOf(number))
+        nodes.add(start(nodes.size()));
+        return nodes.get(nodes.size() - 1);
+    }
+
+    /** Sets values, given as KEY=VALUE, for the nodes that start from now on. */
+    void configure(List<String> more) {
+        settings.addAll(more);
+    }
+
+    AnnulusNode node(int number) {
+        return nodes.get(number);
+    }
+
+    Keyspace keyspace(int number) {
+        return nodes.get(number).keyspace(KEYSPACE.name());
+    }
+
+    /** Stops a node if it runs, and starts it again. */
+    void restart(int number) {
+        nodes.get(number).close();
+        nodes.set(number, start(number));
+        nodes.get(number).awaitServing(LIMIT_SECONDS);
+    }
+
+    static byte[] key(long number) {
+        return ("key" + number).getBytes(StandardCharsets.UTF_8);
+    }
+
+    private AnnulusNode start(int number) {
+        AnnulusConfig config = AnnulusConfig.in(directoryOf(number))
                 .withAddress(HOST, advertisedPorts.get(number))
                 .withName(nameOf(number))
                 .withSeeds(advertisedPorts.stream()
@@ -71,11 +100,15 @@ final class LoopbackNodes implements AutoCloseable {
                         .map(port -> HOST + ":" + port)
                         .toArray(String[]::new))
                 .withClusterKey(directory.resolve("cluster.key"))
-                .withKeyspaces(KEYSPACE)
-                .boundTo(HOST, boundPorts.get(number))
-                .start();
-        nodes.add(node);
-        return node;
+                .withKeyspaces(KEYSPACE);
+        for (String setting : settings) {
+            String[] pair = setting.split("=", 2);
+            if (pair.length < 2) {
+                throw new IllegalArgumentException("Expected KEY=VALUE, but got '" + setting + "'.");
+            }
+            config = config.with(pair[0], pair[1]);
+        }
+        return config.boundTo(HOST, boundPorts.get(number)).start();
     }
 
     void awaitAll() {
@@ -101,8 +134,7 @@ final class LoopbackNodes implements AutoCloseable {
         for (long i = 0; i < count; i++) {
             byte[] value = new byte[valueBytes];
             random.nextBytes(value);
-            byte[] key = ("key" + i).getBytes(StandardCharsets.UTF_8);
-            writes.add(keyspace.put(key, value, WriteOptions.acks(FOUNDERS)).toCompletableFuture());
+            writes.add(keyspace.put(key(i), value, WriteOptions.acks(FOUNDERS)).toCompletableFuture());
             if (writes.size() == inFlight) {
                 writes.remove().join();
             }

@@ -17,19 +17,19 @@ public final class OpenFiles {
     }
 
     private static boolean isMet(FilledStore small, FilledStore large) throws IOException, InterruptedException {
-        Map<String, Long> before = measure(small);
-        Map<String, Long> after = measure(large);
+        Map<String, Long> before = small.run(Step.READ);
+        Map<String, Long> after = large.run(Step.READ);
         long files = after.get("openFiles") - before.get("openFiles");
         long sstables = after.get("sstables") - before.get("sstables");
-        FilledStore.print("Open files: %+d (goal: at most %+d, the change in SSTables).", files, sstables);
-        return files <= sstables;
-    }
-
-    private static Map<String, Long> measure(FilledStore store) throws IOException, InterruptedException {
-        Map<String, Long> results = store.run(Step.READ);
-        FilledStore.print(
-                "%,d keys: %d open files, %d SSTables, %d value files.",
-                store.keys(), results.get("openFiles"), results.get("sstables"), results.get("valueFiles"));
-        return results;
+        return ScaleRow.print(
+                "open files with values of 300 kB",
+                "grow no faster than the SSTables",
+                files <= sstables,
+                "%+d files, %+d SSTables and %+d value files from %,d to %,d keys",
+                files,
+                sstables,
+                after.get("valueFiles") - before.get("valueFiles"),
+                small.keys(),
+                large.keys());
     }
 }

@@ -13,7 +13,6 @@ import io.annulus.ring.RingBuilder;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Random;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
@@ -46,15 +45,14 @@ public final class PlacementCost {
                 TOKENS, i -> place.apply(i).read().list().standIns().iterator().next());
         Cost pass = measure(4, i -> ring.sharesOf(members.get(i).node(), KEYSPACE));
 
-        System.out.printf(
-                Locale.ROOT,
-                "placement at %d nodes: %.3f us and %.0f B (goal: under 0.5 us); with a stand-in %.3f us and %.0f B;"
-                        + " a pass over all %d arcs %.2f ms%n",
-                nodes,
+        ScaleRow.print(
+                "placement in a ring of " + nodes + " nodes, without the nodes",
+                "under 0.5 µs",
+                owners.nanos() < 500,
+                "%.2f µs and %.0f B; with a stand-in %.2f µs; a pass over all %,d arcs %.0f ms",
                 owners.nanos() / 1e3,
                 owners.bytes(),
                 standIn.nanos() / 1e3,
-                standIn.bytes(),
                 1 << ring.arcBits(),
                 pass.nanos() / 1e6);
     }

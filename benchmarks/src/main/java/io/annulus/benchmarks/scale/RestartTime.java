@@ -21,10 +21,16 @@ public final class RestartTime {
         long smallMillis = medianMillis(small);
         long largeMillis = medianMillis(large);
         double ratio = (double) largeMillis / smallMillis;
-        FilledStore.print(
-                "Time to serve: %,d ms at %,d keys, %,d ms at %,d keys. Ratio: %.2f (goal: at most %.0f).",
-                smallMillis, small.keys(), largeMillis, large.keys(), ratio, MAX_RATIO);
-        return ratio <= MAX_RATIO;
+        return ScaleRow.print(
+                "time to serve after a restart",
+                "at most 2 times as long",
+                ratio <= MAX_RATIO,
+                "%.2f; %,d ms at %,d keys, %,d ms at %,d",
+                ratio,
+                smallMillis,
+                small.keys(),
+                largeMillis,
+                large.keys());
     }
 
     private static long medianMillis(FilledStore store) throws IOException, InterruptedException {

@@ -23,10 +23,16 @@ public final class UniformReads {
         long smallRate = readsPerSecond(small);
         long largeRate = readsPerSecond(large);
         double ratio = (double) largeRate / smallRate;
-        FilledStore.print(
-                "Uniform reads: %,d/s at %,d keys, %,d/s at %,d keys. Ratio: %.2f (goal: at least %.1f).",
-                smallRate, small.keys(), largeRate, large.keys(), ratio, MIN_RATIO);
-        return ratio >= MIN_RATIO;
+        return ScaleRow.print(
+                "uniform reads, large against small",
+                "0.6 or more",
+                ratio >= MIN_RATIO,
+                "%.2f; %,d/s at %,d keys, %,d/s at %,d",
+                ratio,
+                smallRate,
+                small.keys(),
+                largeRate,
+                large.keys());
     }
 
     /** Reads all SSTables first, to bring them into the page cache. */

@@ -20,7 +20,7 @@ final class HashTrees {
     static final int LEAF_BITS = 2 * MerkleLeaves.PART_BITS;
 
     /** A node of a tree. */
-    private record Subtree(Served keyspace, TokenPrefix prefix) {}
+    record Subtree(Served keyspace, TokenPrefix prefix) {}
 
     private final Copier copier;
     private final ServedKeyspaces served;
@@ -63,9 +63,21 @@ final class HashTrees {
         }
     }
 
-    /** Has all leaves rebuilt, because the disk may not hold what was written. */
-    void invalidateAll() {
-        served.all().forEach(keyspace -> leavesOf(keyspace).invalidateLeaves());
+    /** The arcs that this node shares with other owners, of all keyspaces. */
+    List<Subtree> arcs(Ring ring) {
+        List<Subtree> arcs = new ArrayList<>();
+        served.all().forEach(keyspace -> shares.arcs(ring, keyspace.settings()).forEach((arc, others) -> {
+            if (!others.isEmpty()) {
+                arcs.add(new Subtree(keyspace, new TokenPrefix(ring.arcBits(), arc)));
+            }
+        }));
+        return arcs;
+    }
+
+    /** Computes the leaves of a prefix again from its records. */
+    void rebuild(Ring ring, Served keyspace, TokenPrefix prefix, Completion<List<Long>> completion) {
+        leavesOf(keyspace).invalidateLeaves(prefix);
+        read(ring, keyspace, prefix, completion);
     }
 
     private void step(Subtree subtree) {

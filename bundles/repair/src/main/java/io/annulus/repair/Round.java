@@ -138,7 +138,8 @@ final class Round {
     /** Begins what may begin now; called whenever something has ended, and when it is time for the next one. */
     private void goOn() {
         while (!over && isNextDue()) {
-            notBeforeNanos = environment.nanos() + manner.intervalNanos();
+            // By the schedule and not from now, so that a slow comparison does not delay the end of the round.
+            notBeforeNanos += manner.intervalNanos();
             begin(todo.remove());
         }
         if (over || underway.size() + resting > 0 && todo.isEmpty()) {

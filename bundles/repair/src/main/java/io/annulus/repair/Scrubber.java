@@ -1,24 +1,32 @@
 package io.annulus.repair;
 
+import io.annulus.api.message.SumsRequest;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Job;
+import io.annulus.spi.storage.MerkleLeaves;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Optional;
 
 /**
  * Has all that is on the disk read and checked, again and again, each time at such a pace that it ends within the configured time. What is
- * found damaged is healed by others. Afterwards the hash trees are made anew from the disk. Owned by the event loop.
+ * found damaged is healed by others. Afterwards the Merkle leaves are rebuilt from the records, a part of an arc at a time so that
+ * comparisons go on, in case records were lost without a checksum failing. Owned by the event loop.
  */
 final class Scrubber {
 
     private static final long LOOK_NANOS = 10_000_000_000L;
     private static final long SECOND_NANOS = 1_000_000_000;
+    private static final long PART_PAUSE_NANOS = 10 * SECOND_NANOS;
     private static final long LEAST_BYTES_PER_SECOND = 64 << 10;
 
     private final RepairEnvironment environment;
     private final HashTrees trees;
     private Optional<Job> job = Optional.empty();
     private long begunNanos;
+    private final Deque<HashTrees.Subtree> toRebuild = new ArrayDeque<>();
     private boolean closed;
     private Cancellable timer = () -> {};
 
@@ -54,10 +62,37 @@ final class Scrubber {
         }
     }
 
-    /** A scrub also ends when the node stops, and that must not cost the stored hashes. */
     private void ended() {
-        if (!closed) {
-            trees.invalidateAll();
+        if (!closed && toRebuild.isEmpty()) {
+            environment
+                    .rings()
+                    .state()
+                    .ring()
+                    .filter(ring -> ring.owningMembers() > 0)
+                    .ifPresent(ring -> {
+                        toRebuild.addAll(trees.arcs(ring));
+                        rebuild(ring, 0);
+                    });
         }
+    }
+
+    /** Leaves that cannot be rebuilt stay stale, and the next comparison reports why. */
+    private void rebuild(Ring ring, int part) {
+        if (closed || toRebuild.isEmpty()) {
+            return;
+        }
+        HashTrees.Subtree arc = toRebuild.getFirst();
+        int next = (part + 1) % SumsRequest.CHILDREN;
+        Runnable goOn = () -> {
+            if (next == 0) {
+                toRebuild.removeFirst();
+            }
+            environment.loop().schedule(PART_PAUSE_NANOS, () -> rebuild(ring, next));
+        };
+        trees.rebuild(
+                ring,
+                arc.keyspace(),
+                arc.prefix().part(MerkleLeaves.PART_BITS, part),
+                Completion.of(sums -> goOn.run(), failure -> goOn.run()));
     }
 }

@@ -36,7 +36,7 @@ public final class FiguresMain {
     /** Those that take long, and run only when they are named. */
     private static final List<Measurement> LONG = List.of(
             MembershipFigures.day(),
-            new LargeArcs(3_200_000_000L, 2_048, 86_400),
+            new LargeArcs(3_200_000_000L, 8_192),
             new LongAbsence(50, 1L << 30),
             new LargeRing(1_000),
             new PurgeRate(1_500_000),

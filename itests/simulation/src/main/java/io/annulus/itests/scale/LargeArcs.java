@@ -23,16 +23,17 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Anti-entropy under writes, on the storage engine of production. One record of each arc is missing on one node, with no hint and no
- * journal entry for it. Data, repair rate and write rate are divided by the same factor.
+ * journal entry for it. The repair rate and the write rate are divided by 256, which gives the lowest rate that can be
+ * configured. The data is divided further, and the period of a day with it.
  *
  * @param arcBytes the bytes of an arc that the simulated one stands for
- * @param scale the factor
- * @param periodSeconds {@code compare.seconds}
+ * @param scale by what the data is divided; 256 or more
  */
-public record LargeArcs(long arcBytes, int scale, int periodSeconds) implements Measurement {
+public record LargeArcs(long arcBytes, int scale) implements Measurement {
     private static final int VALUE_BYTES = 1_000;
     private static final long REPAIR_BYTES_PER_SECOND = 16 << 20;
     private static final int WRITES_PER_SECOND = 5_120;
+    private static final int RATE_SCALE = 256;
 
     @Override
     public String name() {
@@ -41,13 +42,14 @@ public record LargeArcs(long arcBytes, int scale, int periodSeconds) implements 
 
     @Override
     public List<Figure> measure(long seed, int runs) {
+        long periodSeconds = 86_400L * RATE_SCALE / scale;
         Map<String, String> settings = Map.of(
                 "max.journal.bytes",
                 "0",
                 "compare.seconds",
                 "" + periodSeconds,
                 "annulus.repair/bytes.per.second",
-                "" + Math.max(64 << 10, REPAIR_BYTES_PER_SECOND / scale));
+                "" + REPAIR_BYTES_PER_SECOND / RATE_SCALE);
         ScaleWorld store =
                 new ScaleWorld(seed, 3, StoreKind.LSM, ScaleWorld.configured(KeyspaceMode.LAST_WRITE_WINS, settings));
         int arcBits = store.annulus(0).ring().ring().orElseThrow().arcBits();
@@ -62,17 +64,17 @@ public record LargeArcs(long arcBytes, int scale, int periodSeconds) implements 
         while (store.seconds(start) < periodSeconds) {
             store.keyspace(0)
                     .put(ScaleWorld.key(random.nextLong(keys)), ScaleWorld.value(random.nextLong(), VALUE_BYTES));
-            store.world.runFor(Duration.ofSeconds(scale).dividedBy(WRITES_PER_SECOND));
+            store.world.runFor(Duration.ofSeconds(RATE_SCALE).dividedBy(WRITES_PER_SECOND));
         }
         long repaired = missing.stream().filter(key -> store.holds(2, key)).count();
         return List.of(new Figure(
                 String.format(
                         Locale.ROOT,
-                        "Simulated: arcs that stand for %.1f GB under %,d writes a second, one record missing in each; data and rates divided by %,d; a period of %,d s",
+                        "Simulated: arcs that stand for %.1f GB under %,d writes a second, one record missing in each; data divided by %,d, rates by 256 and the period by %d",
                         arcBytes / 1e9,
                         WRITES_PER_SECOND,
                         scale,
-                        periodSeconds),
+                        scale / RATE_SCALE),
                 "all repaired within one period",
                 String.format(
                         Locale.ROOT,

@@ -90,7 +90,7 @@ abstract class ForwardingTable implements Table, MerkleLeaves {
     }
 
     @Override
-    public void invalidateLeaves() {
-        ((MerkleLeaves) real).invalidateLeaves();
+    public void invalidateLeaves(TokenPrefix prefix) {
+        ((MerkleLeaves) real).invalidateLeaves(prefix);
     }
 }

@@ -91,7 +91,7 @@ class StoredHashesTest {
     @Test
     void staleLeavesAreRebuiltFromTheRecords() {
         ScaleWorld store = filled();
-        store.node(0).run(() -> ((MerkleLeaves) table(store, 0)).invalidateLeaves());
+        store.node(0).run(() -> ((MerkleLeaves) table(store, 0)).invalidateLeaves(new TokenPrefix(0, 0)));
 
         assertEquals(0, round(store).differing());
         long read = store.repairReads(0);

@@ -1,0 +1,15 @@
+package io.annulus.benchmarks.scale;
+
+import java.util.Locale;
+
+/** Prints a row of the table of {@code benchmarks/scale}. */
+final class ScaleRow {
+    private ScaleRow() {}
+
+    /** Returns {@code isMet}. */
+    static boolean print(String what, String goal, boolean isMet, String resultFormat, Object... values) {
+        System.out.println("| Real: " + what + " | " + goal + " | " + String.format(Locale.ROOT, resultFormat, values)
+                + (isMet ? " |" : " **missed** |"));
+        return isMet;
+    }
+}
