@@ -75,6 +75,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }}: anti-entropy is failing or behind", mend: "Run kv:repair --status on the node to see the cause.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusPurgeBehind
+        expr: annulus_problem{kind="purge"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }}: tombstones are not being purged", mend: "Run kv:tombstones on the node to see the cause.", runbook: docs/runbooks/unhealthy.md}
       - alert: AnnulusOverloaded
         expr: rate(annulus_operations_refused_total[5m]) > 1
         for: 5m

@@ -5,6 +5,8 @@ import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -51,19 +53,27 @@ public final class WarmUp {
             throws InterruptedException {
         int inFlight = dataset.valueBytes() > LARGE_VALUE_BYTES ? 8 : 64;
         Semaphore permits = new Semaphore(inFlight);
-        SplittableRandom random = new SplittableRandom(7);
         Queue<Long> failed = new ConcurrentLinkedQueue<>();
-        for (long number : numbers) {
-            acquire(permits, 1);
-            store.put(dataset.key(number), dataset.newValue(number, random), (value, failure) -> {
-                if (failure != null) {
-                    lastFailure.set(failure);
-                    failed.add(number);
-                }
-                permits.release();
-            });
+        // Ignite syncs its own copy on the calling thread, so one thread would wait for the disk once per key.
+        ExecutorService callers = Executors.newFixedThreadPool(inFlight);
+        try {
+            for (long number : numbers) {
+                acquire(permits, 1);
+                callers.execute(() -> store.put(
+                        dataset.key(number),
+                        dataset.newValue(number, new SplittableRandom(number)),
+                        (value, failure) -> {
+                            if (failure != null) {
+                                lastFailure.set(failure);
+                                failed.add(number);
+                            }
+                            permits.release();
+                        }));
+            }
+            acquire(permits, inFlight);
+        } finally {
+            callers.shutdownNow();
         }
-        acquire(permits, inFlight);
         return List.copyOf(failed);
     }
 

@@ -15,7 +15,7 @@
  * {@link io.annulus.api.version.Versioning#digest}.
  *
  * <p><b>Hashes.</b> Where the digests differ, the request comes again with a hash of each record, and the owner sends the others alone. The
- * same hashes, summed over equal parts of the tokens of an arc, are the hash trees of {@code ArcSums}.
+ * same hashes, summed over equal parts of the tokens of an arc, are the Merkle trees of {@code HashTrees}.
  *
  * <p><b>What a scan misses.</b> An owner answers only once its ring knows of the movement. A record whose append is under way then is
  * not visible yet, and may be missed. It does no harm: the append of a coordinator that knows the movement goes to the new owners too,
