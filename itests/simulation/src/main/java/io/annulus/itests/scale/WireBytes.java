@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** Adds up what messages would take on a network: their fields as the SBE schema lays them out, and the headers of each. */
 final class WireBytes {
@@ -29,6 +30,17 @@ final class WireBytes {
                 .filter(verb -> verbs.test(verb.getKey()))
                 .mapToLong(Map.Entry::getValue)
                 .sum();
+    }
+
+    /** The three of some verbs that took the most bytes, with their shares. */
+    String largest(Predicate<Verb> verbs) {
+        long all = of(verbs);
+        return bytes.entrySet().stream()
+                .filter(verb -> verbs.test(verb.getKey()))
+                .sorted(Map.Entry.<Verb, Long>comparingByValue().reversed())
+                .limit(3)
+                .map(verb -> verb.getKey() + " " + 100 * verb.getValue() / all + " %")
+                .collect(Collectors.joining(", "));
     }
 
     @Override
