@@ -39,7 +39,7 @@ abstract class ForwardingTable implements Table, MerkleLeaves {
             @Override
             public Table openTable(TableSpec spec) {
                 Table table = super.openTable(spec);
-                return spec.name().startsWith("_") == own ? wrap.apply(table) : table;
+                return (own ? spec.name().equals("_hints") : !spec.name().startsWith("_")) ? wrap.apply(table) : table;
             }
         };
     }

@@ -17,6 +17,9 @@ import static io.annulus.itests.mutants.Profile.SLOW;
 import static io.annulus.itests.mutants.Profile.STAND_INS;
 import static io.annulus.itests.mutants.Profile.WRONG_CLOCKS;
 
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.message.Message;
+import io.annulus.api.message.Verb;
 import io.annulus.testkit.wiring.Seams;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,11 +88,16 @@ final class PlantedBugs {
 
     private static List<PlantedBug> ofClusters() {
         return List.of(
-                bug("stale ring accepted", "siblings", ROUGH, 5, ClusterBugs::staleRing),
+                bug("stale ring accepted", "siblings", ROUGH, 5, withoutJournal(ClusterBugs::staleRing)),
                 bug("never up again", "liveness", CUT_OFF, 5, ClusterBugs::neverUpAgain),
-                bug("hint dropped", "convergence", STAND_INS, 5, HintBugs::dropped),
-                bug("hint removed before delivery", "convergence", STAND_INS, 120, HintBugs::removedBeforeDelivery),
-                bug("hint for another owner", "convergence", STAND_INS, 20, HintBugs::wrongOwner));
+                bug("hint dropped", "convergence", STAND_INS, 5, withoutJournal(HintBugs::dropped)),
+                bug(
+                        "hint removed before delivery",
+                        "convergence",
+                        STAND_INS,
+                        120,
+                        withoutJournal(HintBugs::removedBeforeDelivery)),
+                bug("hint for another owner", "convergence", STAND_INS, 20, withoutJournal(HintBugs::wrongOwner)));
     }
 
     private static List<PlantedBug> ofAnswers() {
@@ -131,5 +139,15 @@ final class PlantedBugs {
 
     private static PlantedBug bug(String name, String judge, Profile profile, int budget, Supplier<Seams> seams) {
         return new PlantedBug(name, judge, profile, budget, seams, () -> Seams.NONE);
+    }
+
+    /** The journal repairs the writes that these bugs lose, so no checker would see them. */
+    private static Supplier<Seams> withoutJournal(Supplier<Seams> bug) {
+        return () -> bug.get().under(Wrapped.messenger((node, real) -> new ForwardingMessenger(real) {
+            @Override
+            public boolean send(Endpoint to, Message message) {
+                return message.verb() == Verb.JOURNAL_OFFER || super.send(to, message);
+            }
+        }));
     }
 }
