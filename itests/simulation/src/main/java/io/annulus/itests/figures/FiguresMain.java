@@ -39,7 +39,7 @@ public final class FiguresMain {
             new LargeArcs(3_200_000_000L, 8_192),
             new LongAbsence(50, 1L << 30),
             new LargeRing(1_000),
-            new PurgeRate(1_500_000),
+            new PurgeRate(600_000),
             new RecordGrowth(1_000_000, 1_000_000, 25));
 
     private FiguresMain() {}

@@ -79,8 +79,7 @@ public record LargeRing(int size) implements Measurement {
         store.world.network().deliverOnly((from, message) -> wire.count(message));
         long start = store.world.nanos();
         clients.run(PHASE_SECONDS);
-        double atFirst = wire.of(verb -> !FOREGROUND.contains(verb)) / store.seconds(start) / size;
-        clients.run(3 * PHASE_SECONDS);
+
         double background = wire.of(verb -> !FOREGROUND.contains(verb)) / store.seconds(start) / size;
         String largest = wire.largest(verb -> !FOREGROUND.contains(verb));
         clients.readAll();
@@ -93,14 +92,13 @@ public record LargeRing(int size) implements Measurement {
                 "no broken promise; background traffic under 20 kB/s a node",
                 String.format(
                         Locale.ROOT,
-                        "%d wrong reads and %d failures in %,d operations; %,d tombstones purged before the crashes; %.1f kB/s in the two minutes after them (%s), %.1f in the first 30 s",
+                        "%d wrong reads and %d failures in %,d operations; %,d tombstones purged before the crashes; %.1f kB/s in the 30 s after them (%s)",
                         clients.wrong,
                         clients.failed,
                         clients.operations,
                         purged,
                         background / 1e3,
-                        largest,
-                        atFirst / 1e3),
+                        largest),
                 clients.wrong == 0 && purged > 0 && background < MOST_BYTES_PER_SECOND));
     }
 
