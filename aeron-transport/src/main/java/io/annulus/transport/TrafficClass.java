@@ -48,7 +48,7 @@ public enum TrafficClass {
         return Math.min(configured, mostTermBytes);
     }
 
-    /** How much of a stream from a near node may be under way: all classes come by one socket, and what has come by it waits in line. */
+    /** The flow-control window for a nearby node. It is small because all classes share one socket, where datagrams queue. */
     public int windowBytes(int termBytes) {
         return Math.min(termBytes / 2, windowBytes);
     }

@@ -58,13 +58,10 @@ final class SimulatedTable implements Table, MerkleLeaves {
             return;
         }
         Slot slot = new Slot(token, key);
-        Completion<Durability> told = Completion.of(
-                durability -> {
-                    List.copyOf(listeners).forEach(listener -> listener.accept(token));
-                    completion.onResult(durability);
-                },
-                completion::onFailure);
-        storage.append(target -> target.join(name(), slot, record, spec.join()), Durability.SYNCED, told);
+        storage.append(
+                target -> target.join(name(), slot, record, spec.join()),
+                Durability.SYNCED,
+                notifying(token, completion));
     }
 
     @Override
@@ -142,15 +139,16 @@ final class SimulatedTable implements Table, MerkleLeaves {
     @Override
     public void remove(Token token, byte[] key, Completion<Durability> completion) {
         Slot slot = new Slot(token, key);
-        storage.append(
-                target -> target.remove(name(), slot),
-                Durability.SYNCED,
-                Completion.of(
-                        durability -> {
-                            List.copyOf(listeners).forEach(listener -> listener.accept(token));
-                            completion.onResult(durability);
-                        },
-                        completion::onFailure));
+        storage.append(target -> target.remove(name(), slot), Durability.SYNCED, notifying(token, completion));
+    }
+
+    private Completion<Durability> notifying(Token token, Completion<Durability> completion) {
+        return Completion.of(
+                durability -> {
+                    List.copyOf(listeners).forEach(listener -> listener.accept(token));
+                    completion.onResult(durability);
+                },
+                completion::onFailure);
     }
 
     @Override

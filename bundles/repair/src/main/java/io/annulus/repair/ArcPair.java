@@ -3,6 +3,7 @@ package io.annulus.repair;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -38,6 +39,6 @@ record ArcPair(String keyspace, int arcBits, int arc, RingMember other) {
 
     /** Where an arc begins. */
     static Token firstToken(int arcBits, int arc) {
-        return new Token(arcBits == 0 ? 0 : (long) arc << (Long.SIZE - arcBits), 0);
+        return new TokenPrefix(arcBits, arc).first();
     }
 }

@@ -151,8 +151,6 @@ final class Healer {
                     copier,
                     new RangeTask(keyspace, 0, damaged, false, environment),
                     healedRange -> {
-                        // What is hidden now was in the sums, and nothing was written there.
-
                         oneHealed();
                     },
                     this::lookSoon));

@@ -61,20 +61,11 @@ public record Placement(Replicas replicas) {
     }
 
     public boolean isReader(NodeId node) {
-        return contains(readers(), node);
-    }
-
-    private static boolean contains(List<RingMember> members, NodeId node) {
-        for (int i = 0; i < members.size(); i++) {
-            if (members.get(i).node().equals(node)) {
-                return true;
-            }
-        }
-        return false;
+        return replicas.read().isOwner(node);
     }
 
     boolean isWriter(NodeId node) {
-        return contains(writers(), node);
+        return replicas.takesWrites(node);
     }
 
     /** The owners that take writes, of each set, each once. */

@@ -67,7 +67,6 @@ public final class HintIntake {
         waiting.clear();
     }
 
-    /** Whoever is granted something gets it whole, so that no hint is too large; the next one waits the longer. */
     /** Counts bytes that have arrived without an offer, and returns the nanoseconds until there is room again. */
     public long charge(int bytes) {
         grant();
@@ -80,6 +79,7 @@ public final class HintIntake {
         return offeredNanos.isPresent() && time.nanos() - offeredNanos.getAsLong() < RECEIVING_NANOS;
     }
 
+    /** Whoever is granted something gets it whole, so that no hint is too large; the next one waits the longer. */
     private void grant() {
         next.cancel();
         long now = time.nanos();
