@@ -193,7 +193,7 @@
     </group>
     <data name="keyspace" id="8" type="Text"/>
     <data name="key" id="9" type="Blob"/>
-    <data name="context" id="10" type="Blob"/>
+    <data name="context" id="10" type="Blob" description="From feature level 2 on, the single byte 2 says that the value is the delta of a CRDT"/>
     <data name="value" id="11" type="Blob"/>
   </sbe:message>
 
@@ -482,10 +482,12 @@
 
   <sbe:message name="HintCheckRequest" id="51" description="A node is asked whether it stores hints; from feature level 2 on">
     <field name="requestId" id="1" type="int64"/>
+    <field name="horizonMillis" id="2" type="int64"/>
   </sbe:message>
 
   <sbe:message name="HintCheckReply" id="52" description="The node answers">
     <field name="requestId" id="1" type="int64"/>
+    <field name="horizonMillis" id="3" type="int64"/>
     <field name="mayHoldHints" id="2" type="Flag"/>
   </sbe:message>
 </sbe:messageSchema>

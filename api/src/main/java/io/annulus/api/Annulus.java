@@ -138,6 +138,23 @@ public interface Annulus {
     /** What this node keeps for others that did not take it, by owner. */
     Map<NodeId, HintStatus> hints();
 
+    /**
+     * The hints that this node holds back because tombstones were purged while they waited. Each of their values was either deleted or never
+     * delivered, and only the application can know which.
+     */
+    default HintStatus heldHints() {
+        return HintStatus.NONE;
+    }
+
+    /**
+     * Ends the wait of the {@linkplain #heldHints held hints} in the background.
+     *
+     * @param replay true delivers them, which restores deleted values too; false drops them, which loses undelivered ones
+     */
+    default void releaseHeldHints(boolean replay) {
+        throw new UnsupportedOperationException("This implementation of Annulus holds back no hints.");
+    }
+
     /** What has become of the deletes for whose keys this node is the first owner. */
     TombstoneStatus tombstones();
 

@@ -3,7 +3,6 @@ package io.annulus.simulator;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StoreIdentity;
-import io.annulus.api.version.RecordJoin;
 import io.annulus.spi.identity.Lineage;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -17,6 +16,7 @@ import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BinaryOperator;
 
 /**
  * What a node keeps across its lives: exactly that which was synced. Of the operations that waited for a sync when the
@@ -266,8 +266,8 @@ public final class SimulatedDisk implements SimulatedStore {
         blobs.put(name, value);
     }
 
-    void join(String table, Slot slot, byte[] record, RecordJoin join) {
-        records(table).merge(slot, record, join::join);
+    void join(String table, Slot slot, byte[] record, BinaryOperator<byte[]> join) {
+        records(table).merge(slot, record, join);
     }
 
     void remove(String table, Slot slot) {

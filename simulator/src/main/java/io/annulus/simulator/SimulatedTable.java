@@ -14,6 +14,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.simulator.SimulatedDisk.Slot;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.Replacing;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -23,7 +24,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A table of a {@link SimulatedStorage}. Records are kept as they were handed over. */
-final class SimulatedTable implements Table, MerkleLeaves {
+final class SimulatedTable implements Table, MerkleLeaves, Replacing {
 
     private static final int MAX_SCAN = 1024;
     private static final byte[] BEFORE_ALL = new byte[0];
@@ -59,7 +60,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
         }
         Slot slot = new Slot(token, key);
         storage.append(
-                target -> target.join(name(), slot, record, spec.join()),
+                target -> target.join(name(), slot, record, spec.join()::join),
                 Durability.SYNCED,
                 notifying(token, completion));
     }
@@ -140,6 +141,15 @@ final class SimulatedTable implements Table, MerkleLeaves {
     public void remove(Token token, byte[] key, Completion<Durability> completion) {
         Slot slot = new Slot(token, key);
         storage.append(target -> target.remove(name(), slot), Durability.SYNCED, notifying(token, completion));
+    }
+
+    @Override
+    public void replace(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+        Slot slot = new Slot(token, key);
+        storage.append(
+                target -> target.join(name(), slot, record, (older, newer) -> newer),
+                Durability.SYNCED,
+                notifying(token, completion));
     }
 
     private Completion<Durability> notifying(Token token, Completion<Durability> completion) {

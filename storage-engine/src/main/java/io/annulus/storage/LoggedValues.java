@@ -53,6 +53,7 @@ final class LoggedValues {
     StoredEntry entry(Frame frame) {
         return switch (frame.kind()) {
             case REMOVAL -> StoredEntry.removal(frame.key());
+            case REPLACEMENT -> new StoredEntry(frame.key(), EntryKind.REPLACEMENT, frame.record());
             case VALUE -> new StoredEntry(frame.key(), EntryKind.RECORD, value).storedAt(pointer(frame));
             default -> new StoredEntry(frame.key(), EntryKind.RECORD, frame.record());
         };

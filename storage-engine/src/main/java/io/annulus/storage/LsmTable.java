@@ -15,6 +15,7 @@ import io.annulus.api.version.RecordJoin;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.Replacing;
 import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryCursor;
@@ -42,7 +43,7 @@ import java.util.function.Function;
  * One table. Its view is replaced by the log thread (a memtable is frozen) and by the store thread (runs are written out or
  * merged), and read by any thread.
  */
-final class LsmTable implements Table, MemoryReads, MerkleLeaves {
+final class LsmTable implements Table, MemoryReads, MerkleLeaves, Replacing {
 
     private static final int MAX_SCAN = 1024;
 
@@ -97,6 +98,15 @@ final class LsmTable implements Table, MemoryReads, MerkleLeaves {
 
     @Override
     public void append(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+        write(token, key, EntryKind.RECORD, record, completion);
+    }
+
+    @Override
+    public void replace(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+        write(token, key, EntryKind.REPLACEMENT, record, completion);
+    }
+
+    private void write(Token token, byte[] key, EntryKind kind, byte[] record, Completion<Durability> completion) {
         EntryKey place = checkedPlace(token, key);
         try {
             spec.join().verify(record);
@@ -106,8 +116,7 @@ final class LsmTable implements Table, MemoryReads, MerkleLeaves {
                     e));
             return;
         }
-        pipeline.submit(new PendingWrite(
-                this, new StoredEntry(place, EntryKind.RECORD, record), options.durability(), completion));
+        pipeline.submit(new PendingWrite(this, new StoredEntry(place, kind, record), options.durability(), completion));
     }
 
     @Override

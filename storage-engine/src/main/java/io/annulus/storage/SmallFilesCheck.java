@@ -115,7 +115,7 @@ final class SmallFilesCheck {
 
     private static void checkRecord(Frame frame, Map<Integer, RecordJoin> joins) {
         RecordJoin join = joins.get(frame.table());
-        if (frame.kind() != FrameKind.RECORD || join == null) {
+        if (frame.kind() != FrameKind.RECORD && frame.kind() != FrameKind.REPLACEMENT || join == null) {
             return;
         }
         try {

@@ -177,6 +177,8 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
     @Override
     public Map<String, Long> reportedFigures() {
         return Map.of(
+                "transport.sent.bytes",
+                peers().stream().mapToLong(PeerTraffic::sentBytes).sum(),
                 "transport.waiting.bytes",
                 peers().stream().mapToLong(PeerTraffic::waitingBytes).sum(),
                 "transport.window.bytes",

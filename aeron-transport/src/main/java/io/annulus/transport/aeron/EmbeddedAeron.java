@@ -297,8 +297,13 @@ final class EmbeddedAeron implements AutoCloseable {
     }
 
     /** The channel by which a peer is reached. */
-    String channelTo(Endpoint peer, TrafficClass traffic) {
-        return "aeron:udp?endpoint=" + peer + "|term-length=" + traffic.termBytes(lengths.termBytes()) + channelSuffix;
+    String channelTo(Endpoint peer, int termBytes) {
+        return "aeron:udp?endpoint=" + peer + "|term-length=" + termBytes + channelSuffix;
+    }
+
+    /** The length of a class's terms for a nearby peer. */
+    int termBytes(TrafficClass traffic) {
+        return traffic.termBytes(lengths.termBytes());
     }
 
     /** The longest message that Aeron takes at a time. */

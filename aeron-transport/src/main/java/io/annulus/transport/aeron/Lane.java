@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.agrona.DirectBuffer;
 import org.agrona.collections.Int2ObjectHashMap;
@@ -42,6 +43,7 @@ final class Lane {
     /** Who is at the other end of each stream. */
     private final Int2ObjectHashMap<Source> sources = new Int2ObjectHashMap<>();
 
+    private final Predicate<Endpoint> isFar = this::isFar;
     private byte[] incoming = new byte[SCRATCH_BYTES];
     private long taken;
     private long refused;
@@ -87,7 +89,20 @@ final class Lane {
     }
 
     int send(long nowNanos) {
-        return peers.poll(nowNanos);
+        return peers.poll(nowNanos, isFar);
+    }
+
+    /** Only the receiver of a stream measures its round trip, so this goes by the stream on which the peer's requests arrive. */
+    private boolean isFar(Endpoint peer) {
+        for (Source source : sources.values()) {
+            if (source.sender.filter(sender -> sender.endpoint().equals(peer)).isPresent()
+                    && means.aeron()
+                            .roundTrips()
+                            .isTooFarFor(source.address, means.aeron().termBytes(traffic))) {
+                return true;
+            }
+        }
+        return false;
     }
 
     /** Lets go of what nobody has used or completed for long. */

@@ -13,6 +13,7 @@ import io.annulus.transport.frame.FrameWriter;
 import io.annulus.transport.frame.Outgoing;
 import io.annulus.transport.frame.OutgoingQueue;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import org.agrona.DirectBuffer;
 import org.agrona.concurrent.UnsafeBuffer;
 
@@ -41,6 +42,9 @@ final class Peer {
     /** How often a full queue is searched for what has expired. */
     private static final long SEARCH_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
 
+    /** The terms of a bulk stream to a distant peer. Half of one is in flight, which is 30 MB/s at a round trip of 70 ms. */
+    private static final int WIDE_TERM_BYTES = 4 << 20;
+
     /** What all peers of a messenger share. */
     record Shared(EmbeddedAeron aeron, FrameWriter writer, TimeSource time, TransportStats stats, FaultLog faults) {}
 
@@ -61,6 +65,11 @@ final class Peer {
 
     /** Whether {@link Peers} will poll this peer. */
     boolean isScheduled;
+
+    private int termBytes;
+
+    /** Whether wider terms were tried. If a stream cannot be opened with them, it stays with the configured ones. */
+    private boolean wasWidened;
 
     private ExclusivePublication publication;
     private long registrationId = NONE;
@@ -86,6 +95,7 @@ final class Peer {
         this.traffic = traffic;
         this.shared = shared;
         this.largestOffer = shared.aeron.largestOffer(traffic);
+        this.termBytes = shared.aeron.termBytes(traffic);
         this.searchedNanos = nowNanos;
         this.queue = queue;
         this.usedNanos = nowNanos;
@@ -153,9 +163,10 @@ final class Peer {
     /**
      * Opens the publication when it is not, sends what waits, drops what has waited for too long.
      *
+     * @param isFar whether a peer is so distant that the configured terms limit its bulk stream
      * @return the number of bytes sent
      */
-    long poll(long nowNanos) {
+    long poll(long nowNanos, Predicate<Endpoint> isFar) {
         if (!hasWork()) {
             return 0;
         }
@@ -172,6 +183,10 @@ final class Peer {
         dropped(queue.expireFirst(nowNanos), "the peer accepted no messages for too long");
         long bytes = 0;
         for (int i = 0; i < BATCH && publication != null && bytes < TURN_BYTES && !queue.isEmpty(); i++) {
+            if (wantsWiderTerms() && isFar.test(endpoint)) {
+                widen();
+                break;
+            }
             int pushed = push(queue.next(), nowNanos);
             if (pushed == 0) {
                 break;
@@ -179,6 +194,23 @@ final class Peer {
             bytes += pushed;
         }
         return bytes;
+    }
+
+    /** Whether more than a window waits, and the stream can be replaced without cutting a frame. */
+    private boolean wantsWiderTerms() {
+        return traffic == TrafficClass.BULK
+                && !wasWidened
+                && termBytes < WIDE_TERM_BYTES
+                && publication != null
+                && queue.bytes() > termBytes / 2
+                && queue.next().sent() == 0;
+    }
+
+    /** Opens a new stream with longer terms. Aeron still delivers what the old one has taken. */
+    private void widen() {
+        wasWidened = true;
+        termBytes = WIDE_TERM_BYTES;
+        closePublication();
     }
 
     private void connect(long nowNanos) {
@@ -189,7 +221,7 @@ final class Peer {
                 shared.aeron.keepFolders();
                 registrationId = shared.aeron
                         .client()
-                        .asyncAddExclusivePublication(shared.aeron.channelTo(endpoint, traffic), traffic.streamId());
+                        .asyncAddExclusivePublication(shared.aeron.channelTo(endpoint, termBytes), traffic.streamId());
             }
             return;
         }
@@ -199,6 +231,7 @@ final class Peer {
                 registrationId = NONE;
             }
         } catch (RegistrationException e) {
+            termBytes = shared.aeron.termBytes(traffic);
             registrationId = NONE;
             retryNanos = nowNanos + RETRY_NANOS;
             dropped(queue.clear(), e.getMessage());
@@ -213,6 +246,7 @@ final class Peer {
     }
 
     private void giveUpStream() {
+        termBytes = shared.aeron.termBytes(traffic);
         isStuck = false;
         if (registrationId != NONE) {
             shared.aeron.client().asyncRemovePublication(registrationId);

@@ -14,6 +14,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 
 /** The peers that messages of one class were sent to lately. Loop only. */
 final class Peers {
@@ -66,14 +67,14 @@ final class Peers {
     }
 
     /** Sends queued messages, and visits only peers with work. Returns the number of peers that sent something. */
-    int poll(long nowNanos) {
+    int poll(long nowNanos, Predicate<Endpoint> isFar) {
         long bytesLeft = traffic == TrafficClass.BULK ? BULK_TURN_BYTES : Long.MAX_VALUE;
         int work = 0;
         for (int i = scheduled.size(); i > 0 && bytesLeft > 0; i--) {
             // Rotated first, so that a peer whose poll throws stays scheduled and does not block the others.
             Peer peer = scheduled.remove();
             scheduled.add(peer);
-            long bytes = peer.poll(nowNanos);
+            long bytes = peer.poll(nowNanos, isFar);
             bytesLeft -= bytes;
             work += bytes > 0 ? 1 : 0;
             if (!peer.hasWork()) {

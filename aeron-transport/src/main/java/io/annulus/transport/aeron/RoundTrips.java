@@ -20,6 +20,9 @@ final class RoundTrips {
     /** By address, as Aeron names the source of a stream. */
     private final Map<String, Long> micros = new HashMap<>();
 
+    /** The same for the shortest round trip of a bulk stream. */
+    private final Map<String, Long> bulkMicros = new HashMap<>();
+
     private final Runnable onGap;
 
     /** @param onGap called in each duty cycle in which a stream lacks a datagram, so that Aeron's NAK timers run on time */
@@ -32,8 +35,14 @@ final class RoundTrips {
         return micros.getOrDefault(source, -1L);
     }
 
+    /** Whether bulk streams to the source's node need a wider window than terms of this length allow. */
+    boolean isTooFarFor(String source, int termBytes) {
+        return bulkMicros.getOrDefault(source, 0L) * BYTES_PER_MICRO > termBytes;
+    }
+
     void forget(String source) {
         micros.remove(source);
+        bulkMicros.remove(source);
     }
 
     /**
@@ -50,7 +59,7 @@ final class RoundTrips {
         int most = traffic == TrafficClass.CONTROL
                 ? least
                 : Math.max(least, Math.min(termBytes / 2, socketBufferBytes / 4));
-        return new Window(least, most, traffic == TrafficClass.CONTROL);
+        return new Window(least, most, traffic);
     }
 
     /** A window that follows the shortest round trip of its stream. Longer ones come from queues, which a wider window would lengthen. */
@@ -58,15 +67,17 @@ final class RoundTrips {
         private final int leastBytes;
         private final int mostBytes;
         private final boolean isReported;
+        private final boolean isBulk;
         private long shortestMicros = Long.MAX_VALUE;
         private int bytes;
         private long askedNanos;
         private boolean hasAsked;
 
-        Window(int leastBytes, int mostBytes, boolean isReported) {
+        Window(int leastBytes, int mostBytes, TrafficClass traffic) {
             this.leastBytes = leastBytes;
             this.mostBytes = mostBytes;
-            this.isReported = isReported;
+            this.isReported = traffic == TrafficClass.CONTROL;
+            this.isBulk = traffic == TrafficClass.BULK;
             this.bytes = leastBytes;
         }
 
@@ -90,6 +101,9 @@ final class RoundTrips {
                 micros.put(Configuration.sourceIdentity(source), measured);
             }
             shortestMicros = Math.min(shortestMicros, measured);
+            if (isBulk) {
+                bulkMicros.put(Configuration.sourceIdentity(source), shortestMicros);
+            }
             bytes = (int) Math.max(leastBytes, Math.min(mostBytes, shortestMicros * BYTES_PER_MICRO));
         }
 

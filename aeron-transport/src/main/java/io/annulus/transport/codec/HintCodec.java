@@ -92,7 +92,9 @@ final class HintCodec {
 
         @Override
         int encode(HintCheckRequest message, MutableDirectBuffer buffer, int offset) {
-            encoder.wrapAndApplyHeader(buffer, offset, header).requestId(message.requestId());
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(message.requestId())
+                    .horizonMillis(message.horizonMillis());
             return HEADER + encoder.encodedLength();
         }
 
@@ -100,7 +102,7 @@ final class HintCodec {
         HintCheckRequest decode(Payload payload) throws MalformedMessageException {
             decoder.wrap(payload.view(), HEADER, HintCheckRequestDecoder.BLOCK_LENGTH, VERSION);
             payload.end(decoder.limit());
-            return new HintCheckRequest(decoder.requestId());
+            return new HintCheckRequest(decoder.requestId(), decoder.horizonMillis());
         }
     }
 
@@ -121,6 +123,7 @@ final class HintCodec {
         int encode(HintCheckReply message, MutableDirectBuffer buffer, int offset) {
             encoder.wrapAndApplyHeader(buffer, offset, header)
                     .requestId(message.requestId())
+                    .horizonMillis(message.horizonMillis())
                     .mayHoldHints(Texts.flag(message.mayHoldHints()));
             return HEADER + encoder.encodedLength();
         }
@@ -129,7 +132,8 @@ final class HintCodec {
         HintCheckReply decode(Payload payload) throws MalformedMessageException {
             decoder.wrap(payload.view(), HEADER, HintCheckReplyDecoder.BLOCK_LENGTH, VERSION);
             payload.end(decoder.limit());
-            return new HintCheckReply(decoder.requestId(), payload.isSet(decoder.mayHoldHints()));
+            return new HintCheckReply(
+                    decoder.requestId(), payload.isSet(decoder.mayHoldHints()), decoder.horizonMillis());
         }
     }
 }

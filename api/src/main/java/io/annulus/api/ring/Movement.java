@@ -5,7 +5,7 @@ import java.util.Objects;
 /**
  * A change of who owns what, under way.
  *
- * @param id epoch of the ring with which it began
+ * @param id the id of its job: the epoch of the ring with which that first began
  * @param phase how far it is
  * @param paused whether nobody copies for the time being
  * @param bytesPerSecond how much each node may take in a second at most

@@ -45,6 +45,11 @@ public interface Ring {
     /** The change under way. */
     Optional<Movement> movement();
 
+    /** The epoch since which writes reach the present target of the movement, or 0 if there is none. Later than its id if it was extended or interrupted. */
+    default long movementEpoch() {
+        return movement().map(Movement::id).orElse(0L);
+    }
+
     /**
      * What a node must copy of a keyspace before the change under way can go on, in order of token; empty when that is nothing.
      *

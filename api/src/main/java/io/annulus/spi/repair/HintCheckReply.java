@@ -8,8 +8,9 @@ import io.annulus.api.message.Verb;
  *
  * @param requestId number of the request
  * @param mayHoldHints false only if the node certainly stores none
+ * @param horizonMillis the node's purge horizon
  */
-public record HintCheckReply(long requestId, boolean mayHoldHints) implements ExtensionMessage {
+public record HintCheckReply(long requestId, boolean mayHoldHints, long horizonMillis) implements ExtensionMessage {
     @Override
     public Verb verb() {
         return Verb.HINT_CHECK_REPLY;

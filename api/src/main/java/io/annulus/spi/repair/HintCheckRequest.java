@@ -7,8 +7,10 @@ import io.annulus.api.message.Verb;
  * Asks a node whether it stores any hints, before tombstones are purged. Sent from feature level 2 on.
  *
  * @param requestId number that the reply repeats
+ * @param horizonMillis the sender's purge horizon, which the receiver stores before it replies: tombstones up to this wall time may be purged
+ *     without waiting for hints; 0 for none
  */
-public record HintCheckRequest(long requestId) implements ExtensionMessage {
+public record HintCheckRequest(long requestId, long horizonMillis) implements ExtensionMessage {
     @Override
     public Verb verb() {
         return Verb.HINT_CHECK_REQUEST;

@@ -27,14 +27,13 @@ final class LoopbackNodes implements AutoCloseable {
 
     private static final String HOST = "127.0.0.1";
     private static final int FOUNDERS = 3;
-    private static final KeyspaceSettings KEYSPACE =
-            KeyspaceSettings.of("bench", KeyspaceMode.LAST_WRITE_WINS, FOUNDERS);
 
     private final Path directory = Files.createTempDirectory("annulus-scale");
     private final List<Integer> boundPorts = new ArrayList<>();
     private final List<Integer> advertisedPorts = new ArrayList<>();
     private final List<String> settings = new ArrayList<>();
     private final List<AnnulusNode> nodes = new ArrayList<>();
+    private KeyspaceSettings keyspace = KeyspaceSettings.of("bench", KeyspaceMode.LAST_WRITE_WINS, FOUNDERS);
 
     /** Maps the port that a node binds to the port at which other nodes reach it. */
     interface Ports {
@@ -72,12 +71,17 @@ final class LoopbackNodes implements AutoCloseable {
         settings.addAll(more);
     }
 
+    /** Makes the keyspace causal. Call it before the first node starts. */
+    void useCausalKeyspace() {
+        keyspace = KeyspaceSettings.of(keyspace.name(), KeyspaceMode.CAUSAL, FOUNDERS);
+    }
+
     AnnulusNode node(int number) {
         return nodes.get(number);
     }
 
     Keyspace keyspace(int number) {
-        return nodes.get(number).keyspace(KEYSPACE.name());
+        return nodes.get(number).keyspace(keyspace.name());
     }
 
     /** Stops a node if it runs, and starts it again. */
@@ -100,7 +104,7 @@ final class LoopbackNodes implements AutoCloseable {
                         .map(port -> HOST + ":" + port)
                         .toArray(String[]::new))
                 .withClusterKey(directory.resolve("cluster.key"))
-                .withKeyspaces(KEYSPACE);
+                .withKeyspaces(keyspace);
         for (String setting : settings) {
             String[] pair = setting.split("=", 2);
             if (pair.length < 2) {
@@ -128,13 +132,13 @@ final class LoopbackNodes implements AutoCloseable {
 
     /** Writes incompressible values to all three replicas through the first node. Throws if a write fails. */
     void fill(long count, int valueBytes, int inFlight) {
-        Keyspace keyspace = nodes.get(0).keyspace(KEYSPACE.name());
+        Keyspace first = keyspace(0);
         Random random = new Random(1);
         Deque<CompletableFuture<?>> writes = new ArrayDeque<>();
         for (long i = 0; i < count; i++) {
             byte[] value = new byte[valueBytes];
             random.nextBytes(value);
-            writes.add(keyspace.put(key(i), value, WriteOptions.acks(FOUNDERS)).toCompletableFuture());
+            writes.add(first.put(key(i), value, WriteOptions.acks(FOUNDERS)).toCompletableFuture());
             if (writes.size() == inFlight) {
                 writes.remove().join();
             }

@@ -14,6 +14,12 @@ final class Copier {
     private static final int LEAST_PAGE_BYTES = 1024;
     private static final int SMALL_PAGE_BYTES = 64 << 10;
     private static final int RESTS = 9;
+
+    /** The round trip up to which {@code parallel.ranges} holds as it is. */
+    private static final long NEAR_NANOS = 5_000_000;
+
+    private static final int MOST_PARALLEL_RANGES = 64;
+
     private static final long LONGEST_REST_NANOS = 1_000_000_000;
 
     /** Between arcs that are in step: there are hundreds of them, and they cost others little. */
@@ -25,6 +31,7 @@ final class Copier {
     private final long epoch;
     private long bytes;
     private long bytesRead;
+    private long shortestNanos = Long.MAX_VALUE;
 
     /**
      * A copier that has taken nothing yet.
@@ -104,6 +111,18 @@ final class Copier {
     /** What was read from this node's own tables since it started. */
     long bytesRead() {
         return bytesRead;
+    }
+
+    /** Notes how long a source took to reply. */
+    void answeredAfter(long nanos) {
+        shortestNanos = Math.min(shortestNanos, nanos);
+    }
+
+    /** How many ranges to stream at a time. On a long link most of them only wait, so the number follows the shortest round trip. */
+    int parallelRanges() {
+        long factor = shortestNanos == Long.MAX_VALUE ? 1 : Math.max(1, shortestNanos / NEAR_NANOS);
+        return (int)
+                Math.min(MOST_PARALLEL_RANGES, factor * environment.config().parallelRanges());
     }
 
     /** A page has come. */

@@ -15,6 +15,8 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.repair.ServedKeyspaces.Served;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -26,6 +28,14 @@ final class CopySource {
 
     private static final int MAX_PAGE_BYTES = 4 << 20;
 
+    /** A distant node asks for many ranges at once. Its requests wait a moment for their turn, because a refusal costs it a round trip and a pause. */
+    private static final int MOST_WAITING = 64;
+
+    private static final long WAIT_NANOS = 500_000_000;
+
+    private record Waiting(Sender from, CopyRequest request, Table table) {}
+
+    private final Deque<Waiting> waiting = new ArrayDeque<>();
     private final RepairEnvironment environment;
     private final ServedKeyspaces keyspaces;
     private final Pacer pacer;
@@ -52,29 +62,52 @@ final class CopySource {
             refuse(from, request, ReplicaStatus.WRONG_EPOCH);
         } else if (keyspace.isEmpty()) {
             refuse(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);
-        } else if (reading >= environment.config().servedPages()) {
-            refused++;
-            refuse(from, request, ReplicaStatus.OVERLOADED);
-        } else {
-            reading++;
-            requests++;
-            Table table = keyspace.get().table();
-            keepPace(state);
-            pacer.await(() -> {
-                pacer.charge(bytesOf(request));
-                // A directory that was rolled back must not count as a source before its witnesses could say so.
-                if (!environment.rings().directoryCheck().whenChecked(() -> read(from, request, table))) {
-                    reading--;
-                    refused++;
-                    refuse(from, request, ReplicaStatus.OVERLOADED);
+        } else if (reading < environment.config().servedPages()) {
+            serve(from, request, keyspace.get().table());
+        } else if (waiting.size() < MOST_WAITING) {
+            Waiting next = new Waiting(from, request, keyspace.get().table());
+            waiting.add(next);
+            environment.loop().schedule(WAIT_NANOS, () -> {
+                if (waiting.remove(next)) {
+                    overloaded(from, request);
                 }
             });
+        } else {
+            overloaded(from, request);
         }
+    }
+
+    private void serve(Sender from, CopyRequest request, Table table) {
+        reading++;
+        requests++;
+        keepPace(environment.rings().state());
+        pacer.await(() -> {
+            pacer.charge(bytesOf(request));
+            // A directory that was rolled back must not count as a source before its witnesses could say so.
+            if (!environment.rings().directoryCheck().whenChecked(() -> read(from, request, table))) {
+                overloaded(from, request);
+                readEnded();
+            }
+        });
+    }
+
+    private void readEnded() {
+        reading--;
+        Waiting next = waiting.poll();
+        if (next != null) {
+            serve(next.from(), next.request(), next.table());
+        }
+    }
+
+    private void overloaded(Sender from, CopyRequest request) {
+        refused++;
+        refuse(from, request, ReplicaStatus.OVERLOADED);
     }
 
     /** Answers no more; what is being read is dropped. */
     void close() {
         closed = true;
+        waiting.clear();
         pacer.close();
     }
 
@@ -185,11 +218,11 @@ final class CopySource {
 
     /** The end of a read. */
     private void reply(Sender to, CopyRequest request, CopyReply reply) {
-        reading--;
         pacer.charge(Page.bytesOf(reply.entries()) - bytesOf(request));
         if (!closed) {
             environment.messenger().send(to.endpoint(), reply);
         }
+        readEnded();
     }
 
     private void refuse(Sender to, CopyRequest request, ReplicaStatus status) {

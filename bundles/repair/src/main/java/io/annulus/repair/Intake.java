@@ -191,7 +191,7 @@ final class Intake {
 
     private void pump() {
         boolean started = true;
-        while (started && passes.size() < environment.config().parallelRanges()) {
+        while (started && passes.size() < copier.parallelRanges()) {
             started = startOne();
         }
     }

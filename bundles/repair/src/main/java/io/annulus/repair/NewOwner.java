@@ -109,8 +109,11 @@ final class NewOwner {
         return environment.tombstones().get().outdated() && state.standing() != Standing.OWNER;
     }
 
+    /** Copies count only from the epoch at which the movement last began, so that epoch identifies it here. */
     private static Optional<Movement> copying(RingState state) {
-        return state.ring().flatMap(Ring::movement).filter(movement -> movement.phase() == Movement.Phase.COPYING);
+        return state.ring().flatMap(ring -> ring.movement()
+                .filter(job -> job.phase() == Movement.Phase.COPYING)
+                .map(job -> new Movement(ring.movementEpoch(), job.phase(), job.paused(), job.bytesPerSecond())));
     }
 
     /** Tables whose name begins with '_' are the store's own. */

@@ -151,6 +151,7 @@ final class RangePass {
             return;
         }
         Span span = own.covered();
+        long askedNanos = environment.nanos();
         copier.asking()
                 .copies()
                 .ask(
@@ -166,7 +167,10 @@ final class RangePass {
                                 told(held(own), hashes),
                                 maxBytes),
                         Backoff.limitNanos(source.silences()),
-                        reply -> take(own, hashes, maxBytes, reply));
+                        reply -> {
+                            reply.ifPresent(any -> copier.answeredAfter(environment.nanos() - askedNanos));
+                            take(own, hashes, maxBytes, reply);
+                        });
     }
 
     private CopyRequest.Held told(Page own, List<Long> hashes) {

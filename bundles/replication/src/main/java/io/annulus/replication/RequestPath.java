@@ -21,6 +21,7 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.fence.WriteIds;
+import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.handoff.HintedHandoff;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintStore;
@@ -37,11 +38,14 @@ import io.annulus.replication.outcome.Outcomes;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.replication.replica.PurgeHorizon;
+import io.annulus.replication.retire.Retirer;
 import io.annulus.replication.tombstone.Forgetter;
 import io.annulus.replication.type.WriterStore;
 import io.annulus.replication.write.RecordComposer;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.repair.MissedWrites;
+import java.util.function.BooleanSupplier;
 
 /** Constructs, starts and closes the areas of one node's request path. No area refers to it. Event loop only. */
 final class RequestPath {
@@ -68,6 +72,7 @@ final class RequestPath {
     private final RecordComposer composer;
     private final Maintenance maintenance;
     private final Outcomes outcomes;
+    private final PurgeHorizon horizon;
     private final Forgetter forgetter;
     private final HintedHandoff handoff;
     private final CatchUp catchUp;
@@ -114,13 +119,25 @@ final class RequestPath {
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         operations = new Operations(node, admission, clientReads, localReads, clientWrites, outcomes, writeIds);
 
-        writers = new WriterStore(storage, runtime.random());
+        writers = new WriterStore(storage, runtime.random(), retention.keepMillis());
         drain = new Drain(node, clients, writes, hints, storage);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
-        forgetter = new Forgetter(
-                node, new Forgetter.Records(storage, versioning), retention, age, hints, intake, annulus::askViews);
-        annulus.tombstones(forgetter::status);
-        handoff = new HintedHandoff(node, hints, versioning, local, age, reads, config.hintBytesPerSecond());
+        horizon = new PurgeHorizon(node, storage.system(), retention);
+        Forgetter.Records records =
+                new Forgetter.Records(storage, versioning, intake, new Retirer(node, versioning, reads, writes));
+        Table heldTable = storage.openTable(new TableSpec(HeldHints.TABLE, versioning));
+        HintStore held = new HintStore(heldTable, config.maxHintBytes(), 0, runtime.time());
+        BooleanSupplier mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
+        forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
+        handoff = new HintedHandoff(
+                node,
+                new HintedHandoff.Stores(hints, held, horizon),
+                versioning,
+                local,
+                age,
+                reads,
+                config.hintBytesPerSecond());
+        annulus.connect(forgetter::status, handoff.held());
         catchUp = new CatchUp(
                 node,
                 versioning,
@@ -182,6 +199,7 @@ final class RequestPath {
 
     private void onRing(RingState state) {
         composer.onRing(state);
+        horizon.onRing(state);
         node.ringChanged();
         operations.readForIds();
         state.ring().ifPresent(reads::onRing);
@@ -202,6 +220,7 @@ final class RequestPath {
         operations.readForIds();
         clients.measure();
         maintenance.refresh();
+        handoff.held().refresh();
         annulus.hints(hints.status(), hints.byOwner());
         annulus.reads(reads.operations(), reads.extraRequests());
         statusTick = node.atNextTick(StoreAnnulus.STATUS_MILLIS, this::refreshStatus);

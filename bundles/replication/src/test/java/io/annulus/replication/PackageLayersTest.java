@@ -30,7 +30,7 @@ class PackageLayersTest {
             Set.of("replica"),
             Set.of("read", "tombstone"),
             Set.of("write", "handoff", "catchup"),
-            Set.of("outcome"),
+            Set.of("outcome", "retire"),
             Set.of("keyspace"),
             Set.of("admin"),
             Set.of(ROOT),

@@ -74,6 +74,11 @@ final class EvenRing implements Ring {
     }
 
     @Override
+    public long movementEpoch() {
+        return value.move().map(Move::id).orElse(0L);
+    }
+
+    @Override
     public Replicas replicas(Token token, KeyspaceSettings settings) {
         KeyspaceQuorum configured = configured(settings);
         ReplicaSet now = settled.setOf(token, configured);

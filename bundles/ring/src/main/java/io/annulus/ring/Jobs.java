@@ -24,14 +24,21 @@ final class Jobs {
     static List<RingJob> of(
             RingValue ring, Optional<String> obstacle, Function<RingMember, Optional<MoveReply>> reports) {
         List<RingJob> jobs = new ArrayList<>();
+        long waitingId = 0;
         for (EndedMove ended : ring.ended()) {
+            if (waitingId == 0 && ended.resumesWith(ring.waiting())) {
+                waitingId = ended.id();
+                continue;
+            }
             State state = ended.cancelled() ? State.CANCELLED : State.DONE;
             String explanation = ended.cancelled() ? "no changes were applied" : "all changes were applied";
             jobs.add(new RingJob(ended.id(), ended.changes(), state, 0, List.of(), explanation));
         }
         ring.move().ifPresent(move -> jobs.add(underWay(ring, move, obstacle, reports)));
         if (!ring.waiting().isEmpty()) {
-            jobs.add(new RingJob(0, ring.waiting(), State.WAITING, 0, List.of(), "starts when the previous job ends"));
+            String explanation =
+                    waitingId == 0 ? "starts when the previous job ends" : "resumes when the replacement ends";
+            jobs.add(new RingJob(waitingId, ring.waiting(), State.WAITING, 0, List.of(), explanation));
         }
         return List.copyOf(jobs);
     }
@@ -46,7 +53,7 @@ final class Jobs {
                                 member.node(), reply.ranges(), reply.done(), reply.bytes(), reply.problem())))
                 .toList();
         return new RingJob(
-                move.id(),
+                move.job(),
                 move.changes(),
                 state,
                 move.bytesPerSecond(),

@@ -13,13 +13,21 @@ import java.util.TreeSet;
  * A movement as the ring holds it.
  *
  * @param id epoch of the ring with which it began
+ * @param job the id under which operators know it; that of an earlier movement if it continues one
  * @param switchedAt epoch of the ring since which the new owners are read from, 0 while they copy
  * @param target the layout that it leads to
  * @param changes what it does
  * @param paused whether nobody copies for the time being
  * @param bytesPerSecond how much each node may take in a second at most
  */
-record Move(long id, long switchedAt, Layout target, List<RingChange> changes, boolean paused, long bytesPerSecond) {
+record Move(
+        long id,
+        long job,
+        long switchedAt,
+        Layout target,
+        List<RingChange> changes,
+        boolean paused,
+        long bytesPerSecond) {
 
     /** The pace of a movement for which none was set. */
     static final long USUAL_BYTES_PER_SECOND = 32L << 20;
@@ -27,7 +35,7 @@ record Move(long id, long switchedAt, Layout target, List<RingChange> changes, b
     Move {
         Objects.requireNonNull(target, "target");
         changes = List.copyOf(changes);
-        if (id < 1 || switchedAt != 0 && switchedAt <= id || bytesPerSecond < 1) {
+        if (job < 1 || job > id || switchedAt != 0 && switchedAt <= id || bytesPerSecond < 1) {
             throw new IllegalArgumentException("invalid job " + id + ": switch epoch " + switchedAt + ", rate limit "
                     + bytesPerSecond + " bytes per second");
         }
@@ -38,7 +46,7 @@ record Move(long id, long switchedAt, Layout target, List<RingChange> changes, b
     }
 
     Movement view() {
-        return new Movement(id, isSwitched() ? Phase.SWITCHED : Phase.COPYING, paused, bytesPerSecond);
+        return new Movement(job, isSwitched() ? Phase.SWITCHED : Phase.COPYING, paused, bytesPerSecond);
     }
 
     /** Members that changes declare dead. */
@@ -55,14 +63,14 @@ record Move(long id, long switchedAt, Layout target, List<RingChange> changes, b
     }
 
     Move paused(boolean now) {
-        return new Move(id, switchedAt, target, changes, now, bytesPerSecond);
+        return new Move(id, job, switchedAt, target, changes, now, bytesPerSecond);
     }
 
     Move throttled(long bytes) {
-        return new Move(id, switchedAt, target, changes, paused, bytes);
+        return new Move(id, job, switchedAt, target, changes, paused, bytes);
     }
 
     Move switched(long epoch) {
-        return new Move(id, epoch, target, changes, paused, bytesPerSecond);
+        return new Move(id, job, epoch, target, changes, paused, bytesPerSecond);
     }
 }

@@ -85,7 +85,7 @@ final class Plans {
                     + " is lost, for example in keyspaces with N = 1; if the node returns, it is no longer a member");
         }
         if (!changes.isEmpty() && (ring.move().isPresent() || !ring.waiting().isEmpty())) {
-            warnings.add("other topology changes are in progress; these changes start after them");
+            warnings.add("other topology changes are in progress; these changes may have to wait for them");
         }
         return warnings;
     }

@@ -17,6 +17,9 @@ final class RingCodec {
     private static final byte WITHOUT_ORIGIN = 2;
     private static final int CRC_BYTES = 4;
 
+    /** A third value of the flags of a running and an ended movement, from feature level 2 on. */
+    private static final int CONTINUED = 2;
+
     private RingCodec() {}
 
     static byte[] encode(RingValue ring) {
@@ -34,9 +37,13 @@ final class RingCodec {
         out.number(ring.writesSince());
         out.number(ring.readsSince());
         out.layout(ring.layout());
-        out.octet(ring.move().isPresent() ? 1 : 0);
+        out.octet(
+                ring.move().map(move -> move.job() == move.id() ? 1 : CONTINUED).orElse(0));
         ring.move().ifPresent(move -> {
             out.number(move.id());
+            if (move.job() != move.id()) {
+                out.number(move.job());
+            }
             out.number(move.switchedAt());
             out.octet(move.paused() ? 1 : 0);
             out.number(move.bytesPerSecond());
@@ -47,7 +54,11 @@ final class RingCodec {
         out.integer(ring.ended().size());
         ring.ended().forEach(ended -> {
             out.number(ended.id());
-            out.octet(ended.cancelled() ? 1 : 0);
+            out.octet(ended.resumption().isPresent() ? CONTINUED : ended.cancelled() ? 1 : 0);
+            ended.resumption().ifPresent(pace -> {
+                out.octet(pace.paused() ? 1 : 0);
+                out.number(pace.bytesPerSecond());
+            });
             out.changes(ended.changes());
         });
         return out.sealed();
@@ -97,9 +108,9 @@ final class RingCodec {
                 in.number(),
                 in.number(),
                 in.layout(),
-                in.flag() ? Optional.of(move(in)) : Optional.empty(),
+                move(in),
                 in.changes(),
-                in.list(() -> new EndedMove(in.number(), in.flag(), in.changes())));
+                in.list(() -> ended(in)));
     }
 
     private static int level(RingReader in) {
@@ -111,12 +122,25 @@ final class RingCodec {
         return level;
     }
 
-    private static Move move(RingReader in) {
+    private static Optional<Move> move(RingReader in) {
+        int kind = in.upTo(CONTINUED);
+        if (kind == 0) {
+            return Optional.empty();
+        }
         long id = in.number();
+        long job = kind == CONTINUED ? in.number() : id;
         long switchedAt = in.number();
         boolean paused = in.flag();
         long bytesPerSecond = in.number();
-        return new Move(id, switchedAt, in.layout(), in.changes(), paused, bytesPerSecond);
+        return Optional.of(new Move(id, job, switchedAt, in.layout(), in.changes(), paused, bytesPerSecond));
+    }
+
+    private static EndedMove ended(RingReader in) {
+        long id = in.number();
+        int kind = in.upTo(CONTINUED);
+        Optional<EndedMove.Resumption> resumption =
+                kind == CONTINUED ? Optional.of(new EndedMove.Resumption(in.flag(), in.number())) : Optional.empty();
+        return new EndedMove(id, kind != 0, in.changes(), resumption);
     }
 
     private static int crc(byte[] bytes, int length) {

@@ -34,6 +34,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
@@ -55,6 +56,11 @@ final class RingFormation implements RingService {
 
     /** Whoever is refused by many at once asks each of them only so often. */
     private static final long ASK_AGAIN_NANOS = 50_000_000L;
+
+    /** A ring of so many members takes 10 kB or more, so it is fetched from one node at a time. */
+    private static final int LARGE_MEMBERS = 100;
+
+    private static final long FETCH_NANOS = 250_000_000L;
 
     private static final long STRANGER_NANOS = 60_000_000_000L;
     private static final int MOST_NAMED = 3;
@@ -78,6 +84,7 @@ final class RingFormation implements RingService {
 
     private Optional<EvenRing> ring = Optional.empty();
     private Optional<RingValue> latest = Optional.empty();
+    private OptionalLong fetchedNanos = OptionalLong.empty();
     private long persistingEpoch;
     private boolean isEvaluationDue;
     private Optional<String> trouble = Optional.empty();
@@ -159,6 +166,18 @@ final class RingFormation implements RingService {
 
     @Override
     public void askFor(Endpoint node) {
+        boolean isLarge = ring.map(used -> used.members().size()).orElse(0) >= LARGE_MEMBERS;
+        long now = time.nanos();
+        if (isLarge
+                && (persistingEpoch > 0 || fetchedNanos.isPresent() && now - fetchedNanos.getAsLong() < FETCH_NANOS)) {
+            return;
+        }
+        fetchedNanos = OptionalLong.of(now);
+        compareWith(node);
+    }
+
+    /** Tells a node this node's epoch. Whichever of the two has the older ring gets the other's. */
+    void compareWith(Endpoint node) {
         long now = time.nanos();
         Long last = asked.get(node);
         if (!node.equals(settings.endpoint()) && (last == null || now - last >= ASK_AGAIN_NANOS)) {
@@ -326,6 +345,7 @@ final class RingFormation implements RingService {
         directory.use(StandingCheck.facts(settings.node(), next.value()));
         ring = Optional.of(next);
         asked.clear();
+        fetchedNanos = OptionalLong.empty();
         membership.announceRing(next.epoch(), next.hash());
         publishStanding(next);
         spreadWord();
@@ -339,7 +359,7 @@ final class RingFormation implements RingService {
                 behind.add(view.member().endpoint());
             }
         }
-        chosenOf(behind).forEach(this::askFor);
+        chosenOf(behind).forEach(this::compareWith);
     }
 
     /** The latest ring known, which may be about to be stored and used. */

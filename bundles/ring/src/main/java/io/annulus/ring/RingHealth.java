@@ -114,7 +114,7 @@ final class RingHealth {
                 ? Optional.empty()
                 : Optional.of(Problem.degraded(
                         Problem.JOB,
-                        move.map(running -> "job " + running.id()).orElse("the next job")
+                        move.map(running -> "job " + running.job()).orElse("the next job")
                                 + " of the ring has made no progress for " + quietSeconds + " s: " + obstacle
                                 + "; kv:jobs shows the progress of each node"));
     }

@@ -10,6 +10,7 @@ import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -98,7 +99,7 @@ final class RingOperator implements Topology {
                 Completion.of(
                         ring -> {
                             planned = planned.subList(Math.min(changes.size(), planned.size()), planned.size());
-                            completion.onResult(lastJob(ring));
+                            completion.onResult(jobOf(ring, changes));
                         },
                         completion::onFailure));
     }
@@ -148,7 +149,8 @@ final class RingOperator implements Topology {
         return onLoop(completion -> informed(
                 completion,
                 () -> recovery.carryOut(
-                        plan, Completion.of(ring -> completion.onResult(lastJob(ring)), completion::onFailure))));
+                        plan,
+                        Completion.of(ring -> completion.onResult(jobOf(ring, List.of())), completion::onFailure))));
     }
 
     private CompletionStage<RingJob> change(UnaryOperator<RingValue> step, long id) {
@@ -171,7 +173,11 @@ final class RingOperator implements Topology {
      */
     private void informed(Completion<?> completion, Runnable task) {
         EvenRing now = ring();
-        formation.whereabouts().voters(now.value()).electors().forEach(elector -> formation.askFor(elector.endpoint()));
+        formation
+                .whereabouts()
+                .voters(now.value())
+                .electors()
+                .forEach(elector -> formation.compareWith(elector.endpoint()));
         mover.ask(now);
         runtime.loop().schedule(ANSWER_NANOS, () -> guarded(completion, task));
     }
@@ -218,9 +224,12 @@ final class RingOperator implements Topology {
     }
 
     /** The job that changes just committed are part of. */
-    private RingJob lastJob(RingValue ring) {
+    private RingJob jobOf(RingValue ring, List<RingChange> changes) {
         List<RingJob> jobs = jobsOf(ring);
-        return jobs.get(jobs.size() - 1);
+        return jobs.stream()
+                .filter(job -> !Collections.disjoint(job.changes(), changes))
+                .reduce((earlier, later) -> later)
+                .orElse(jobs.get(jobs.size() - 1));
     }
 
     private <T> CompletionStage<T> onLoop(Consumer<Completion<T>> task) {

@@ -29,11 +29,16 @@ final class RingReader {
     }
 
     boolean flag() {
+        return upTo(1) == 1;
+    }
+
+    /** A byte from 0 to a maximum. */
+    int upTo(int most) {
         int value = octet();
-        if (value != 0 && value != 1) {
+        if (value < 0 || value > most) {
             throw new IllegalArgumentException("invalid flag value " + value);
         }
-        return value == 1;
+        return value;
     }
 
     long number() {

@@ -6,6 +6,7 @@ import io.annulus.api.ring.RingMember;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * How one ring becomes the next: each method gives the ring of the next epoch, or throws {@link IllegalStateException} or
@@ -23,7 +24,7 @@ final class RingSteps {
 
     private RingSteps() {}
 
-    /** Agrees on changes: they begin at once when nothing moves, else after what does. */
+    /** Agrees on changes: they begin at once when nothing moves or their {@link Precedence} allows it, else after what moves. */
     static RingValue committed(RingValue ring, List<RingChange> changes) {
         Target target = Target.strictlyAfter(ring, changes);
         List<RingChange> waiting = new ArrayList<>(ring.waiting());
@@ -33,7 +34,50 @@ final class RingSteps {
                     + ". Nothing was changed. Wait for the current changes to finish.");
         }
         RingValue next = next(ring, ring.layout(), ring.move(), waiting, ring.ended());
-        return next.move().isPresent() ? next : begun(next, next.epoch());
+        if (next.move().isEmpty()) {
+            return begun(next, next.epoch());
+        }
+        Move move = next.move().get();
+        return move.isSwitched() || ring.level() < FeatureLevel.SECOND ? next : withoutWaiting(next, move);
+    }
+
+    /**
+     * Starts waiting changes while a movement streams. That is a new movement under a new epoch, so every range is compared with its sources
+     * again, but records that have arrived do not travel twice. Jobs keep their ids.
+     */
+    private static RingValue withoutWaiting(RingValue ring, Move move) {
+        List<RingChange> first = Precedence.replacements(ring, move);
+        if (first.isEmpty()) {
+            return Precedence.beside(ring, move)
+                    .map(both -> ring.with(Optional.of(continued(ring, move, both)), List.of(), ring.ended()))
+                    .orElse(ring);
+        }
+        List<RingChange> rest = Precedence.rest(ring, move, first);
+        if (Precedence.isUrgent(move)) {
+            Target both = Target.after(
+                    ring.layout(),
+                    Stream.concat(move.changes().stream(), first.stream()).toList());
+            return ring.with(Optional.of(continued(ring, move, both)), rest, ring.ended());
+        }
+        EndedMove interrupted = new EndedMove(
+                move.job(),
+                true,
+                move.changes(),
+                Optional.of(new EndedMove.Resumption(move.paused(), move.bytesPerSecond())));
+        Move replacing = new Move(
+                ring.epoch(),
+                ring.epoch(),
+                0,
+                Target.after(ring.layout(), first).layout(),
+                first,
+                false,
+                Move.USUAL_BYTES_PER_SECOND);
+        return ring.with(Optional.of(replacing), rest, ended(ring, interrupted));
+    }
+
+    private static Move continued(RingValue ring, Move move, Target target) {
+        return new Move(
+                ring.epoch(), move.job(), 0, target.layout(), target.changes(), move.paused(), move.bytesPerSecond());
     }
 
     /** Begins the changes that wait; those that make no sense any more, since a change before them was cancelled, are left out. */
@@ -49,21 +93,30 @@ final class RingSteps {
         Move move = moveOf(ring);
         if (move.isSwitched()) {
             throw new IllegalStateException(
-                    "Job " + move.id() + " has already switched to the new owners and no longer streams data.");
+                    "Job " + move.job() + " has already switched to the new owners and no longer streams data.");
         }
         List<RingChange> all = new ArrayList<>(move.changes());
         all.addAll(ring.waiting());
-        List<EndedMove> ended = ended(ring, new EndedMove(move.id(), true, move.changes()));
+        List<EndedMove> ended = ended(ring, new EndedMove(move.job(), true, move.changes()));
         RingValue next = next(ring, ring.layout(), Optional.empty(), all, ended);
         return begun(next, next.epoch());
     }
 
     private static RingValue begun(RingValue ring, long epoch) {
         Target target = Target.after(ring.layout(), ring.waiting());
+        Optional<EndedMove> resumed = ring.ended().stream()
+                .filter(ended -> ended.resumesWith(target.changes()))
+                .findFirst();
+        // A job that also restores the replicas of a dead member is neither paused nor slowed down.
+        EndedMove.Resumption pace = resumed.filter(
+                        any -> Move.deadOf(target.changes()).isEmpty())
+                .flatMap(EndedMove::resumption)
+                .orElse(new EndedMove.Resumption(false, Move.USUAL_BYTES_PER_SECOND));
+        long job = resumed.map(EndedMove::id).orElse(epoch);
         Optional<Move> move = target.changes().isEmpty()
                 ? Optional.empty()
-                : Optional.of(
-                        new Move(epoch, 0, target.layout(), target.changes(), false, Move.USUAL_BYTES_PER_SECOND));
+                : Optional.of(new Move(
+                        epoch, job, 0, target.layout(), target.changes(), pace.paused(), pace.bytesPerSecond()));
         return new RingValue(
                 epoch,
                 ring.origin(),
@@ -73,14 +126,17 @@ final class RingSteps {
                 ring.layout(),
                 move,
                 List.of(),
-                ring.ended());
+                ring.ended().stream()
+                        .filter(ended -> ended.id() != job)
+                        .map(EndedMove::givenUp)
+                        .toList());
     }
 
     /** The new owners hold all: they are read from. */
     static RingValue switched(RingValue ring) {
         Move move = moveOf(ring);
         if (move.isSwitched()) {
-            throw new IllegalStateException("Job " + move.id() + " has already switched to the new owners.");
+            throw new IllegalStateException("Job " + move.job() + " has already switched to the new owners.");
         }
         return withMove(ring, move.switched(ring.epoch() + 1));
     }
@@ -89,7 +145,7 @@ final class RingSteps {
     static RingValue settled(RingValue ring) {
         Move move = moveOf(ring);
         if (!move.isSwitched()) {
-            throw new IllegalStateException("Job " + move.id() + " has not switched to the new owners yet.");
+            throw new IllegalStateException("Job " + move.job() + " has not switched to the new owners yet.");
         }
         return new RingValue(
                 ring.epoch() + 1,
@@ -100,7 +156,7 @@ final class RingSteps {
                 move.target(),
                 Optional.empty(),
                 ring.waiting(),
-                ended(ring, new EndedMove(move.id(), false, move.changes())));
+                ended(ring, new EndedMove(move.job(), false, move.changes())));
     }
 
     /**
@@ -119,12 +175,19 @@ final class RingSteps {
                 .toList();
         List<RingChange> dropped =
                 ring.waiting().stream().filter(change -> !kept.contains(change)).toList();
-        List<EndedMove> ended = ended(ring, new EndedMove(move.id(), true, move.changes()));
+        List<EndedMove> ended = ended(ring, new EndedMove(move.job(), true, move.changes()));
         if (!dropped.isEmpty()) {
             ended = new ArrayList<>(ended);
             ended.add(new EndedMove(ring.epoch() + 1, true, dropped));
         }
-        return next(ring, ring.layout(), Optional.empty(), kept, ended);
+        return next(
+                ring,
+                ring.layout(),
+                Optional.empty(),
+                kept,
+                ended.stream()
+                        .map(past -> past.resumesWith(kept) ? past : past.givenUp())
+                        .toList());
     }
 
     /** Lets nobody copy, or go on copying. */
@@ -197,10 +260,10 @@ final class RingSteps {
 
     private static Move moveOf(RingValue ring, long id) {
         return ring.move()
-                .filter(move -> move.id() == id)
+                .filter(move -> move.job() == id)
                 .orElseThrow(() -> new IllegalArgumentException("Job " + id + " is not running."
                         + ring.move()
-                                .map(move -> " The current job is " + move.id() + ".")
+                                .map(move -> " The current job is " + move.job() + ".")
                                 .orElse("")));
     }
 

@@ -48,6 +48,11 @@ record RingValue(
         }
     }
 
+    /** The same epoch with other jobs; only for a ring that has not been proposed yet. */
+    RingValue with(Optional<Move> running, List<RingChange> queued, List<EndedMove> past) {
+        return new RingValue(epoch, origin, level, writesSince, readsSince, layout, running, queued, past);
+    }
+
     /** The layout when all that was agreed on is done. */
     Layout last() {
         return Target.after(move.map(Move::target).orElse(layout), waiting).layout();

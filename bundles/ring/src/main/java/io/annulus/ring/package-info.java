@@ -13,10 +13,11 @@
  *  18  i64 epoch below which coordinators are refused when they write
  *  26  i64 epoch below which coordinators are refused when they read
  *   .  layout
- *   .  u8  1 when something moves, and then
- *          i64 id; i64 epoch of the switch or 0; u8 1 when paused; i64 bytes a second; target layout; changes
+ *   .  u8  1 when something moves, 2 when it continues an earlier job, and then
+ *          i64 id; for 2 the i64 id of that job; i64 epoch of the switch or 0; u8 1 when paused; i64 bytes a second; target layout; changes
  *   .  changes that wait
- *   .  i32 movements that ended, each: i64 id; u8 1 when cancelled; changes
+ *   .  i32 movements that ended, each: i64 id; u8 1 when cancelled, 2 when interrupted and then u8 1 when paused and
+ *          i64 bytes a second; changes
  *   .  u32 CRC32C of all before
  *
  *   layout   u8 arc bits q; i32 members; 2^q * u16 index of the owner of an arc; i32 quorums

@@ -30,9 +30,9 @@ final class RandomRings {
         Move move = ring.move().get();
         return switch (random.nextInt(5)) {
             case 0 -> changed(ring, random);
-            case 1 -> RingSteps.paused(ring, move.id(), !move.paused() && !move.isSwitched());
-            case 2 -> RingSteps.throttled(ring, move.id(), 1024 + random.nextInt(1 << 20));
-            case 3 -> move.isSwitched() ? RingSteps.settled(ring) : RingSteps.cancelled(ring, move.id());
+            case 1 -> RingSteps.paused(ring, move.job(), !move.paused() && !move.isSwitched());
+            case 2 -> RingSteps.throttled(ring, move.job(), 1024 + random.nextInt(1 << 20));
+            case 3 -> move.isSwitched() ? RingSteps.settled(ring) : RingSteps.cancelled(ring, move.job());
             default -> move.isSwitched() ? RingSteps.settled(ring) : RingSteps.switched(ring);
         };
     }

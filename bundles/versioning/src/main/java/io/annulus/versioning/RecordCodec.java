@@ -167,13 +167,17 @@ final class RecordCodec {
         return isRegister(record) ? 1 - record[2] : Bytes.getInt(record, SIBLINGS_AT);
     }
 
+    /** The entries and dots in the context of a verified record, without opening it. */
+    static int contextSize(byte[] record) {
+        return isRegister(record) ? 0 : Bytes.getInt(record, VECTOR_SIZE_AT) + Bytes.getInt(record, CLOUD_SIZE_AT);
+    }
+
     /** The expiry of a value of a record whose {@link #kindOf} was checked, 0 for never, without opening it. */
     static long expiryOf(byte[] record, int value) {
         if (isRegister(record)) {
             return Bytes.getLong(record, REGISTER_EXPIRY_AT);
         }
-        int dots = Bytes.getInt(record, VECTOR_SIZE_AT) + Bytes.getInt(record, CLOUD_SIZE_AT);
-        int at = CAUSAL_HEADER_BYTES + DotTable.PAIR_BYTES * dots + SIBLING_BYTES * value;
+        int at = CAUSAL_HEADER_BYTES + DotTable.PAIR_BYTES * contextSize(record) + SIBLING_BYTES * value;
         return Bytes.getLong(record, at + EXPIRY_IN_SIBLING);
     }
 

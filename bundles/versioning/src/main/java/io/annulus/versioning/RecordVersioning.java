@@ -8,13 +8,14 @@ import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.version.ContextUpkeep;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
 /** Records of dotted version vector sets and of last-write-wins registers. Stateless; any thread. */
-public final class RecordVersioning implements Versioning {
+public final class RecordVersioning implements Versioning, ContextUpkeep {
 
     /**
      * Most entries and dots in the context of a record that is written here. It is half of what a record may hold, so that
@@ -193,7 +194,10 @@ public final class RecordVersioning implements Versioning {
     public Floor floor(byte[] record) {
         return switch (RecordCodec.kindOf(record)) {
             case CAUSAL ->
-                new Floor(0, RecordCodec.decodeCausal(record).context().latest());
+                new Floor(
+                        0,
+                        ContextMarks.visible(RecordCodec.decodeCausal(record).context())
+                                .latest());
             case LAST_WRITE_WINS -> {
                 Cell cell = RecordCodec.decodeRegister(record).cell();
                 yield new Floor(cell.timestamp(), List.of(cell.dot()));
@@ -224,6 +228,61 @@ public final class RecordVersioning implements Versioning {
     @Override
     public void verifyContext(byte[] context) {
         ContextCodec.decode(context);
+    }
+
+    @Override
+    public int contextSize(byte[] record) {
+        return RecordCodec.contextSize(record);
+    }
+
+    @Override
+    public int retirable(byte[] record) {
+        return ContextMarks.retirable(openCausal(record)).size();
+    }
+
+    @Override
+    public long markedMillis(byte[] record) {
+        return RecordCodec.isRegister(record)
+                ? 0
+                : ContextMarks.millis(openCausal(record).context());
+    }
+
+    @Override
+    public byte[] marked(byte[] record, long nowMillis) {
+        CausalRecord opened = openCausal(record);
+        return RecordCodec.encode(
+                new CausalRecord(opened.timestamp(), ContextMarks.marked(opened, nowMillis), opened.siblings()));
+    }
+
+    @Override
+    public byte[] retired(byte[] record) {
+        CausalRecord opened = openCausal(record);
+        return RecordCodec.encode(
+                new CausalRecord(opened.timestamp(), ContextMarks.visible(opened.context()), opened.siblings()));
+    }
+
+    @Override
+    public byte[] rewritten(byte[] record, byte[] value) {
+        CausalRecord opened = openCausal(record);
+        if (opened.siblings().size() != 1) {
+            throw new IllegalArgumentException("Only a record with one sibling can be rewritten, but this one has "
+                    + opened.siblings().size() + ".");
+        }
+        Cell before = opened.siblings().get(0);
+        Cell after = cell(new Stamp(before.dot(), before.timestamp() + 1, before.expiryMillis()), value);
+        return RecordCodec.encode(new CausalRecord(opened.timestamp(), opened.context(), List.of(after)));
+    }
+
+    @Override
+    public int looseDots(byte[] record, long origin) {
+        return (int) openCausal(record).context().cloud().stream()
+                .filter(dot -> dot.origin() == origin)
+                .count();
+    }
+
+    @Override
+    public byte[] vectorOf(byte[] context) {
+        return ContextCodec.encode(CausalContext.of(ContextCodec.decode(context).vector(), List.of()));
     }
 
     private static byte[] joinCausal(byte[] left, byte[] right) {
@@ -260,7 +319,7 @@ public final class RecordVersioning implements Versioning {
     }
 
     private static void checkSize(CausalContext context) {
-        if (context.size() > MAX_WRITTEN) {
+        if (context.size() > MAX_WRITTEN && ContextMarks.visible(context).size() > MAX_WRITTEN) {
             throw new IllegalArgumentException("The key's context has " + context.size() + " entries; the limit is "
                     + MAX_WRITTEN + ". The write was not applied; use another key.");
         }
@@ -286,7 +345,11 @@ public final class RecordVersioning implements Versioning {
     private static RecordView viewCausal(CausalRecord record) {
         List<Versioned> siblings =
                 record.siblings().stream().map(Cell::toVersioned).toList();
-        return new RecordView(RecordKind.CAUSAL, siblings, ContextCodec.encode(record.context()), record.timestamp());
+        return new RecordView(
+                RecordKind.CAUSAL,
+                siblings,
+                ContextCodec.encode(ContextMarks.visible(record.context())),
+                record.timestamp());
     }
 
     private static RecordView viewRegister(Register register) {

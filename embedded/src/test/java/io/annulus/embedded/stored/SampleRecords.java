@@ -20,6 +20,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Writes the records of a sample, and notes what each key must read as and what a program would keep. */
 final class SampleRecords {
@@ -59,6 +61,7 @@ final class SampleRecords {
         delete(causal, "deleted-after-snapshot", ALL);
         keepContexts(causal, cluster.keyspace(2, CAUSAL));
         keepWriteIds(causal, cluster.keyspace(1, LWW));
+        writeLargeSet(causal);
         Session session = Session.begin();
         put(causal, "session", bytes("seen"), ALL.withSession(session));
         put(cluster.keyspace(2, LWW), "session", bytes("seen"), ALL.withSession(session));
@@ -125,6 +128,23 @@ final class SampleRecords {
         await(here.flag(expect(CAUSAL, prefix + "flag", "flag", "true"))
                 .with(all, ALL)
                 .enable());
+    }
+
+    /** Large enough that its last elements are stored as deltas. */
+    private void writeLargeSet(Keyspace keyspace) {
+        List<String> elements = IntStream.range(100, 130)
+                .mapToObj(i -> i + "-" + "x".repeat(200))
+                .toList();
+        byte[] key = expect(
+                CAUSAL,
+                "large-set",
+                "set",
+                elements.stream()
+                        .map(element -> Entry.describe(bytes(element)))
+                        .sorted()
+                        .collect(Collectors.joining(" | ")));
+        elements.forEach(
+                element -> await(keyspace.set(key).with(ReadOptions.all(), ALL).add(bytes(element))));
     }
 
     /** Each context has seen one of its key's two siblings. */

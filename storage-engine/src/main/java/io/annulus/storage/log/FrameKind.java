@@ -17,7 +17,9 @@ public enum FrameKind {
     /** A record to be joined into a table, which lies in the value file beside the segment: the frame holds the pointer. */
     VALUE,
     /** As {@link #RECORD}, which is what is read of it: the frame holds the record packed. */
-    PACKED;
+    PACKED,
+    /** A record that hides all that is older of its key. It is never packed or put into a value file. */
+    REPLACEMENT;
 
     private static final FrameKind[] KINDS = values();
 
@@ -28,13 +30,16 @@ public enum FrameKind {
 
     /** Whether a table holds what it says. */
     public boolean isEntry() {
-        return this == RECORD || this == REMOVAL || this == VALUE;
+        return this == RECORD || this == REMOVAL || this == VALUE || this == REPLACEMENT;
     }
 
     /** What a frame says of an entry. */
     public static FrameKind of(StoredEntry entry) {
         if (!entry.kind().hasRecord()) {
             return REMOVAL;
+        }
+        if (entry.kind().hidesOlder()) {
+            return REPLACEMENT;
         }
         return entry.pointer().isPresent() ? VALUE : RECORD;
     }

@@ -9,7 +9,8 @@
  * 4       magic "ANL4"
  * 4       CRC32C over 8 log id, 8 segment number, and all bytes of the frame behind these four
  * 1       kind: 0 table, 1 record, 2 removal, 3 clean end, 4 nothing but what every frame says,
- *         5 record in the value file beside the segment, 6 record that is packed; 128 more when the token is there
+ *         5 record in the value file beside the segment, 6 record that is packed, 7 record that hides older ones;
+ *         128 more when the token is there
  * v       s, sequence: one more than that of the frame before, over all segments
  * v       place of the frame in its segment, from 0
  * v       u, at least 1: when this frame was written, all frames up to sequence s - u were known to be synced

@@ -58,7 +58,7 @@ public final class ValueLog implements Closeable {
 
     /** Bytes that a record of an entry takes here at most; 0 for one that is not large. */
     public static long bytesOf(StoredEntry entry, int directBytes) {
-        boolean isLarge = entry.kind().hasRecord() && entry.record().length >= directBytes;
+        boolean isLarge = !entry.kind().hidesOlder() && entry.record().length >= directBytes;
         return isLarge ? ValueFormat.frameBytes(entry.place(), entry.record().length) : 0;
     }
 

@@ -83,6 +83,7 @@ final class OwnReport {
         StorageFigures storage = engine.figures();
         StorageStatus.State state = engine.status().state();
         figures.put("storage.writable", state == StorageStatus.State.OPEN ? 1L : 0L);
+        figures.put("storage.logged.bytes", storage.loggedBytes());
         figures.put(
                 "storage.disk.bytes",
                 storage.disk().live()

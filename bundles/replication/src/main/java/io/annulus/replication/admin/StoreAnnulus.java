@@ -32,6 +32,7 @@ import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.health.HintProgress;
 import io.annulus.replication.health.NodeHealth;
 import io.annulus.replication.keyspace.Operations;
@@ -110,6 +111,8 @@ public final class StoreAnnulus implements Annulus {
         this.views = new ClusterViews(node, this::status, firstId);
         this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, this), firstId);
     }
+
+    private HeldHints held;
 
     private Supplier<TombstoneStatus> tombstones = () -> TombstoneStatus.NONE;
 
@@ -346,9 +349,20 @@ public final class StoreAnnulus implements Annulus {
         return tombstones.get();
     }
 
-    /** Where to ask for what has become of tombstones; before anybody has this. */
-    public void tombstones(Supplier<TombstoneStatus> source) {
-        tombstones = source;
+    @Override
+    public HintStatus heldHints() {
+        return held.status();
+    }
+
+    @Override
+    public void releaseHeldHints(boolean replay) {
+        node.loop().execute(() -> held.release(replay));
+    }
+
+    /** Connects the parts that are created after this service. Call it before the service is published. */
+    public void connect(Supplier<TombstoneStatus> purge, HeldHints heldHints) {
+        tombstones = purge;
+        held = heldHints;
     }
 
     private static void checkTimeout(int timeoutMillis) {

@@ -1,8 +1,10 @@
 package io.annulus.replication.context;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
@@ -29,6 +31,11 @@ public final class RingInUse {
         return state.standing() == Standing.CONFLICT || state.ring().isEmpty()
                 ? 0
                 : state.ring().get().epoch();
+    }
+
+    /** The feature level of the ring, or the first level if there is no ring. Any thread. */
+    public int featureLevel() {
+        return rings.state().ring().map(Ring::featureLevel).orElse(FeatureLevel.FIRST);
     }
 
     /**

@@ -40,6 +40,8 @@ public final class Intake {
     private final Resolver resolver;
     private final Barrier appends = new Barrier();
     private final Map<Dot, List<Runnable>> waiting = new HashMap<>();
+    private final Retirements retirements;
+
     /** Keys that may be forgotten in a moment, and whether they were written to meanwhile. */
     private final Map<RecordKey, Boolean> forgetting = new HashMap<>();
 
@@ -48,6 +50,7 @@ public final class Intake {
         this.time = time;
         this.bars = new Bars(store, time);
         this.resolver = resolver;
+        this.retirements = new Retirements(versioning, time, appends);
     }
 
     /**
@@ -185,6 +188,16 @@ public final class Intake {
                         })));
     }
 
+    /**
+     * Drops the marked entries from a key's context.
+     *
+     * @param markedMillis the time that the marks must have
+     * @param completion gets whether they were dropped
+     */
+    public void retire(Table table, Token token, byte[] key, long markedMillis, Completion<Boolean> completion) {
+        retirements.retire(table, token, key, markedMillis, completion);
+    }
+
     /** Some owner holds the version: it is taken from now on. */
     public void lift(Table table, byte[] key, Dot dot) {
         RecordKey id = new RecordKey(table.name(), key);
@@ -244,7 +257,8 @@ public final class Intake {
             forgetting.computeIfPresent(new RecordKey(table.name(), key), (id, before) -> true);
         }
         Runnable ended = appends.begin();
-        table.append(
+        retirements.append(
+                table,
                 token,
                 key,
                 record,

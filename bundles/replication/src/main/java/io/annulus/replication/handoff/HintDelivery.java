@@ -54,16 +54,19 @@ final class HintDelivery implements HintTransport {
 
     private final NodeContext node;
     private final HintStore hints;
+    private final HintStore heldBack;
+    private final OldHints old;
     private final Versioning versioning;
     private final LocalReplica local;
     private final DirectoryAge age;
     private final Reads reads;
     private final HintIntake intake;
     private final long startNanos;
+    private boolean mayHoldBack = true;
 
     HintDelivery(
             NodeContext node,
-            HintStore hints,
+            HintedHandoff.Stores stores,
             Versioning versioning,
             LocalReplica local,
             DirectoryAge age,
@@ -71,7 +74,9 @@ final class HintDelivery implements HintTransport {
             HintIntake intake) {
         this.startNanos = node.now();
         this.node = node;
-        this.hints = hints;
+        this.hints = stores.hints();
+        this.heldBack = stores.held();
+        this.old = new OldHints(node, versioning, stores.horizon(), reads);
         this.versioning = versioning;
         this.local = local;
         this.age = age;
@@ -156,6 +161,40 @@ final class HintDelivery implements HintTransport {
             receiver.accept(handing == Handing.NEVER);
             return;
         }
+        old.check(keyspace, key, record, node.now() - startNanos <= OPENED_NANOS, new OldHints.Verdict() {
+            @Override
+            public void replay(byte[] checked) {
+                HintDelivery.this.replay(owner, keyspace, key, checked, receiver);
+            }
+
+            @Override
+            public void holdBack() {
+                if (mayHoldBack) {
+                    heldBack.keep(
+                            owner,
+                            keyspace,
+                            key,
+                            record,
+                            Completion.of(stored -> receiver.accept(true), cause -> postpone()));
+                } else {
+                    postpone();
+                }
+            }
+
+            @Override
+            public void postpone() {
+                receiver.accept(false);
+            }
+        });
+    }
+
+    /** While an operator's order runs, no further hint is held back, because the order would apply to it unseen. */
+    void mayHoldBack(boolean may) {
+        mayHoldBack = may;
+    }
+
+    /** Delivers a hint whatever its age. */
+    void replay(NodeId owner, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
         List<byte[]> parts =
                 record.length <= MOST_WHOLE_BYTES ? List.of(record) : versioning.split(record, HintLimit.MOST_BYTES);
         deliverInOrder(owner, keyspace, key, parts.iterator(), receiver);

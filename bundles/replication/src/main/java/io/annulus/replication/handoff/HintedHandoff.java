@@ -15,18 +15,23 @@ import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.replication.replica.PurgeHorizon;
 
 /** Replays this node's hints and throttles the hints that other nodes send. Owned by the event loop. */
 public final class HintedHandoff {
 
+    /** Where hints wait, where they are held back, and what decides between the two. */
+    public record Stores(HintStore hints, HintStore held, PurgeHorizon horizon) {}
+
     private final NodeContext node;
+    private final HeldHints held;
     private final HintIntake intake;
     private final HintReplayer replayer;
 
     /** @param bytesPerSecond the rate at which this node accepts hints */
     public HintedHandoff(
             NodeContext node,
-            HintStore hints,
+            Stores stores,
             Versioning versioning,
             LocalReplica local,
             DirectoryAge age,
@@ -34,13 +39,19 @@ public final class HintedHandoff {
             long bytesPerSecond) {
         this.node = node;
         this.intake = new HintIntake(node.loop(), node.runtime().time(), bytesPerSecond);
-        this.replayer = new HintReplayer(
-                node.loop(), hints, new HintDelivery(node, hints, versioning, local, age, reads, intake));
+        HintDelivery delivery = new HintDelivery(node, stores, versioning, local, age, reads, intake);
+        this.replayer = new HintReplayer(node.loop(), stores.hints(), delivery);
+        this.held = new HeldHints(node.loop(), stores.held(), delivery);
+    }
+
+    public HeldHints held() {
+        return held;
     }
 
     public void register(Routes routes) {
         routes.on(Verb.HINT_OFFER, HintOffer.class, this::onOffer);
         routes.replies(Verb.HINT_GRANT, HintGrant.class, HintGrant::requestId);
+        routes.add(node.runtime().problems().add(held::problems));
     }
 
     /** The throttle of incoming hints. */
@@ -50,6 +61,7 @@ public final class HintedHandoff {
 
     public void start() {
         replayer.start();
+        held.start();
     }
 
     /** Looks for hints of every member, because an earlier incarnation of this node may have stored some. */
@@ -62,6 +74,7 @@ public final class HintedHandoff {
 
     public void close() {
         replayer.close();
+        held.close();
         intake.close();
     }
 

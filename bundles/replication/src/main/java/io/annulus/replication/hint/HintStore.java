@@ -166,6 +166,11 @@ public final class HintStore {
         return all;
     }
 
+    /** Whether a status shows that a node has no hints. Until they are counted, there may be some. */
+    public static boolean isEmpty(HintStatus status) {
+        return status.records() == 0 && status.oldestMillis() != Long.MAX_VALUE;
+    }
+
     /** Hints that could not be kept, or not be read, since the node started. */
     public long dropped() {
         return dropped;

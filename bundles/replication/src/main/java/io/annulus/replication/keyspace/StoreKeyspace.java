@@ -13,6 +13,7 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
@@ -23,8 +24,10 @@ import io.annulus.replication.client.Clients;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.type.DeltaStore;
 import io.annulus.replication.type.TypedReads;
 import io.annulus.replication.type.WriterStore;
+import io.annulus.replication.write.PutCommand;
 import io.annulus.spi.health.Callbacks;
 import java.util.List;
 import java.util.Objects;
@@ -37,7 +40,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * hands the operation to the event loop. Keys are copied, because memtables and hints keep them after the call has
  * completed. Any thread; never blocks.
  */
-public final class StoreKeyspace implements Keyspace {
+public final class StoreKeyspace implements Keyspace, DeltaStore {
 
     private final Operations operations;
     private final Clients clients;
@@ -297,6 +300,22 @@ public final class StoreKeyspace implements Keyspace {
                         + "'. The write was not applied. Store a smaller value, or raise maxValueBytes in"
                         + " annulus.keyspace-" + settings().name() + ".cfg on every node.",
                 Receipt.none(options.acks()));
+    }
+
+    @Override
+    public boolean takesDeltas() {
+        return node.ring().featureLevel() >= FeatureLevel.SECOND;
+    }
+
+    @Override
+    public CompletionStage<WriteResult> putDelta(byte[] key, byte[] delta, WriteOptions options) {
+        StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
+        operations.put(
+                settings(),
+                access,
+                new PutRequest(Token.of(key), key, Optional.of(delta), PutCommand.deltaContext(), options),
+                stage);
+        return stage;
     }
 
     CompletionStage<WriteResult> write(byte[] key, Optional<byte[]> value, WriteOptions options) {

@@ -28,10 +28,10 @@ final class TypedKeys {
      * @param merges whether the keyspace merges values by a function of a consumer
      * @param mostWaiting changes that may wait at a time
      */
-    TypedKeys(Keyspace store, NodeRuntime runtime, WriterStore writers, boolean merges, int mostWaiting) {
+    TypedKeys(StoreKeyspace store, NodeRuntime runtime, WriterStore writers, boolean merges, int mostWaiting) {
         this.store = store;
         this.merges = merges;
-        this.changes = new TypedChanges(store, runtime, writers, mostWaiting);
+        this.changes = new TypedChanges(store, store, runtime, writers, mostWaiting);
     }
 
     /**

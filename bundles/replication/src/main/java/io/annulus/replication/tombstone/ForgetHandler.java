@@ -13,6 +13,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.Intake;
+import io.annulus.spi.version.ContextUpkeep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -76,13 +77,16 @@ final class ForgetHandler {
                     });
             Token token = Token.of(tombstone.key());
             if (forgets) {
-                intake.forget(keyspace.table(), token, tombstone.key(), record -> isHeld(record, tombstone), done);
+                forget(keyspace, token, tombstone, done);
             } else {
                 keyspace.table()
                         .read(
                                 token,
                                 tombstone.key(),
-                                Completion.of(record -> done.onResult(isHeld(record, tombstone)), done::onFailure));
+                                Completion.of(
+                                        record ->
+                                                done.onResult(isHeld(record, tombstone) || hasMarks(record, tombstone)),
+                                        done::onFailure));
             }
         }
         ended.run();
@@ -96,6 +100,34 @@ final class ForgetHandler {
         } catch (CorruptRecordException e) {
             return false;
         }
+    }
+
+    /** For a live key the request carries the time of its marks in place of a digest. */
+    private boolean hasMarks(Optional<byte[]> record, Tombstone asked) {
+        try {
+            return record.isPresent()
+                    && versioning instanceof ContextUpkeep upkeep
+                    && upkeep.markedMillis(record.get()) == asked.digest();
+        } catch (CorruptRecordException e) {
+            return false;
+        }
+    }
+
+    private void forget(KeyspaceState keyspace, Token token, Tombstone asked, Completion<Boolean> done) {
+        intake.forget(
+                keyspace.table(),
+                token,
+                asked.key(),
+                record -> isHeld(record, asked),
+                Completion.of(
+                        isGone -> {
+                            if (isGone || !(versioning instanceof ContextUpkeep)) {
+                                done.onResult(isGone);
+                            } else {
+                                intake.retire(keyspace.table(), token, asked.key(), asked.digest(), done);
+                            }
+                        },
+                        done::onFailure));
     }
 
     private boolean isOwner() {

@@ -12,13 +12,17 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.journal.LoggedKey;
+import io.annulus.replication.replica.PurgeHorizon;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntConsumer;
 
 /**
@@ -29,11 +33,11 @@ import java.util.function.IntConsumer;
  *   <li>All owners confirm that they hold the identical tombstone ({@link PurgeScan}). From then on none of them can hold a value that
  *       it replaced. The tombstone waits in a log on disk.
  *   <li>The quiet time passes, and every node then says that it stores no hints ({@link HintClearance}). The replaced values now exist
- *       nowhere.
+ *       nowhere. If some node does not say so, the round announces a {@link PurgeHorizon} instead, which keeps old hints from being replayed.
  *   <li>All owners purge it. One that is not reached keeps it and returns it through anti-entropy, and a later round purges it.
  * </ol>
  *
- * <p>Under another ring the round ends, and what was agreed is void. Owned by the event loop.
+ * <p>{@link LiveKeys} that have grown take the same steps. Under another ring the round ends, and what was agreed is void. Owned by the event loop.
  */
 final class ForgetRound implements PurgeScan.Round {
     /** Enough for 15 million keys of 24 bytes, which is the quiet time at the full rate. */
@@ -44,6 +48,15 @@ final class ForgetRound implements PurgeScan.Round {
 
     private static final int LOOK_MILLIS = 1_000;
     private static final int READ_PAGES = 16;
+
+    /** Precedes the keyspace's name in the log entries of live keys. No name can begin with it. */
+    private static final String LIVE = "+";
+
+    /** Live keys are read and written whole, so only a few are handled at a time. */
+    private static final int LIVE_KEYS_AT_ONCE = 8;
+
+    /** After its quiet time, a group waits this part of that time for all hints before the round goes on without them. */
+    private static final int PATIENCE_PARTS = 3;
 
     /** Tombstones wait together for this part of the quiet time, so that a large ring is asked for its hints rarely. */
     private static final int GROUPS_PER_QUIET_TIME = 10;
@@ -69,7 +82,8 @@ final class ForgetRound implements PurgeScan.Round {
             Retention retention,
             ForgetHandler handler,
             KeyLog log,
-            Map<String, Token> positions) {}
+            Map<String, Token> positions,
+            LiveKeys live) {}
 
     /** The tombstones before a position of the log, and the end of their quiet time. */
     private record Group(long end, long quietEndNanos) {}
@@ -84,6 +98,10 @@ final class ForgetRound implements PurgeScan.Round {
     private long position;
     private long groupedNanos;
     private long waiting;
+
+    /** When the quiet time after the announcement of a horizon ends. From then on the round does not ask for hints. */
+    private OptionalLong unhinderedNanos = OptionalLong.empty();
+
     private boolean isScanned;
     private boolean isWhole;
     private String problem = "";
@@ -97,7 +115,7 @@ final class ForgetRound implements PurgeScan.Round {
         this.clearance = clearance;
         this.teller = teller;
         this.owners = new OwnerPoll(node, node.ring().epoch(), this::hindered);
-        this.scan = new PurgeScan(node, means.versioning(), means.retention(), owners, means.positions(), this);
+        this.scan = new PurgeScan(means, owners, this);
         this.position = means.log().end();
         this.groupedNanos = node.now();
     }
@@ -128,6 +146,11 @@ final class ForgetRound implements PurgeScan.Round {
     }
 
     @Override
+    public void due(KeyspaceState keyspace, Tombstone tagged) {
+        means.log().add(new LoggedKey(LIVE + keyspace.name(), tagged.key(), tagged.digest()));
+    }
+
+    @Override
     public boolean isFull() {
         return means.log().end() - position >= MOST_WAITING_BYTES;
     }
@@ -146,7 +169,7 @@ final class ForgetRound implements PurgeScan.Round {
     /** Everything before the log's end was agreed before now. */
     private void group() {
         grouping = node.after(LOOK_MILLIS, this::group);
-        long quietNanos = TimeUnit.MILLISECONDS.toNanos(means.retention().quietMillis());
+        long quietNanos = quietNanos();
         boolean isDue = isScanned || node.now() - groupedNanos >= quietNanos / GROUPS_PER_QUIET_TIME;
         if (isDue
                 && means.log().end()
@@ -165,7 +188,9 @@ final class ForgetRound implements PurgeScan.Round {
                         && means.log().isWritten()
                         && position >= means.log().end()) {
             end(isWhole && owners.isSettled());
-        } else if (groups.isEmpty() || groups.getFirst().quietEndNanos() - node.now() > 0) {
+        } else if (groups.isEmpty()
+                || groups.getFirst().quietEndNanos() - node.now() > 0
+                || unhinderedNanos.orElse(node.now()) - node.now() > 0) {
             teller.tell(0, waiting, problem);
             timer = node.after(LOOK_MILLIS, this::look);
         } else {
@@ -175,7 +200,7 @@ final class ForgetRound implements PurgeScan.Round {
 
     private void clear(Group group) {
         Set<NodeId> missing = clearance.missing(group.quietEndNanos());
-        if (missing.isEmpty()) {
+        if (missing.isEmpty() || unhinderedNanos.isPresent()) {
             read(group);
             return;
         }
@@ -186,14 +211,33 @@ final class ForgetRound implements PurgeScan.Round {
                 return;
             }
             String why = "nodes " + still + " may still hold hints or have not replied";
-            if (node.now() - group.quietEndNanos() < GIVE_UP_NANOS) {
-                teller.tell(0, waiting, why);
-                timer = node.after(2L * LOOK_MILLIS, this::look);
-            } else {
-                problem = why;
-                end(false);
+            if (node.now() - group.quietEndNanos() < quietNanos() / PATIENCE_PARTS) {
+                retry(group, why);
+                return;
             }
+            clearance.bypass(scan.oldMillis(), isAnnounced -> {
+                if (isAnnounced) {
+                    unhinderedNanos = OptionalLong.of(node.now() + quietNanos());
+                    look();
+                } else if (!closed) {
+                    retry(group, why);
+                }
+            });
         });
+    }
+
+    private void retry(Group group, String why) {
+        if (node.now() - group.quietEndNanos() < GIVE_UP_NANOS) {
+            teller.tell(0, waiting, why);
+            timer = node.after(2L * LOOK_MILLIS, this::look);
+        } else {
+            problem = why;
+            end(false);
+        }
+    }
+
+    private long quietNanos() {
+        return TimeUnit.MILLISECONDS.toNanos(means.retention().quietMillis());
     }
 
     private void read(Group group) {
@@ -223,8 +267,9 @@ final class ForgetRound implements PurgeScan.Round {
             return;
         }
         String name = left.getFirst().keyspace();
+        boolean isLive = name.startsWith(LIVE);
         List<Tombstone> page = new ArrayList<>();
-        while (page.size() < ForgetRequest.MOST
+        while (page.size() < (isLive ? LIVE_KEYS_AT_ONCE : ForgetRequest.MOST)
                 && !left.isEmpty()
                 && left.getFirst().keyspace().equals(name)) {
             LoggedKey next = left.removeFirst();
@@ -233,17 +278,41 @@ final class ForgetRound implements PurgeScan.Round {
         long began = node.now();
         IntConsumer ended = gone -> {
             if (!closed) {
-                waiting -= page.size();
-                teller.tell(gone, waiting, problem);
+                waiting -= isLive ? 0 : page.size();
+                teller.tell(isLive ? 0 : gone, waiting, problem);
                 timer = node.loop().schedule(pauseNanos(node.now() - began, page.size()), () -> purge(left));
             }
         };
-        node.keyspaces()
-                .find(name)
-                .ifPresentOrElse(
-                        keyspace -> owners.ask(keyspace, page, true, purged -> means.handler()
-                                .handle(keyspace, true, page, kept -> ended.accept(page.size() - kept.size()))),
-                        () -> ended.accept(0));
+        Optional<KeyspaceState> keyspace = node.keyspaces().find(isLive ? name.substring(LIVE.length()) : name);
+        if (keyspace.isEmpty() || isLive && unhinderedNanos.isPresent()) {
+            // A hint that was not waited for may hold an earlier fold of a CRDT, which a second one would contradict.
+            ended.accept(0);
+        } else if (isLive) {
+            retire(keyspace.get(), page, ended);
+        } else {
+            forgetEverywhere(keyspace.get(), page, ended);
+        }
+    }
+
+    private void retire(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
+        List<Tombstone> finished = new ArrayList<>();
+        int[] open = {page.size()};
+        BooleanSupplier isSettled = () -> !closed && owners.isSettled();
+        for (Tombstone key : page) {
+            means.live().advance(keyspace, key.key(), key.digest(), isSettled, drops -> {
+                if (drops) {
+                    finished.add(key);
+                }
+                if (--open[0] == 0) {
+                    forgetEverywhere(keyspace, isSettled.getAsBoolean() ? finished : List.of(), ended);
+                }
+            });
+        }
+    }
+
+    private void forgetEverywhere(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
+        owners.ask(keyspace, page, true, purged -> means.handler()
+                .handle(keyspace, true, page, kept -> ended.accept(page.size() - kept.size())));
     }
 
     private void end(boolean isComplete) {

@@ -9,15 +9,16 @@ import io.annulus.api.message.ForgetReply;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.fence.Intake;
-import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.replica.DirectoryAge;
+import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.HintCheckReply;
 import io.annulus.spi.repair.HintCheckRequest;
 import java.util.HashMap;
@@ -26,6 +27,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -41,8 +43,8 @@ public final class Forgetter {
         void begin(int timeoutMillis, Consumer<Map<NodeId, NodeOpinion>> receiver);
     }
 
-    /** Where the records are, and what opens them. */
-    public record Records(StorageEngine storage, Versioning versioning) {}
+    /** Where the records are, and what opens and changes them. */
+    public record Records(StorageEngine storage, Versioning versioning, Intake intake, LiveKeys live) {}
 
     private static final long LEAST_PAUSE_MILLIS = 1_000;
     private static final long FIRST_PAUSE_MILLIS = 300_000;
@@ -60,8 +62,9 @@ public final class Forgetter {
     private final NodeContext node;
     private final Retention retention;
     private final DirectoryAge age;
-    private final HintStore hints;
+    private final BooleanSupplier mayHoldHints;
     private final Views views;
+    private final PurgeHorizon horizon;
     private final ForgetRound.Means means;
     private final long keepMillis;
     private Optional<ForgetRound> round = Optional.empty();
@@ -75,42 +78,52 @@ public final class Forgetter {
     /** When the first round after the last complete one began. Written on the event loop, read by health checks. */
     private volatile OptionalLong incompleteSinceNanos = OptionalLong.empty();
 
+    /** @param mayHoldHints false only if this node certainly has no hints, not even held ones */
     public Forgetter(
             NodeContext node,
             Records parts,
             Retention retention,
             DirectoryAge age,
-            HintStore hints,
-            Intake intake,
+            BooleanSupplier mayHoldHints,
+            PurgeHorizon horizon,
             Views views) {
+        this.horizon = horizon;
         this.node = node;
         this.retention = retention;
         this.age = age;
-        this.hints = hints;
+        this.mayHoldHints = mayHoldHints;
         this.views = views;
         KeyLog log = new KeyLog(node.loop(), parts.storage(), TABLE);
         this.means = new ForgetRound.Means(
                 node,
                 parts.versioning(),
                 retention,
-                new ForgetHandler(node, parts.versioning(), intake),
+                new ForgetHandler(node, parts.versioning(), parts.intake()),
                 log,
-                new HashMap<>());
+                new HashMap<>(),
+                parts.live());
         this.keepMillis = retention.keepMillis();
         this.status = status(0, "");
     }
 
     public void register(Routes routes) {
         routes.on(Verb.FORGET_REQUEST, ForgetRequest.class, means.handler()::onRequest);
-        routes.on(
-                Verb.HINT_CHECK_REQUEST,
-                HintCheckRequest.class,
-                (from, request) -> node.send(
-                        from.endpoint(),
-                        new HintCheckReply(request.requestId(), !HintClearance.hasNoHints(hints.status()))));
+        routes.on(Verb.HINT_CHECK_REQUEST, HintCheckRequest.class, this::onHintCheck);
         routes.replies(Verb.HINT_CHECK_REPLY, HintCheckReply.class, HintCheckReply::requestId);
         routes.add(node.runtime().problems().add(this::problems));
         routes.replies(Verb.FORGET_REPLY, ForgetReply.class, ForgetReply::requestId);
+    }
+
+    /** A node that cannot store the sender's horizon does not reply, so that it does not count toward the majority. */
+    private void onHintCheck(Sender from, HintCheckRequest request) {
+        horizon.raise(request.horizonMillis(), isStored -> {
+            if (isStored) {
+
+                node.send(
+                        from.endpoint(),
+                        new HintCheckReply(request.requestId(), mayHoldHints.getAsBoolean(), horizon.millis()));
+            }
+        });
     }
 
     /** The first look comes soon: a node may be restarted often. */
@@ -141,7 +154,8 @@ public final class Forgetter {
             incompleteSinceNanos = OptionalLong.of(node.now());
         }
         if (isLogOpen && means.log().isWritten()) {
-            round = Optional.of(new ForgetRound(means, new HintClearance(node, hints, views), new Progress()));
+            round = Optional.of(
+                    new ForgetRound(means, new HintClearance(node, mayHoldHints, views, horizon), new Progress()));
             round.get().start();
         } else {
             begin(LEAST_PAUSE_MILLIS);
@@ -176,7 +190,7 @@ public final class Forgetter {
 
         @Override
         public void cleanedUp() {
-            age.caughtUp(!HintClearance.hasNoHints(hints.status()));
+            age.caughtUp(mayHoldHints.getAsBoolean());
         }
 
         @Override

@@ -1,7 +1,6 @@
 package io.annulus.replication.tombstone;
 
 import io.annulus.api.AnnulusException;
-import io.annulus.api.HintStatus;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
@@ -9,12 +8,14 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.replication.context.Call;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.hint.HintStore;
+import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.HintCheckReply;
 import io.annulus.spi.repair.HintCheckRequest;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -25,21 +26,18 @@ final class HintClearance {
     private static final int TIMEOUT_MILLIS = 1_000;
 
     private final NodeContext node;
-    private final HintStore hints;
+    private final BooleanSupplier mayHoldHints;
     private final Forgetter.Views views;
+    private final PurgeHorizon horizon;
 
     /** When each node was asked the last time that it had no hints. */
     private final Map<NodeId, Long> clearNanos = new HashMap<>();
 
-    HintClearance(NodeContext node, HintStore hints, Forgetter.Views views) {
+    HintClearance(NodeContext node, BooleanSupplier mayHoldHints, Forgetter.Views views, PurgeHorizon horizon) {
+        this.horizon = horizon;
         this.node = node;
-        this.hints = hints;
+        this.mayHoldHints = mayHoldHints;
         this.views = views;
-    }
-
-    /** Until the hints were counted, there may be some. */
-    static boolean hasNoHints(HintStatus status) {
-        return status.records() == 0 && status.oldestMillis() != Long.MAX_VALUE;
     }
 
     /** The nodes that have not been free of hints at or after a time. */
@@ -56,7 +54,7 @@ final class HintClearance {
                 .anyMatch(holder ->
                         !holder.equals(node.self()) && node.membership().statusOf(holder) == MemberStatus.DOWN)) {
             ended.run();
-        } else if (node.ring().state().ring().orElseThrow().featureLevel() < FeatureLevel.SECOND) {
+        } else if (node.ring().featureLevel() < FeatureLevel.SECOND) {
             askForViews(now, ended);
         } else {
             int[] open = {holders.size()};
@@ -71,17 +69,30 @@ final class HintClearance {
         }
     }
 
+    /**
+     * Makes sure that no hint which a tombstone of this time or earlier replaced is replayed after another quiet time.
+     *
+     * @param receiver gets false if that needs a higher feature level, or no majority replied
+     */
+    void bypass(long tombstoneMillis, Consumer<Boolean> receiver) {
+        if (node.ring().featureLevel() < FeatureLevel.SECOND) {
+            receiver.accept(false);
+        } else {
+            horizon.announce(tombstoneMillis, receiver);
+        }
+    }
+
     private void ask(NodeId holder, Consumer<Boolean> receiver) {
         Optional<MemberView> view = node.membership().member(holder);
         if (holder.equals(node.self()) || view.isEmpty()) {
-            receiver.accept(holder.equals(node.self()) && hasNoHints(hints.status()));
+            receiver.accept(holder.equals(node.self()) && !mayHoldHints.getAsBoolean());
         } else {
             Call.send(
                     node,
                     holder,
                     view.get().member().endpoint(),
                     TIMEOUT_MILLIS,
-                    HintCheckRequest::new,
+                    id -> new HintCheckRequest(id, 0),
                     HintCheckReply.class,
                     reply -> receiver.accept(
                             reply.filter(answer -> !answer.mayHoldHints()).isPresent()));
@@ -93,7 +104,7 @@ final class HintClearance {
         try {
             views.begin(TIMEOUT_MILLIS, opinions -> {
                 opinions.forEach((holder, opinion) -> {
-                    if (hasNoHints(opinion.hints())) {
+                    if (HintStore.isEmpty(opinion.hints())) {
                         clearNanos.put(holder, now);
                     }
                 });

@@ -16,11 +16,14 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;
+import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -39,6 +42,9 @@ final class PurgeScan {
         /** Takes a tombstone that all owners hold. */
         void agreed(KeyspaceState keyspace, Tombstone tombstone);
 
+        /** Takes a live key that is due for a step of retirement, with its tag. */
+        void due(KeyspaceState keyspace, Tombstone tagged);
+
         /** Whether so many tombstones wait that the scan must pause. */
         boolean isFull();
 
@@ -54,9 +60,13 @@ final class PurgeScan {
     private final NodeContext node;
     private final Versioning versioning;
     private final Retention retention;
+    private final LiveKeys live;
     private final OwnerPoll owners;
     private final Round round;
+
+    /** Where the scan of each keyspace has got to. The next scan begins there, so that no arc is always last. */
     private final Map<String, Token> positions;
+
     private final long oldMillis;
     private final Deque<Stretch> stretches = new ArrayDeque<>();
     private Optional<Entry> after = Optional.empty();
@@ -65,19 +75,13 @@ final class PurgeScan {
     private Cancellable timer = () -> {};
     private boolean closed;
 
-    /** @param positions where the scan of each keyspace has got to; the next scan begins there, so that no arc is always last */
-    PurgeScan(
-            NodeContext node,
-            Versioning versioning,
-            Retention retention,
-            OwnerPoll owners,
-            Map<String, Token> positions,
-            Round round) {
-        this.node = node;
-        this.versioning = versioning;
-        this.retention = retention;
+    PurgeScan(ForgetRound.Means means, OwnerPoll owners, Round round) {
+        this.node = means.node();
+        this.versioning = means.versioning();
+        this.retention = means.retention();
+        this.live = means.live();
         this.owners = owners;
-        this.positions = positions;
+        this.positions = means.positions();
         this.round = round;
         this.oldMillis = node.clock().millis() - retention.keepMillis();
     }
@@ -87,6 +91,11 @@ final class PurgeScan {
             node.keyspaces().all().forEach(this::plan);
         }
         next();
+    }
+
+    /** The time of the youngest tombstone that this scan takes. */
+    long oldMillis() {
+        return oldMillis;
     }
 
     void close() {
@@ -154,23 +163,47 @@ final class PurgeScan {
             after = Optional.of(entries.get(entries.size() - 1));
         }
         limit = fitting(entries);
-        List<Tombstone> old = stretch.isOwned()
-                ? entries.stream()
-                        .flatMap(entry -> oldTombstone(entry).stream())
-                        .toList()
-                : List.of();
-        if (!stretch.isOwned()) {
+        List<Tombstone> old = new ArrayList<>();
+        List<Tombstone> grown = new ArrayList<>();
+        if (stretch.isOwned()) {
+            for (Entry entry : entries) {
+                oldTombstone(entry).ifPresentOrElse(old::add, () -> dueLiveKey(stretch, entry)
+                        .ifPresent(grown::add));
+            }
+        } else {
             removeLeftovers(stretch.keyspace(), entries);
         }
-        if (old.isEmpty() || !areOwnersUp(stretch)) {
+        if (old.isEmpty() && grown.isEmpty() || !areOwnersUp(stretch)) {
             later(TimeUnit.MILLISECONDS.toNanos(IDLE_PAUSE_MILLIS) * entries.size() / ForgetRequest.MOST);
-        } else {
-            owners.ask(stretch.keyspace(), old, false, agreed -> {
-                if (!closed) {
-                    agreed.forEach(tombstone -> round.agreed(stretch.keyspace(), tombstone));
-                    later(ForgetRound.pauseNanos(node.now() - beganNanos, entries.size()));
-                }
-            });
+            return;
+        }
+        Set<Tombstone> alive = new HashSet<>(grown);
+        for (Tombstone key : grown) {
+            if (key.digest() == LiveKeys.UNMARKED) {
+                round.due(stretch.keyspace(), key);
+            } else {
+                old.add(key);
+            }
+        }
+        owners.ask(stretch.keyspace(), old, false, agreed -> {
+            if (!closed) {
+                agreed.stream().filter(alive::contains).forEach(key -> round.due(stretch.keyspace(), key));
+                agreed.stream()
+                        .filter(key -> !alive.contains(key))
+                        .forEach(key -> round.agreed(stretch.keyspace(), key));
+                later(ForgetRound.pauseNanos(node.now() - beganNanos, entries.size()));
+            }
+        });
+    }
+
+    /** A corrupt record is never due; the scrub finds it. */
+    private Optional<Tombstone> dueLiveKey(Stretch stretch, Entry entry) {
+        try {
+            return live.due(stretch.keyspace(), entry, oldMillis).stream()
+                    .mapToObj(tag -> new Tombstone(entry.key(), tag))
+                    .findAny();
+        } catch (CorruptRecordException e) {
+            return Optional.empty();
         }
     }
 

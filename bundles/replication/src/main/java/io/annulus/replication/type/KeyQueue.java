@@ -15,9 +15,9 @@ final class KeyQueue {
      *
      * @param state what was written
      * @param context replaces that
-     * @param bytes at least the encoded size of the state
+     * @param size its siblings, which together are at least as large as the state
      */
-    record Latest(TypedState state, Context context, long bytes) {}
+    record Latest(TypedState state, Context context, DeltaBudget size) {}
 
     private static final int MOST_AT_ONCE = 1024;
 
@@ -26,6 +26,9 @@ final class KeyQueue {
     Writer writer;
     /** What was written with an outcome that is not known; the next write has it too, so that no name is left out. */
     Optional<byte[]> inDoubt = Optional.empty();
+
+    /** When the oldest part of that was written. */
+    long doubtNanos;
 
     Optional<Latest> latest = Optional.empty();
     boolean isBusy;

@@ -50,7 +50,7 @@ final class StateCodec {
      * @throws IllegalArgumentException when it is none; the text says what it is instead
      */
     static TypedState decode(byte[] bytes) {
-        if (bytes.length < 2 || (bytes[0] & 0xff) != FORMAT) {
+        if (!hasFormat(bytes)) {
             throw new IllegalArgumentException("a value of " + bytes.length + " bytes that is not a CRDT");
         }
         try {
@@ -71,6 +71,37 @@ final class StateCodec {
             return state;
         } catch (BufferUnderflowException e) {
             throw new IllegalArgumentException("a truncated value of " + bytes.length + " bytes", e);
+        }
+    }
+
+    /** Whether a value begins like a state. */
+    static boolean hasFormat(byte[] bytes) {
+        return bytes.length >= 2 && (bytes[0] & 0xff) == FORMAT;
+    }
+
+    /** False for nearly all values that are no CRDT or have few writers. It reads no fields of a set. */
+    static boolean mayHaveMoreWritersThan(int writers, byte[] bytes) {
+        if (bytes.length < 2 + writers * Long.BYTES || !hasFormat(bytes)) {
+            return false;
+        }
+        try {
+            StateInput in = new StateInput(bytes);
+            in.getByte();
+            in.getByte();
+            for (long left = in.getNumber(); left > 0; left--) {
+                in.getBytes();
+                Tallies counted = new Tallies();
+                decode(in, counted);
+                if (counted.writers.size() > writers) {
+                    return true;
+                }
+                decode(in, new Tallies());
+            }
+            DotContext seen = new DotContext();
+            decode(in, seen);
+            return seen.origins().size() > writers;
+        } catch (BufferUnderflowException | IllegalArgumentException notACrdt) {
+            return false;
         }
     }
 
@@ -120,13 +151,17 @@ final class StateCodec {
         });
     }
 
+    private static void decode(StateInput in, DotContext seen) {
+        for (long left = in.getNumber(); left > 0; left--) {
+            seen.upTo.put(in.getLong(), in.getNumber());
+        }
+        for (long left = in.getNumber(); left > 0; left--) {
+            seen.above.add(in.getDot());
+        }
+    }
+
     private static void decode(StateInput in, DottedFields fields) {
-        for (long left = in.getNumber(); left > 0; left--) {
-            fields.seen.upTo.put(in.getLong(), in.getNumber());
-        }
-        for (long left = in.getNumber(); left > 0; left--) {
-            fields.seen.above.add(in.getDot());
-        }
+        decode(in, fields.seen);
         for (long left = in.getNumber(); left > 0; left--) {
             byte[] field = in.getBytes();
             for (long values = in.getNumber(); values > 0; values--) {

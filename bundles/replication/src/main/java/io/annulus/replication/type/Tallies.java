@@ -63,6 +63,29 @@ final class Tallies {
                 .sum();
     }
 
+    /** The number of a writer's last increment, or 0. */
+    long last(long writer) {
+        Tally tally = writers.getOrDefault(writer, new Tally());
+        return tally.above.isEmpty() ? tally.upTo : tally.above.lastKey();
+    }
+
+    /** Gives a twin the negated increments of a writer. */
+    void mirror(long writer, long twin) {
+        Tally tally = writers.get(writer);
+        if (tally != null) {
+            Tally negated = new Tally();
+            negated.upTo = tally.upTo;
+            negated.sum = -tally.sum;
+            tally.above.forEach((number, delta) -> negated.above.put(number, -delta));
+            writers.computeIfAbsent(twin, ignored -> new Tally()).join(negated);
+        }
+    }
+
+    /** Whether a writer's increments here have the same numbers as a writer's in other tallies. */
+    boolean holdsTheSameOf(long writer, Tallies others, long other) {
+        return writers.getOrDefault(writer, new Tally()).holdsAsMuchAs(others.writers.getOrDefault(other, new Tally()));
+    }
+
     /** How many increments of a writer are above a gap. */
     int gapped(long writer) {
         Tally tally = writers.get(writer);

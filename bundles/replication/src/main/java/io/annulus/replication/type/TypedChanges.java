@@ -6,6 +6,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.type.Change;
@@ -27,6 +28,8 @@ public final class TypedChanges {
     private static final int MOST_KEYS = 1 << 15;
 
     private final Keyspace store;
+    private final DeltaStore deltas;
+    private final Outlines outlines = new Outlines();
     private final NodeRuntime runtime;
     private final int mostWaiting;
     private final Map<ByteBuffer, KeyQueue> keys = new LinkedHashMap<>(16, 0.75f, true);
@@ -42,7 +45,8 @@ public final class TypedChanges {
      * @param store reads and writes values
      * @param mostWaiting changes that may wait at a time; more are refused
      */
-    public TypedChanges(Keyspace store, NodeRuntime runtime, WriterStore writers, int mostWaiting) {
+    public TypedChanges(Keyspace store, DeltaStore deltas, NodeRuntime runtime, WriterStore writers, int mostWaiting) {
+        this.deltas = deltas;
         this.writers = writers;
         this.user = writers.newUser();
         this.store = store;
@@ -80,7 +84,8 @@ public final class TypedChanges {
         boolean mayBeStored = hasStored && !keys.containsKey(ByteBuffer.wrap(key));
         KeyQueue queue = keys.computeIfAbsent(
                 ByteBuffer.wrap(key),
-                ignored -> new KeyQueue(key, new Writer(runtime.random().nextLong())));
+                ignored -> new KeyQueue(
+                        key, new Writer(WriterRetirement.newId(runtime.random().nextLong(), Token.of(key)))));
         waiting++;
         queue.waiting.add(
                 new WaitingChange(type, change, read, write, runtime.time().nanos() + millis * 1_000_000, done));
@@ -98,6 +103,7 @@ public final class TypedChanges {
             stored.ifPresent(resting -> {
                 queue.writer = resting.writer();
                 queue.inDoubt = resting.inDoubt();
+                queue.doubtNanos = resting.doubtNanos();
                 queue.isStored = true;
             });
             begin(queue);
@@ -108,8 +114,11 @@ public final class TypedChanges {
         List<WaitingChange> changes = nextInTime(queue);
         queue.isBusy = !changes.isEmpty();
         if (queue.isBusy) {
-            Batch batch = new Batch(store, runtime, queue, changes);
-            batch.start(queue.latest, (result, failure) -> ended(queue, batch, result, failure));
+            queue.inDoubt =
+                    queue.inDoubt.filter(delta -> runtime.time().nanos() - queue.doubtNanos < writers.doubtNanos());
+            Batch batch = new Batch(store, deltas, runtime, queue, changes);
+            batch.start(
+                    queue.latest, outlines.take(queue.key), (result, failure) -> ended(queue, batch, result, failure));
         } else {
             queue.latest = Optional.empty();
             storeEldest();
@@ -132,7 +141,7 @@ public final class TypedChanges {
 
     private void ended(KeyQueue queue, Batch batch, WriteResult result, Throwable failure) {
         if (failure == null) {
-            batch.applied(queue, result);
+            batch.applied(queue, result).ifPresent(outline -> outlines.put(queue.key, outline));
         } else {
             batch.failed(queue, failure);
         }
@@ -169,7 +178,7 @@ public final class TypedChanges {
         leaving++;
         queue.isLeaving = true;
         queue.isStored = true;
-        writers.put(user, queue.key, new WriterStore.Resting(stored, queue.inDoubt), isNew, () -> {
+        writers.put(user, queue.key, new WriterStore.Resting(stored, queue.inDoubt, queue.doubtNanos), isNew, () -> {
             leaving--;
             if (queue.isLeaving && queue.writer == stored) {
                 keys.remove(ByteBuffer.wrap(queue.key), queue);

@@ -4,9 +4,11 @@ import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -29,16 +31,26 @@ public final class TypedState {
      * @throws IllegalArgumentException when one is no state of this type
      */
     public static TypedState of(DataType type, List<byte[]> siblings) {
-        TypedState merged = new TypedState(type);
+        // A join visits every field of its target, so the small siblings of a large state are joined with each other
+        // first.
+        PriorityQueue<Sized> parts = new PriorityQueue<>(Comparator.comparingLong(Sized::bytes));
         for (byte[] sibling : siblings) {
             TypedState state = StateCodec.decode(sibling);
             if (state.type != type) {
                 throw new IllegalArgumentException("a " + state.type);
             }
-            merged.join(state);
+            parts.add(new Sized(state, sibling.length));
         }
-        return merged;
+        while (parts.size() > 1) {
+            Sized smaller = parts.remove();
+            Sized larger = parts.remove();
+            larger.state().join(smaller.state());
+            parts.add(new Sized(larger.state(), larger.bytes() + smaller.bytes()));
+        }
+        return parts.isEmpty() ? new TypedState(type) : parts.remove().state();
     }
+
+    private record Sized(TypedState state, long bytes) {}
 
     /** Takes over all that the other has seen. */
     void join(TypedState other) {

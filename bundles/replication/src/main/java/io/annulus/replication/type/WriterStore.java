@@ -13,6 +13,7 @@ import io.annulus.spi.storage.LaterWins;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -21,7 +22,7 @@ import java.util.function.Consumer;
  * loop.
  *
  * <p>An entry's key is the i64 id of the run, the i64 number of its user and the CRDT's key. Its record is u8 format 1, an i64
- * version, the writer, and the delta that is in doubt, if any.
+ * version, the writer, the i64 monotonic time of the delta that is in doubt, and that delta, if any.
  */
 public final class WriterStore {
     private static final String TABLE = "_writers";
@@ -32,10 +33,11 @@ public final class WriterStore {
     private static final long MOST_ENTRIES = 20_000_000;
 
     /** What a key continues from. */
-    record Resting(Writer writer, Optional<byte[]> inDoubt) {}
+    record Resting(Writer writer, Optional<byte[]> inDoubt, long doubtNanos) {}
 
     private final Table table;
     private final RandomSource random;
+    private final long doubtNanos;
     private long users;
     private long version;
     private long entries;
@@ -43,7 +45,9 @@ public final class WriterStore {
     /** Written by the event loop, read by compaction. */
     private volatile long run;
 
-    public WriterStore(StorageEngine storage, RandomSource random) {
+    /** @param retireMillis the least time between the two steps of a writer's retirement; 0 if writers are never retired */
+    public WriterStore(StorageEngine storage, RandomSource random, long retireMillis) {
+        this.doubtNanos = retireMillis == 0 ? Long.MAX_VALUE : TimeUnit.MILLISECONDS.toNanos(retireMillis) / 2;
         this.random = random;
         this.run = random.nextLong();
         Retention ofThisRun = (token, key, record, now) ->
@@ -52,6 +56,11 @@ public final class WriterStore {
                 TABLE,
                 new LaterWins(FORMAT),
                 TableOptions.DEFAULT.with(Durability.MEMORY).with(ofThisRun)));
+    }
+
+    /** For how long a change with an unknown outcome may be written again. Later its writer may be retired, and it would count twice. */
+    long doubtNanos() {
+        return doubtNanos;
     }
 
     /** A number that keeps one user's keys apart from those of the others. Any thread. */
@@ -71,10 +80,11 @@ public final class WriterStore {
         }
         byte[] writer = resting.writer().encode();
         byte[] inDoubt = resting.inDoubt().orElse(new byte[0]);
-        byte[] record = ByteBuffer.allocate(HEADER_BYTES + writer.length + inDoubt.length)
+        byte[] record = ByteBuffer.allocate(HEADER_BYTES + writer.length + Long.BYTES + inDoubt.length)
                 .put(FORMAT)
                 .putLong(++version)
                 .put(writer)
+                .putLong(resting.doubtNanos())
                 .put(inDoubt)
                 .array();
         byte[] stored = storedKey(user, key);
@@ -112,9 +122,11 @@ public final class WriterStore {
     private static Resting decode(byte[] record) {
         ByteBuffer in = ByteBuffer.wrap(record).position(HEADER_BYTES);
         Writer writer = Writer.decode(in);
+        long sinceNanos = in.getLong();
         return new Resting(
                 writer,
                 Optional.of(Arrays.copyOfRange(record, in.position(), record.length))
-                        .filter(delta -> delta.length > 0));
+                        .filter(delta -> delta.length > 0),
+                sinceNanos);
     }
 }

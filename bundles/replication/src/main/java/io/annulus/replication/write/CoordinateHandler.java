@@ -109,7 +109,7 @@ final class CoordinateHandler {
                 notOwner.run();
                 return;
             }
-            composer.verifyContext(change.context());
+
             PutCommand command = new PutCommand(
                     token,
                     request.key(),
@@ -120,6 +120,7 @@ final class CoordinateHandler {
                     change.expiryMillis(),
                     change.floor(),
                     change.writeId());
+            composer.verifyContext(command);
             placement.get().check("W", command.acks());
             coordinator.accept(new Put(keyspace, command, left -> notOwner.run(), completion), placement.get());
         } catch (AnnulusException e) {

@@ -2,6 +2,7 @@ package io.annulus.replication.write;
 
 import io.annulus.api.Spread;
 import io.annulus.api.WriteId;
+import io.annulus.api.WriteOptions;
 import io.annulus.api.message.AckDemand;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
@@ -34,6 +35,9 @@ public record PutCommand(
         Floor floor,
         Optional<WriteId> writeId) {
 
+    /** The format byte of the context that {@link #deltaContext} returns. A real context has format 1. */
+    private static final byte DELTA = 2;
+
     public PutCommand {
         Objects.requireNonNull(token, "token");
         Objects.requireNonNull(key, "key");
@@ -44,14 +48,32 @@ public record PutCommand(
         Objects.requireNonNull(writeId, "writeId");
     }
 
+    /** Stands in place of the context when the value is a CRDT's delta, which replaces nothing. From feature level 2 on. */
+    public static byte[] deltaContext() {
+        return new byte[] {DELTA};
+    }
+
+    boolean isDelta() {
+        return context.length == 1 && context[0] == DELTA && value.isPresent();
+    }
+
     /** A write of a record that is there already, to the keyspace's W of owners. */
     public static PutCommand ofRecord(Token token, byte[] key, int timeoutMillis) {
+        return ofRecord(token, key, WriteOptions.defaults(), timeoutMillis);
+    }
+
+    /** A write of an existing record to every owner. */
+    public static PutCommand toAllOwners(Token token, byte[] key, int timeoutMillis) {
+        return ofRecord(token, key, WriteOptions.all(), timeoutMillis);
+    }
+
+    private static PutCommand ofRecord(Token token, byte[] key, WriteOptions level, int timeoutMillis) {
         return new PutCommand(
                 token,
                 key,
                 new byte[0],
                 Optional.empty(),
-                new AckDemand(0, false, Spread.ANY),
+                new AckDemand(Acks.of(level), false, Spread.ANY),
                 timeoutMillis,
                 0,
                 Floor.NONE,

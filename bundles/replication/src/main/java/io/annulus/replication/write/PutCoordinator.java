@@ -145,7 +145,10 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         boolean inDoubt = local.isInDoubt(keyspace, command.token());
         boolean accepted =
                 replicate(dot -> composer.onTop(keyspace, command, dot, base, placement, inDoubt), this::appendInChain);
-        return accepted ? Optional.of(composed.record()) : latest;
+        if (!accepted) {
+            return latest;
+        }
+        return composer.join(command.isDelta() ? base : Optional.empty(), Optional.of(composed.record()));
     }
 
     @Override
@@ -201,8 +204,12 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         return refusal.isEmpty();
     }
 
-    /** Returns false, without any effect, if the client's session has seen more than its context covers. */
+    /** Returns false, without any effect, if the client's session has seen more than its context covers. A CRDT's delta needs the record. */
     private boolean writeDelta() {
+        if (command.isDelta()) {
+            refuse(DeltaWrites.refusal(command));
+            return true;
+        }
         if (!composer.coversSession(Optional.empty(), command)) {
             return false;
         }

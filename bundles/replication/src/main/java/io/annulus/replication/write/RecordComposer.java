@@ -10,6 +10,7 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.DotSupply;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
+import io.annulus.api.version.Versioned;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
@@ -17,6 +18,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Fence;
+import io.annulus.replication.type.DeltaBudget;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -83,6 +85,11 @@ public final class RecordComposer {
      * @return empty while the next block of dots is being reserved
      */
     Optional<Dot> nextDot(PutCommand command) {
+        if (command.isDelta()) {
+            // After a gap the dot cannot extend a vector entry, which would claim that whoever has it has all earlier
+            // ones.
+            return dots.next().flatMap(skipped -> dots.next());
+        }
         return command.writeId().isPresent()
                 ? command.writeId().map(id -> new Dot(id.origin(), id.sequence()))
                 : dots.next();
@@ -113,6 +120,10 @@ public final class RecordComposer {
             boolean inDoubt) {
         long period = periods.numberOf(keyspace.settings(), command.token(), placement.replicas());
         long originBits = period * OWNER_SINCE ^ (inDoubt ? DOUBT_ORIGIN : 0);
+        if (command.isDelta()) {
+            return DeltaWrites.compose(
+                    versioning, keyspace, command, stamp(command, derived(command, dot, originBits)), latest);
+        }
         return compose(
                 keyspace,
                 command,
@@ -142,8 +153,10 @@ public final class RecordComposer {
     }
 
     /** @throws IllegalArgumentException if the context is malformed */
-    void verifyContext(byte[] context) {
-        versioning.verifyContext(context);
+    void verifyContext(PutCommand command) {
+        if (!command.isDelta()) {
+            versioning.verifyContext(command.context());
+        }
     }
 
     /** Switches to a new origin, because a version of the current one may exist only on other nodes. */
@@ -214,7 +227,14 @@ public final class RecordComposer {
 
     private static boolean isFull(KeyspaceState keyspace, RecordView view, byte[] record) {
         int siblings = view.siblings().size();
-        return siblings > keyspace.settings().maxSiblings() || siblings > 1 && record.length > MAX_SIBLING_RECORD_BYTES;
+        int most = keyspace.settings().maxSiblings();
+        return siblings > most
+                        && siblings
+                                > most
+                                        + DeltaBudget.deltasAmong(view.siblings().stream()
+                                                .map(Versioned::value)
+                                                .toList())
+                || siblings > 1 && record.length > MAX_SIBLING_RECORD_BYTES;
     }
 
     private static LimitExceededException tooMany(KeyspaceState keyspace, PutCommand command, int siblings, int bytes) {

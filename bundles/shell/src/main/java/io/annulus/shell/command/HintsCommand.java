@@ -35,9 +35,20 @@ public final class HintsCommand extends ListAction {
             valueToShowInHelp = "")
     String wait;
 
+    @Option(
+            name = "--held",
+            description =
+                    "Decide about the old hints that this node holds back: replay restores their values, including deleted ones, and drop discards them.",
+            valueToShowInHelp = "")
+    String held;
+
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         Annulus annulus = node.annulus();
+        if (held != null) {
+            release(annulus, out);
+            return;
+        }
         if (wait != null) {
             await(annulus, Spans.timeoutMillis("--wait", wait));
         }
@@ -50,6 +61,26 @@ public final class HintsCommand extends ListAction {
                     !noFormat,
                     List.of("Stored on", "Target", "Hints", "Size", "Oldest"),
                     all.stream().map(Kept::row).toList());
+        }
+    }
+
+    private void release(Annulus annulus, PrintStream out) throws CommandException {
+        if (!held.equals("replay") && !held.equals("drop") || wait != null) {
+            throw new CommandException("--held takes 'replay' or 'drop' and cannot be combined with --wait, but got '"
+                    + held + "'. Nothing was changed.");
+        }
+        long records = annulus.heldHints().records();
+        if (records > 0) {
+            annulus.releaseHeldHints(held.equals("replay"));
+        }
+        if (json) {
+            out.println(Json.of(Map.of("held", records)));
+        } else {
+            out.println(
+                    records == 0
+                            ? "This node holds back no hints."
+                            : "The node will " + held + " " + records
+                                    + " held hints. kv:status reports them until it has finished.");
         }
     }
 

@@ -3,8 +3,12 @@ package io.annulus.itests.figures;
 import io.annulus.itests.scale.LargeArcs;
 import io.annulus.itests.scale.LargeRing;
 import io.annulus.itests.scale.LongAbsence;
+import io.annulus.itests.scale.OriginRetirement;
+import io.annulus.itests.scale.PurgeBesideDeadMember;
 import io.annulus.itests.scale.PurgeRate;
 import io.annulus.itests.scale.RecordGrowth;
+import io.annulus.itests.simulation.StoreKind;
+import io.annulus.replication.TombstoneConfig;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -40,6 +44,8 @@ public final class FiguresMain {
             new LongAbsence(50, 1L << 30),
             new LargeRing(1_000),
             new PurgeRate(600_000),
+            new PurgeBesideDeadMember(10_000),
+            new OriginRetirement(1_000, StoreKind.MAP, TombstoneConfig.ofHours(1)),
             new RecordGrowth(1_000_000, 1_000_000, 25));
 
     private FiguresMain() {}

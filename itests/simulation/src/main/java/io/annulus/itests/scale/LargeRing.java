@@ -7,7 +7,6 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.ring.Topology;
 import io.annulus.itests.figures.Figure;
 import io.annulus.itests.figures.Measurement;
 import io.annulus.itests.simulation.StoreKind;
@@ -23,11 +22,10 @@ import java.util.Locale;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 
 /**
- * A large ring of whole nodes under requests, with anti-entropy and purge. First the purge runs on the healthy ring; then 1 % of the
- * nodes crash and one node joins. Each key has one client, so a quorum read must return exactly its last acknowledged change.
+ * A large ring of whole nodes under requests, with anti-entropy and purge. First 1 % of the nodes crash, and the purge runs without
+ * them; then one node joins. Each key has one client, so a quorum read must return exactly its last acknowledged change.
  *
  * @param size the number of nodes
  */
@@ -39,7 +37,10 @@ public record LargeRing(int size) implements Measurement {
     private static final int MOST_BYTES_PER_SECOND = 20_000;
 
     /** Seconds instead of days, so that the purge completes within the run. */
-    private static final TombstoneConfig TOMBSTONES = new TombstoneConfig(8_000, 6_000, Integer.MAX_VALUE);
+    private static final TombstoneConfig TOMBSTONES = new TombstoneConfig(4_000, 6_000, Integer.MAX_VALUE);
+
+    private static final int ROUNDS_PER_KEEP = 20;
+    private static final Set<Verb> HINT_CHECKS = EnumSet.of(Verb.HINT_CHECK_REQUEST, Verb.HINT_CHECK_REPLY);
 
     private static final Set<Verb> FOREGROUND = EnumSet.of(
             Verb.WRITE_REQUEST,
@@ -61,29 +62,19 @@ public record LargeRing(int size) implements Measurement {
                 size,
                 StoreKind.MAP,
                 ScaleWorld.with(KeyspaceMode.LAST_WRITE_WINS, new Upkeep(RepairConfig.defaults(), TOMBSTONES, 0)));
-        Clients clients = new Clients(store, seed);
-        clients.run(PHASE_SECONDS);
-        long purged = IntStream.range(0, size)
-                .mapToLong(i -> store.annulus(i).tombstones().forgotten())
-                .sum();
-
         RingMember joining = store.add();
         store.awaitUp();
-        Topology topology = store.nodes.get(0).topology().orElseThrow();
-        store.await(topology.add(new RingChange.Join(joining)));
-        store.await(topology.commit(true));
         for (int down = 1; down <= Math.max(1, size / 100); down++) {
             store.node(size - down).crash();
         }
-        WireBytes wire = new WireBytes();
-        store.world.network().deliverOnly((from, message) -> wire.count(message));
-        long start = store.world.nanos();
-        clients.run(PHASE_SECONDS);
-
-        double background = wire.of(verb -> !FOREGROUND.contains(verb)) / store.seconds(start) / size;
-        String largest = wire.largest(verb -> !FOREGROUND.contains(verb));
+        Clients clients = new Clients(store, seed);
+        WireBytes beforeJoin = run(store, clients, () -> {});
+        long purged = store.nodes.stream()
+                .flatMap(node -> node.annulus().stream())
+                .mapToLong(annulus -> annulus.tombstones().forgotten())
+                .sum();
+        WireBytes whileJoining = run(store, clients, () -> store.commit(new RingChange.Join(joining)));
         clients.readAll();
-
         return List.of(new Figure(
                 String.format(
                         Locale.ROOT,
@@ -92,14 +83,41 @@ public record LargeRing(int size) implements Measurement {
                 "no broken promise; background traffic under 20 kB/s a node",
                 String.format(
                         Locale.ROOT,
-                        "%d wrong reads and %d failures in %,d operations; %,d tombstones purged before the crashes; %.1f kB/s in the 30 s after them (%s)",
+                        "%d wrong reads and %d failures in %,d operations; %,d tombstones purged; %.1f kB/s in the %d s after the crashes, and %.1f kB/s in the %d s from the start of the join (%s)",
                         clients.wrong,
                         clients.failed,
                         clients.operations,
                         purged,
-                        background / 1e3,
-                        largest),
-                clients.wrong == 0 && purged > 0 && background < MOST_BYTES_PER_SECOND));
+                        background(beforeJoin) / 1e3,
+                        PHASE_SECONDS,
+                        background(whileJoining) / 1e3,
+                        PHASE_SECONDS,
+                        whileJoining.largest(LargeRing::isSteady)),
+                clients.wrong == 0
+                        && purged > 0
+                        && Math.max(background(beforeJoin), background(whileJoining)) < MOST_BYTES_PER_SECOND));
+    }
+
+    private static WireBytes run(ScaleWorld store, Clients clients, Runnable first) {
+        WireBytes wire = new WireBytes();
+        long start = store.world.nanos();
+        store.world
+                .network()
+                .deliverOnly((from, message) -> store.seconds(start) > PHASE_SECONDS || wire.count(message));
+        first.run();
+        clients.run(PHASE_SECONDS);
+        return wire;
+    }
+
+    /** Bytes a second for each node. A phase holds at least one round of the purge, whose checks for hints count as one round of production. */
+    private double background(WireBytes wire) {
+        double roundSeconds = TombstoneConfig.defaults().keepMillis() / 1e3 / ROUNDS_PER_KEEP;
+        return ((double) wire.of(LargeRing::isSteady) / PHASE_SECONDS + wire.of(HINT_CHECKS::contains) / roundSeconds)
+                / size;
+    }
+
+    private static boolean isSteady(Verb verb) {
+        return !FOREGROUND.contains(verb) && !HINT_CHECKS.contains(verb);
     }
 
     /** Reads and changes keys through the first half of the nodes, and checks every read. */

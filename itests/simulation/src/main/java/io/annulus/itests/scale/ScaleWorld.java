@@ -6,8 +6,12 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Stage;
 import io.annulus.api.storage.Table;
@@ -163,10 +167,50 @@ final class ScaleWorld {
 
     /** Whether a node's own table has a record of a key. Unlike a read, this repairs nothing. */
     boolean holds(int i, byte[] key) {
+        return stored(i, key).isPresent();
+    }
+
+    Optional<byte[]> stored(int i, byte[] key) {
         CompletableFuture<Optional<byte[]>> found = new CompletableFuture<>();
         Table table = node(i).storage().openTable(keyspace(i).settings().table(new RecordVersioning()));
         node(i).run(() -> table.read(Token.of(key), key, Completion.of(found::complete, found::completeExceptionally)));
-        return await(found).isPresent();
+        return await(found);
+    }
+
+    /** The ring of the first node. */
+    Ring ring() {
+        return annulus(0).ring().ring().orElseThrow();
+    }
+
+    List<Integer> owners(byte[] key) {
+        return ring().replicas(Token.of(key), keyspace(0).settings()).read().list().owners().stream()
+                .map(owner -> Integer.parseInt(owner.node().name().substring(1)) - 1)
+                .toList();
+    }
+
+    Topology topology() {
+        return nodes.get(0).topology().orElseThrow();
+    }
+
+    RingJob commit(RingChange change) {
+        await(topology().add(change));
+        return await(topology().commit(true));
+    }
+
+    /** Commits a change, and waits until all running nodes use the ring that results. */
+    void change(RingChange change) {
+        commit(change);
+        awaitSettled();
+    }
+
+    void awaitSettled() {
+        BooleanSupplier isSettled = () -> nodes.stream()
+                .flatMap(node -> node.annulus().stream())
+                .flatMap(annulus -> annulus.ring().ring().stream())
+                .allMatch(ring -> ring.movement().isEmpty() && ring.epoch() == ring().epoch());
+        if (!until(LIMIT, isSettled)) {
+            throw new IllegalStateException("The ring still changes after " + LIMIT + " (seed " + world.seed() + ").");
+        }
     }
 
     /** The bytes that repair has read on a node since it started. */

@@ -5,11 +5,12 @@ import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.version.ContextUpkeep;
 import java.util.List;
 import java.util.Optional;
 
 /** Versioning that passes everything on; who listens in, or plants a bug, overrides a method. */
-public abstract class ForwardingVersioning implements Versioning {
+public abstract class ForwardingVersioning implements Versioning, ContextUpkeep {
 
     /** What is called unless a method is overridden. */
     protected final Versioning real;
@@ -112,5 +113,45 @@ public abstract class ForwardingVersioning implements Versioning {
     @Override
     public final void verifyContext(byte[] context) {
         real.verifyContext(context);
+    }
+
+    @Override
+    public final int contextSize(byte[] record) {
+        return ((ContextUpkeep) real).contextSize(record);
+    }
+
+    @Override
+    public final int retirable(byte[] record) {
+        return ((ContextUpkeep) real).retirable(record);
+    }
+
+    @Override
+    public final long markedMillis(byte[] record) {
+        return ((ContextUpkeep) real).markedMillis(record);
+    }
+
+    @Override
+    public final byte[] marked(byte[] record, long nowMillis) {
+        return ((ContextUpkeep) real).marked(record, nowMillis);
+    }
+
+    @Override
+    public final byte[] retired(byte[] record) {
+        return ((ContextUpkeep) real).retired(record);
+    }
+
+    @Override
+    public final byte[] rewritten(byte[] record, byte[] value) {
+        return ((ContextUpkeep) real).rewritten(record, value);
+    }
+
+    @Override
+    public final int looseDots(byte[] record, long origin) {
+        return ((ContextUpkeep) real).looseDots(record, origin);
+    }
+
+    @Override
+    public final byte[] vectorOf(byte[] context) {
+        return ((ContextUpkeep) real).vectorOf(context);
     }
 }

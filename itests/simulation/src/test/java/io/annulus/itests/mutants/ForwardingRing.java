@@ -106,4 +106,9 @@ abstract class ForwardingRing implements Ring {
     public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
         return real.sharesOf(node, settings);
     }
+
+    @Override
+    public final long movementEpoch() {
+        return real.movementEpoch();
+    }
 }

@@ -9,6 +9,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.Replacing;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.List;
 import java.util.Optional;
@@ -16,7 +17,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** A table that passes everything on; bugs override what they change. */
-abstract class ForwardingTable implements Table, MerkleLeaves {
+abstract class ForwardingTable implements Table, MerkleLeaves, Replacing {
 
     final Table real;
 
@@ -92,5 +93,10 @@ abstract class ForwardingTable implements Table, MerkleLeaves {
     @Override
     public void invalidateLeaves(TokenPrefix prefix) {
         ((MerkleLeaves) real).invalidateLeaves(prefix);
+    }
+
+    @Override
+    public void replace(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+        ((Replacing) real).replace(token, key, record, completion);
     }
 }

@@ -24,13 +24,15 @@ public final class RepairKeys {
             "parallel.ranges",
             Types.ints(Unit.COUNT, 1, 64),
             "4",
-            "Number of ranges that are streamed to this node at a time.");
+            "Number of ranges that are streamed to this node at a time. It is multiplied by the round trip "
+                    + "to the sources in units of 5 ms, up to 64 ranges.");
 
     public static final Setting<Integer> SERVED_PAGES = FILE.declare(
             "served.pages",
             Types.ints(Unit.COUNT, 1, 64),
             "4",
-            "Number of pages that this node reads for other nodes at a time. Further requests are " + "retried.");
+            "Number of pages that this node reads for other nodes at a time. Up to 64 further requests "
+                    + "wait for half a second, and others are retried.");
 
     public static final Setting<Integer> ABSENT_MILLIS = FILE.declare(
             "absent.millis",

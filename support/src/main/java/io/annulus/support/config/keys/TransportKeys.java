@@ -34,7 +34,8 @@ public final class TransportKeys {
             Types.where(
                     Types.ints(Unit.BYTES, 64 << 10, 128 << 20), "a power of two", bytes -> Long.bitCount(bytes) == 1),
             "524288",
-            "Length of an Aeron term buffer. Each peer takes three in each direction.");
+            "Length of an Aeron term buffer. Each peer takes three in each direction. A busy bulk stream "
+                    + "to a distant peer uses terms of at least 4 MiB.");
 
     public static final Setting<Integer> DATAGRAM_BYTES = FILE.declare(
             "datagram.bytes",

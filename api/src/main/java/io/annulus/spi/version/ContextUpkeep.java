@@ -1,0 +1,33 @@
+package io.annulus.spi.version;
+
+/**
+ * Keeps the contexts of causal records small. Implemented by the versioning service. Pure functions; any thread.
+ *
+ * <p>Entries that cover only replaced versions are retired in two steps. First they are <em>marked</em>: the record keeps them, but
+ * clients and sessions no longer get them. When no copy of those versions can exist any more, they are dropped.
+ */
+public interface ContextUpkeep {
+    /** The number of entries and dots in a record's context; 0 for a last-write-wins record. Fast. */
+    int contextSize(byte[] record);
+
+    /** The number of entries and dots that {@link #marked} would mark. */
+    int retirable(byte[] record);
+
+    /** The wall time of a record's marks, or 0 if it has none. */
+    long markedMillis(byte[] record);
+
+    /** The record with marks for all origins that have no live sibling. Every owner must hold the record first. */
+    byte[] marked(byte[] record, long nowMillis);
+
+    /** The record without its marks and marked entries. A join brings them back, so it must replace the stored record. */
+    byte[] retired(byte[] record);
+
+    /** The record with an equivalent value for its only sibling. The version stays the same, and the new value wins every join. */
+    byte[] rewritten(byte[] record, byte[] value);
+
+    /** The number of dots of an origin that a record lists outside its version vector. */
+    int looseDots(byte[] record, long origin);
+
+    /** A client's context without the dots outside its version vector. */
+    byte[] vectorOf(byte[] context);
+}

@@ -1,0 +1,88 @@
+package io.annulus.benchmarks.scale;
+
+import io.annulus.api.NodeReport;
+import io.annulus.api.type.SetView;
+import java.io.IOException;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.stream.IntStream;
+
+/**
+ * Measures the bytes that three nodes send and log for one addition to a set, at two sizes given as arguments. The additions are made
+ * one after the other, and there are enough of them that the whole state is written again. The bytes sent are those of all messages.
+ */
+public final class SetAdditions {
+    private static final int NODES = 3;
+    private static final int REPORT_MILLIS = 5_000;
+    private static final int AT_ONCE = 1_000;
+    private static final double MOST_RATIO = 1.25;
+
+    private record Cost(double sent, double logged) {}
+
+    private SetAdditions() {}
+
+    public static void main(String[] arguments) throws IOException {
+        int smallSize = Integer.parseInt(arguments[0]);
+        int largeSize = Integer.parseInt(arguments[1]);
+        try (LoopbackNodes nodes = new LoopbackNodes(NODES, port -> port)) {
+            nodes.useCausalKeyspace();
+            nodes.startRing();
+            Cost small = measure(nodes, smallSize);
+            Cost large = measure(nodes, largeSize);
+            ScaleRow.print(
+                    String.format(
+                            Locale.ROOT,
+                            "adding one element to a set of %,d, against one of %,d; 3 nodes together",
+                            largeSize,
+                            smallSize),
+                    "bytes sent and logged do not depend on the set's size",
+                    large.sent() <= MOST_RATIO * small.sent() && large.logged() <= MOST_RATIO * small.logged(),
+                    "%,.0f B sent and %,.0f B logged, against %,.0f and %,.0f",
+                    large.sent(),
+                    large.logged(),
+                    small.sent(),
+                    small.logged());
+        }
+    }
+
+    private static Cost measure(LoopbackNodes nodes, int size) {
+        SetView set = nodes.keyspace(0).set(LoopbackNodes.key(size));
+        for (int from = 0; from < size; from += AT_ONCE) {
+            IntStream.range(from, Math.min(size, from + AT_ONCE))
+                    .mapToObj(i -> set.add(LoopbackNodes.key(i)).toCompletableFuture())
+                    .toList()
+                    .forEach(CompletableFuture::join);
+        }
+        int additions = size / 5;
+        Cost before = total(nodes);
+        for (int i = size; i < size + additions; i++) {
+            set.add(LoopbackNodes.key(i)).toCompletableFuture().join();
+        }
+        Cost after = total(nodes);
+        int elements = set.get().toCompletableFuture().join().size();
+        if (elements != size + additions) {
+            throw new IllegalStateException("The set has " + elements + " elements, not " + (size + additions) + ".");
+        }
+        return new Cost((after.sent() - before.sent()) / additions, (after.logged() - before.logged()) / additions);
+    }
+
+    private static Cost total(LoopbackNodes nodes) {
+        Collection<NodeReport> reports = nodes.node(0)
+                .annulus()
+                .reports(REPORT_MILLIS)
+                .toCompletableFuture()
+                .join()
+                .values();
+        if (reports.size() != NODES) {
+            throw new IllegalStateException("Only " + reports.size() + " nodes sent a report.");
+        }
+        return new Cost(
+                reports.stream()
+                        .mapToLong(report -> report.figure("transport.sent.bytes"))
+                        .sum(),
+                reports.stream()
+                        .mapToLong(report -> report.figure("storage.logged.bytes"))
+                        .sum());
+    }
+}

@@ -1,0 +1,172 @@
+package io.annulus.replication.replica;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.SystemStore;
+import io.annulus.replication.context.Call;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.spi.repair.HintCheckReply;
+import io.annulus.spi.repair.HintCheckRequest;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/**
+ * The wall time up to which tombstones may have been purged without waiting for every hint. A node that purges in this way first has a
+ * majority of the members store the horizon, and then waits the quiet time. A node that replays an old hint first asks a majority, so it
+ * either learns of the horizon or has finished before the purge. Owned by the event loop.
+ *
+ * <p>Value {@code purge-horizon} of the system store: the time as a big-endian i64.
+ */
+public final class PurgeHorizon {
+    private static final String NAME = "purge-horizon";
+    private static final int TIMEOUT_MILLIS = 1_000;
+
+    /** The allowance for clock differences, as a part of the time that a tombstone is kept. */
+    private static final int MARGIN_PARTS = 20;
+
+    /** The least {@code tombstone.hours}, with which other nodes may have purged whatever this node's setting is. */
+    private static final long LEAST_KEEP_MILLIS = TimeUnit.HOURS.toMillis(48);
+
+    /** A majority's answer is used for this part of the quiet time. */
+    private static final int FRESH_PARTS = 3;
+
+    private final NodeContext node;
+    private final SystemStore system;
+    private final Retention retention;
+    private final List<Consumer<OptionalLong>> waiting = new ArrayList<>();
+
+    private long known;
+    private long stored;
+    private OptionalLong confirmedNanos = OptionalLong.empty();
+    private boolean isNewMember;
+
+    public PurgeHorizon(NodeContext node, SystemStore system, Retention retention) {
+        this.node = node;
+        this.system = system;
+        this.retention = retention;
+        this.stored =
+                system.read(NAME).map(value -> ByteBuffer.wrap(value).getLong()).orElse(0L);
+        this.known = stored;
+    }
+
+    /** The latest horizon that this node has heard of, or 0. */
+    public long millis() {
+        return known;
+    }
+
+    /** Whether a horizon can have passed a version of this time. Below feature level 2 every purge waits for all hints. */
+    public boolean mayHavePassed(long writtenMillis) {
+        long keepMillis =
+                retention.keepMillis() == 0 ? LEAST_KEEP_MILLIS : Math.min(LEAST_KEEP_MILLIS, retention.keepMillis());
+        long youngMillis = Math.max(known, node.clock().millis() - keepMillis + 3 * keepMillis / MARGIN_PARTS);
+        return node.ring().featureLevel() >= FeatureLevel.SECOND
+                && (writtenMillis <= youngMillis || !node.clock().isTrusted());
+    }
+
+    /** Gives the horizon that a majority confirmed a moment ago, or nothing if no majority replies. */
+    public void confirmed(Consumer<OptionalLong> receiver) {
+        long freshNanos = TimeUnit.MILLISECONDS.toNanos(retention.quietMillis()) / FRESH_PARTS;
+        long now = node.now();
+        if (confirmedNanos.isPresent() && now - confirmedNanos.getAsLong() < freshNanos) {
+            receiver.accept(OptionalLong.of(known));
+            return;
+        }
+        waiting.add(receiver);
+        if (waiting.size() == 1) {
+            exchange(isMajority -> {
+                boolean isFresh = isMajority
+                        && node.now() - now <= Math.max(freshNanos, TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS));
+                confirmedNanos = isFresh ? OptionalLong.of(now) : OptionalLong.empty();
+                List<Consumer<OptionalLong>> receivers = List.copyOf(waiting);
+                waiting.clear();
+                receivers.forEach(each -> each.accept(isFresh ? OptionalLong.of(known) : OptionalLong.empty()));
+            });
+        }
+    }
+
+    /**
+     * Moves the horizon past the tombstones of a time. It moves in steps, so that the rounds of all nodes cause one write on each.
+     *
+     * @param receiver gets whether a majority has stored it
+     */
+    public void announce(long tombstoneMillis, Consumer<Boolean> receiver) {
+        long step = Math.max(1, marginMillis());
+        known = Math.max(known, (tombstoneMillis / step + 2) * step);
+        exchange(receiver);
+    }
+
+    /** Adopts a later horizon. The receiver gets whether it is on disk. */
+    public void raise(long millis, Consumer<Boolean> receiver) {
+        known = Math.max(known, millis);
+        long value = known;
+        if (stored >= millis) {
+            receiver.accept(true);
+            return;
+        }
+        system.write(
+                NAME,
+                ByteBuffer.allocate(Long.BYTES).putLong(value).array(),
+                Completion.of(
+                        name -> {
+                            stored = Math.max(stored, value);
+                            receiver.accept(true);
+                        },
+                        failure -> receiver.accept(false)));
+    }
+
+    /** A new member learns the horizon, so that it outlasts the members that stored it. It tries again with each change of its state. */
+    public void onRing(RingState state) {
+        isNewMember |= state.standing() == RingState.Standing.JOINING;
+        if (isNewMember
+                && state.standing() == RingState.Standing.OWNER
+                && node.ring().featureLevel() >= FeatureLevel.SECOND) {
+            isNewMember = false;
+            exchange(isMajority -> raise(known, isStored -> isNewMember |= !isMajority || !isStored));
+        }
+    }
+
+    /** Tells the reachable members this node's horizon and learns theirs. */
+    private void exchange(Consumer<Boolean> receiver) {
+        List<RingMember> members = node.ring().state().ring().map(Ring::members).orElse(List.of());
+        List<RingMember> asked = members.stream().filter(node::isReachable).toList();
+        long told = known;
+        int[] open = {asked.size() + 1};
+        int[] replied = {0};
+        Consumer<Boolean> ended = hasReplied -> {
+            replied[0] += hasReplied ? 1 : 0;
+            if (--open[0] == 0) {
+                receiver.accept(2 * replied[0] > members.size());
+            }
+        };
+        for (RingMember member : asked) {
+            if (node.isSelf(member)) {
+                raise(told, ended);
+            } else {
+                Call.send(
+                        node,
+                        member.node(),
+                        node.endpointOf(member),
+                        TIMEOUT_MILLIS,
+                        id -> new HintCheckRequest(id, told),
+                        HintCheckReply.class,
+                        reply -> {
+                            reply.ifPresent(answer -> known = Math.max(known, answer.horizonMillis()));
+                            ended.accept(reply.isPresent());
+                        });
+            }
+        }
+        ended.accept(false);
+    }
+
+    private long marginMillis() {
+        return retention.keepMillis() / MARGIN_PARTS;
+    }
+}

@@ -1,0 +1,159 @@
+package io.annulus.replication.retire;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.Versioned;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.read.Reads;
+import io.annulus.replication.tombstone.LiveKeys;
+import io.annulus.replication.type.WriterRetirement;
+import io.annulus.replication.write.PutCommand;
+import io.annulus.replication.write.Writes;
+import io.annulus.spi.version.ContextUpkeep;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.BiFunction;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/**
+ * Retires origins and CRDT writers in two steps that are at least {@code tombstone.hours} apart, so that the rules which keep deleted
+ * values from returning also cover the versions that a retired origin had written. Owned by the event loop.
+ *
+ * <ol>
+ *   <li>All owners get the key's whole record, and then marks for its replaced origins. A CRDT's writers are folded into one sum.
+ *   <li>The folded writers are removed, and each owner drops the marked entries.
+ * </ol>
+ *
+ * <p>Neither step creates a version, so clients' contexts stay valid. A step that fails or is overwritten is repeated by a later round.
+ */
+public final class Retirer implements LiveKeys {
+    /** A key may keep this many retirable origins, and as many writers. */
+    private static final int TOLERATED = 6;
+
+    private static final int TIMEOUT_MILLIS = 2_000;
+
+    private final NodeContext node;
+    private final Versioning versioning;
+    private final Reads reads;
+    private final Writes writes;
+
+    public Retirer(NodeContext node, Versioning versioning, Reads reads, Writes writes) {
+        this.node = node;
+        this.versioning = versioning;
+        this.reads = reads;
+        this.writes = writes;
+    }
+
+    @Override
+    public OptionalLong due(KeyspaceState keyspace, Entry entry, long oldMillis) {
+        byte[] record = entry.record();
+        if (keyspace.settings().mode() != KeyspaceMode.CAUSAL
+                || !(versioning instanceof ContextUpkeep)
+                || node.ring().featureLevel() < FeatureLevel.SECOND
+                || versioning.isTombstone(record)) {
+            return OptionalLong.empty();
+        }
+        long marked = upkeep().markedMillis(record);
+        if (marked != 0) {
+            return marked <= oldMillis ? OptionalLong.of(marked) : OptionalLong.empty();
+        }
+        boolean isGrown = upkeep().contextSize(record) > TOLERATED && upkeep().retirable(record) > TOLERATED
+                || onlyValue(record)
+                        .filter(value -> WriterRetirement.hasMoreThan(TOLERATED, entry.token(), value))
+                        .isPresent();
+        return isGrown ? OptionalLong.of(UNMARKED) : OptionalLong.empty();
+    }
+
+    @Override
+    public void advance(
+            KeyspaceState keyspace, byte[] key, long tag, BooleanSupplier isSettled, Consumer<Boolean> receiver) {
+        Token token = Token.of(key);
+        Step step = new Step(keyspace, token, key, isSettled, receiver);
+        reads.get(
+                keyspace,
+                new GetCommand(token, key, ReadOptions.all(), TIMEOUT_MILLIS),
+                Completion.of(
+                        outcome -> {
+                            Optional<byte[]> record = outcome.record()
+                                    .filter(found ->
+                                            !versioning.isTombstone(found) && upkeep().markedMillis(found) == tag);
+                            if (record.isEmpty()) {
+                                receiver.accept(false);
+                            } else if (tag == UNMARKED) {
+                                step.mark(record.get());
+                            } else {
+                                step.finish(record.get());
+                            }
+                        },
+                        cause -> receiver.accept(false)));
+    }
+
+    private Optional<byte[]> onlyValue(byte[] record) {
+        List<Versioned> siblings = versioning.view(record).siblings();
+        return siblings.size() == 1 ? Optional.of(siblings.get(0).value()) : Optional.empty();
+    }
+
+    private ContextUpkeep upkeep() {
+        return (ContextUpkeep) versioning;
+    }
+
+    /** One step for one key. */
+    private final class Step {
+        private final KeyspaceState keyspace;
+        private final Token token;
+        private final byte[] key;
+        private final BooleanSupplier isSettled;
+        private final Consumer<Boolean> receiver;
+
+        Step(KeyspaceState keyspace, Token token, byte[] key, BooleanSupplier isSettled, Consumer<Boolean> receiver) {
+            this.keyspace = keyspace;
+            this.token = token;
+            this.key = key;
+            this.isSettled = isSettled;
+            this.receiver = receiver;
+        }
+
+        /** Sessions stop asking for marked entries, so all owners must have them before any has the marks. */
+        void mark(byte[] record) {
+            toAllOwners(record, () -> {
+                byte[] folded = rewritten(record, WriterRetirement::folded);
+                toAllOwners(upkeep().marked(folded, node.clock().millis()), () -> receiver.accept(false));
+            });
+        }
+
+        void finish(byte[] record) {
+            toAllOwners(rewritten(record, WriterRetirement::withoutFolded), () -> receiver.accept(true));
+        }
+
+        private byte[] rewritten(byte[] record, BiFunction<Token, byte[], Optional<byte[]>> change) {
+            return onlyValue(record)
+                    .flatMap(value -> change.apply(token, value))
+                    .filter(value -> value.length <= keyspace.settings().maxValueBytes())
+                    .map(value -> upkeep().rewritten(record, value))
+                    .orElse(record);
+        }
+
+        private void toAllOwners(byte[] record, Runnable next) {
+            boolean isStarted = isSettled.getAsBoolean()
+                    && node.clock().isTrusted()
+                    && writes.replicate(
+                            keyspace,
+                            node.ring().place(keyspace, token),
+                            PutCommand.toAllOwners(token, key, TIMEOUT_MILLIS),
+                            record,
+                            Completion.of(receipt -> next.run(), cause -> receiver.accept(false)));
+            if (!isStarted) {
+                receiver.accept(false);
+            }
+        }
+    }
+}

@@ -1,0 +1,29 @@
+package io.annulus.replication.tombstone;
+
+import io.annulus.api.storage.Entry;
+import io.annulus.replication.context.KeyspaceState;
+import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+
+/** The part of a purge round that retires the origins of live keys. Event loop only. */
+public interface LiveKeys {
+    /** The tag of a record that has no marks yet. */
+    long UNMARKED = 0;
+
+    /**
+     * Whether a record needs a step of retirement.
+     *
+     * @param oldMillis marks up to this time are old enough to be dropped
+     * @return {@link #UNMARKED}, or the time of its marks
+     */
+    OptionalLong due(KeyspaceState keyspace, Entry entry, long oldMillis);
+
+    /**
+     * Takes that step after the quiet time, when no node has hints.
+     *
+     * @param isSettled whether the ring is still that of the round
+     * @param receiver gets whether the owners should now drop the marked entries
+     */
+    void advance(KeyspaceState keyspace, byte[] key, long tag, BooleanSupplier isSettled, Consumer<Boolean> receiver);
+}

@@ -1,0 +1,70 @@
+package io.annulus.versioning;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Stamp;
+import io.annulus.api.version.Versioned;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.SplittableRandom;
+import org.junit.jupiter.api.Test;
+
+/** Marks hide what only covers replaced versions, and nothing else. */
+class ContextMarksTest {
+    private static final long MILLIS = 1_000;
+    private static final byte[] NONE = {};
+
+    private final RecordVersioning versioning = new RecordVersioning();
+
+    @Test
+    void aContextWithoutMarkedEntriesReplacesEverySiblingAndNoOlderCopyReturns() {
+        for (long seed = 0; seed < 500; seed++) {
+            SplittableRandom random = new SplittableRandom(seed);
+            long[] origins = random.longs(8).toArray();
+            List<byte[]> copies = new ArrayList<>(List.of(versioning.witness(List.of(), 0)));
+            for (int sequence = 1; sequence <= 40; sequence++) {
+                byte[] record = copies.get(copies.size() - 1);
+                record = sequence == 25 ? versioning.marked(record, MILLIS) : record;
+                byte[] context =
+                        random.nextInt(3) == 0 ? NONE : versioning.view(record).context();
+                Stamp stamp = new Stamp(new Dot(origins[random.nextInt(origins.length)], sequence), sequence, 0);
+                copies.add(
+                        random.nextBoolean()
+                                ? versioning.update(Optional.of(record), context, stamp, Optional.of(NONE))
+                                : versioning.join(record, versioning.delta(context, stamp, Optional.of(NONE))));
+                if (context.length > 0) {
+                    assertEquals(List.of(stamp.dot()), dots(copies.get(sequence)), "seed " + seed);
+                }
+            }
+            byte[] last = copies.get(copies.size() - 1);
+            byte[] retired = versioning.retired(last);
+
+            assertEquals(MILLIS, versioning.markedMillis(last));
+            assertEquals(0, versioning.markedMillis(retired));
+            assertTrue(versioning.covers(Optional.of(retired), NONE, versioning.floor(last)), "seed " + seed);
+            copies.forEach(copy -> assertEquals(dots(last), dots(versioning.join(last, copy))));
+            for (byte[] sinceTheMarks : copies.subList(24, copies.size())) {
+                assertEquals(dots(last), dots(versioning.join(retired, sinceTheMarks)), "seed " + seed);
+            }
+        }
+    }
+
+    @Test
+    void aRewrittenValueKeepsItsVersionAndWinsInEitherOrder() {
+        byte[] record = versioning.delta(NONE, new Stamp(new Dot(1, 1), 5, 0), Optional.of(new byte[] {9}));
+
+        byte[] rewritten = versioning.rewritten(record, new byte[] {1});
+
+        assertEquals(dots(record), dots(rewritten));
+        assertArrayEquals(rewritten, versioning.join(record, rewritten));
+        assertArrayEquals(rewritten, versioning.join(rewritten, record));
+    }
+
+    private List<Dot> dots(byte[] record) {
+        return versioning.view(record).siblings().stream().map(Versioned::dot).toList();
+    }
+}

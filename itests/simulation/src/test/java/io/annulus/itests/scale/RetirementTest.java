@@ -1,0 +1,126 @@
+package io.annulus.itests.scale;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.Context;
+import io.annulus.api.Keyspace;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Session;
+import io.annulus.api.WriteFate;
+import io.annulus.api.WriteId;
+import io.annulus.api.WriteOptions;
+import io.annulus.itests.simulation.StoreKind;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.versioning.RecordVersioning;
+import java.time.Duration;
+import java.util.Arrays;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** Origins and CRDT writers of live keys are retired on whole nodes. */
+class RetirementTest {
+    private static final long SEED = Long.getLong("annulus.seed", 1);
+    private static final TombstoneConfig PERIODS = new TombstoneConfig(120_000, 12_000, 60_000);
+    private static final int CHANGES = 12;
+    private static final byte[] VALUE = OriginRetirement.VALUE;
+    private static final byte[] COUNTER = OriginRetirement.COUNTER;
+
+    private final OriginRetirement row = new OriginRetirement(CHANGES, StoreKind.LSM, PERIODS);
+    private final ScaleWorld store = row.newWorld(SEED);
+    private long[] first;
+
+    @BeforeEach
+    void grow() {
+        OriginRetirement.write(store, 0);
+        first = OriginRetirement.sizes(store);
+        row.churn(store);
+        assertTrue(OriginRetirement.sizes(store)[1] > first[1] + 256);
+    }
+
+    @Test
+    void recordsShrinkAndStaySmallAfterACrashOfAllNodes() {
+        Context before = store.await(store.keyspace(0).get(VALUE)).context();
+        store.world.runFor(row.timeToRetire());
+        store.nodes.forEach(node -> node.node().crash());
+        store.nodes.forEach(node -> node.node().restart());
+        store.awaitUp();
+
+        assertSmall();
+        assertEquals(CHANGES + 1, count());
+        assertEquals(
+                1,
+                store.await(store.keyspace(1).put(VALUE, new byte[1], WriteOptions.replacing(before)))
+                        .siblings(),
+                "an old context still replaces the value");
+    }
+
+    @Test
+    void keysThatAreWrittenAllTheTimeShrinkTooAndASessionGoesOn() {
+        ReadOptions inSession = ReadOptions.one().withSession(Session.begin());
+        int writes = 0;
+        for (long end = store.world.nanos() + row.timeToRetire().toNanos(); store.world.nanos() < end; writes++) {
+            OriginRetirement.write(store, writes % 2);
+            assertEquals(
+                    1,
+                    store.await(store.keyspace(2).get(VALUE, inSession))
+                            .values()
+                            .size());
+            store.world.runFor(Duration.ofSeconds(1));
+        }
+
+        assertSmall();
+        assertEquals(CHANGES + 1 + writes, count());
+    }
+
+    @Test
+    void anOwnerThatIsDownHoldsRetirementBackAndBringsNothingBack() {
+        int owner = store.owners(VALUE).stream()
+                .filter(node -> node != 0)
+                .findFirst()
+                .orElseThrow();
+        store.node(owner).crash();
+        store.awaitUp();
+        OriginRetirement.write(store, 0);
+        store.world.runFor(row.timeToRetire());
+        store.node(owner).restart();
+        store.awaitUp();
+        assertTrue(OriginRetirement.sizes(store)[0] > first[0] + 6 * 16);
+        store.world.runFor(row.timeToRetire());
+
+        assertSmall();
+        assertEquals(
+                1,
+                store.await(store.keyspace(owner).get(VALUE, ReadOptions.all()))
+                        .values()
+                        .size());
+        assertEquals(CHANGES + 2, count());
+    }
+
+    @Test
+    void aWriteIdWhoseVersionIsMarkedStillResolvesAsApplied() {
+        Keyspace keyspace = store.keyspace(0);
+        WriteId id = keyspace.newWriteId(VALUE);
+        store.await(keyspace.put(VALUE, new byte[8], WriteOptions.all().withWriteId(id)));
+        OriginRetirement.write(store, 0);
+        int owner = store.owners(VALUE).get(0);
+        assertTrue(store.until(
+                Duration.ofSeconds(50),
+                () -> new RecordVersioning()
+                                .markedMillis(store.stored(owner, VALUE).orElseThrow())
+                        != 0));
+
+        assertEquals(WriteFate.APPLIED, store.await(keyspace.outcome(VALUE, id)));
+    }
+
+    private void assertSmall() {
+        long[] now = OriginRetirement.sizes(store);
+        assertTrue(
+                now[0] <= first[0] + 48 && now[1] <= first[1] + 160,
+                Arrays.toString(first) + " became " + Arrays.toString(now));
+    }
+
+    private long count() {
+        return store.await(store.keyspace(0).counter(COUNTER).get());
+    }
+}

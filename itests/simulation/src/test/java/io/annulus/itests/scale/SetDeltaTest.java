@@ -1,0 +1,111 @@
+package io.annulus.itests.scale;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.Context;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WrongTypeException;
+import io.annulus.api.message.Verb;
+import io.annulus.api.type.SetView;
+import io.annulus.itests.simulation.StoreKind;
+import java.nio.ByteBuffer;
+import java.util.EnumSet;
+import java.util.Map;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** A change of a large set travels as a delta. */
+class SetDeltaTest {
+    private static final long SEED = Long.getLong("annulus.seed", 1);
+    private static final byte[] KEY = ScaleWorld.key(-1);
+    private static final int NODES = 4;
+
+    private final ScaleWorld store =
+            new ScaleWorld(SEED, NODES, StoreKind.LSM, ScaleWorld.configured(KeyspaceMode.CAUSAL, Map.of()));
+
+    @Test
+    void anAdditionSendsAFewHundredBytesAlsoThroughANodeThatIsNoOwner() {
+        store.each(3_000, i -> set(0).add(ScaleWorld.key(i)));
+        for (int node = 0; node < NODES; node++) {
+            store.await(set(node).add(ScaleWorld.key(10_000 + node)));
+            WireBytes wire = new WireBytes();
+            store.world.network().deliverOnly((from, message) -> wire.count(message));
+
+            store.await(set(node).add(ScaleWorld.key(20_000 + node)));
+
+            long sent = wire.of(EnumSet.of(
+                    Verb.WRITE_REQUEST, Verb.READ_REPLY, Verb.COORDINATE_REQUEST, Verb.COORDINATE_REPLY)::contains);
+            assertTrue(sent < 2_000, "node " + node + ": " + wire);
+        }
+        assertEquals(3_000 + 2 * NODES, elements().size());
+    }
+
+    @Test
+    void randomChangesThroughAllNodesAcrossCrashesGiveTheRightSetAndABoundedRecord() {
+        Set<Long> expected = LongStream.range(0, 200).boxed().collect(Collectors.toCollection(TreeSet::new));
+        store.each(200, i -> set(0).add(ScaleWorld.key(i)));
+        SplittableRandom random = new SplittableRandom(SEED);
+        for (int step = 1; step <= 900; step++) {
+            int node = random.nextInt(NODES);
+            long element = random.nextLong(400);
+            if (random.nextInt(4) == 0) {
+                expected.remove(element);
+                store.await(set(node).remove(ScaleWorld.key(element)));
+            } else {
+                expected.add(element);
+                store.await(set(node).add(ScaleWorld.key(element)));
+            }
+            if (step % 150 == 0) {
+                assertEquals(expected, elements());
+                store.node(node).crash();
+                store.node(node).restart();
+                store.awaitUp();
+            }
+        }
+        assertTrue(store.stored(store.owners(KEY).get(0), KEY).orElseThrow().length < 25_000);
+    }
+
+    @Test
+    void anAdditionAfterAPlainDeleteRestoresNothing() {
+        store.each(500, i -> set(0).add(ScaleWorld.key(i)));
+        store.await(set(0).add(ScaleWorld.key(500)));
+        Context seen = store.await(store.keyspace(1).get(KEY)).context();
+        store.await(store.keyspace(1).delete(KEY, WriteOptions.all().withContext(seen)));
+
+        store.await(set(0).add(ScaleWorld.key(501)));
+
+        assertEquals(Set.of(501L), elements());
+    }
+
+    @Test
+    void aSetThatWasOverwrittenWithAnotherValueRefusesTheAddition() {
+        store.each(500, i -> set(0).add(ScaleWorld.key(i)));
+        Context seen = store.await(store.keyspace(1).get(KEY)).context();
+        store.await(
+                store.keyspace(1).put(KEY, new byte[20_000], WriteOptions.all().withContext(seen)));
+
+        CompletionException refused =
+                assertThrows(CompletionException.class, () -> store.await(set(0).add(ScaleWorld.key(501))));
+
+        assertInstanceOf(WrongTypeException.class, refused.getCause());
+    }
+
+    private SetView set(int node) {
+        return store.keyspace(node).set(KEY);
+    }
+
+    private Set<Long> elements() {
+        return store.await(set(0).get()).stream()
+                .map(element -> ByteBuffer.wrap(element).getLong(Long.BYTES))
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+}
