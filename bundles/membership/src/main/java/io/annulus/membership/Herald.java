@@ -18,7 +18,7 @@ final class Herald {
     /** News that come close together travel together. */
     private static final long DELAY_NANOS = 10_000_000;
 
-    private static final int DETAILS_A_ROUND = 12;
+    private static final int DETAILS_A_ROUND = 5;
     private static final int TOLD_OF_DETAILS = 4;
     /** Who takes a ring tells its neighbours; the others hear of it later, so that not all ask the same node for it. */
     private static final int RING_ROUNDS = 12;

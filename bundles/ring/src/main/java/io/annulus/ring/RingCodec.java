@@ -7,11 +7,13 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.zip.CRC32C;
 
 /** Rings as bytes; the layout stands in the package's documentation. Equal rings have equal bytes. */
 final class RingCodec {
 
+    private static final byte WITH_DIFFERENCE = 5;
     private static final byte FORMAT = 4;
     private static final byte WITHOUT_LEVEL = 3;
     private static final byte WITHOUT_ORIGIN = 2;
@@ -23,9 +25,20 @@ final class RingCodec {
     private RingCodec() {}
 
     static byte[] encode(RingValue ring) {
+        return encode(ring, formatOf(ring));
+    }
+
+    /** For another node. From feature level 2 on, a target layout is sent as its difference from the present one, which halves the size. */
+    static byte[] encodeForTransfer(RingValue ring) {
+        boolean isDifference = formatOf(ring) == FORMAT
+                && ring.move()
+                        .filter(move -> move.target().arcBits() == ring.layout().arcBits())
+                        .isPresent();
+        return encode(ring, isDifference ? WITH_DIFFERENCE : formatOf(ring));
+    }
+
+    private static byte[] encode(RingValue ring, byte format) {
         RingWriter out = new RingWriter();
-        // Rings of older releases keep their bytes, and so their hash, by which nodes of both tell them.
-        byte format = formatOf(ring);
         out.octet(format);
         out.number(ring.epoch());
         if (format >= WITHOUT_LEVEL) {
@@ -47,7 +60,11 @@ final class RingCodec {
             out.number(move.switchedAt());
             out.octet(move.paused() ? 1 : 0);
             out.number(move.bytesPerSecond());
-            out.layout(move.target());
+            if (format == WITH_DIFFERENCE) {
+                out.difference(ring.layout(), move.target());
+            } else {
+                out.layout(move.target());
+            }
             out.changes(move.changes());
         });
         out.changes(ring.waiting());
@@ -64,6 +81,7 @@ final class RingCodec {
         return out.sealed();
     }
 
+    /** Rings of older releases keep their bytes, and so their hash, by which nodes of both tell them. */
     private static byte formatOf(RingValue ring) {
         if (ring.level() > FeatureLevel.FIRST) {
             return FORMAT;
@@ -78,10 +96,10 @@ final class RingCodec {
 
     /** @throws CorruptDataException when the bytes are damaged or of a newer release */
     static RingValue decode(byte[] bytes) {
-        if (bytes.length > 0 && (bytes[0] < WITHOUT_ORIGIN || bytes[0] > FORMAT)) {
+        if (bytes.length > 0 && (bytes[0] < WITHOUT_ORIGIN || bytes[0] > WITH_DIFFERENCE)) {
             throw new CorruptDataException(
                     "the ring has format version " + bytes[0] + ", but this node supports versions " + WITHOUT_ORIGIN
-                            + " to " + FORMAT + "; run the release that wrote it");
+                            + " to " + WITH_DIFFERENCE + "; run the release that wrote it");
         }
         if (bytes.length < 1 + CRC_BYTES
                 || ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.length - CRC_BYTES)
@@ -101,16 +119,15 @@ final class RingCodec {
     }
 
     private static RingValue read(RingReader in, byte format) {
+        long epoch = in.number();
+        long origin = format >= WITHOUT_LEVEL ? in.number() : 0;
+        int level = format >= FORMAT ? level(in) : FeatureLevel.FIRST;
+        long writesSince = in.number();
+        long readsSince = in.number();
+        Layout layout = in.layout();
+        Optional<Move> move = move(in, format == WITH_DIFFERENCE ? () -> in.difference(layout) : in::layout);
         return new RingValue(
-                in.number(),
-                format >= WITHOUT_LEVEL ? in.number() : 0,
-                format >= FORMAT ? level(in) : FeatureLevel.FIRST,
-                in.number(),
-                in.number(),
-                in.layout(),
-                move(in),
-                in.changes(),
-                in.list(() -> ended(in)));
+                epoch, origin, level, writesSince, readsSince, layout, move, in.changes(), in.list(() -> ended(in)));
     }
 
     private static int level(RingReader in) {
@@ -122,7 +139,7 @@ final class RingCodec {
         return level;
     }
 
-    private static Optional<Move> move(RingReader in) {
+    private static Optional<Move> move(RingReader in, Supplier<Layout> target) {
         int kind = in.upTo(CONTINUED);
         if (kind == 0) {
             return Optional.empty();
@@ -132,7 +149,7 @@ final class RingCodec {
         long switchedAt = in.number();
         boolean paused = in.flag();
         long bytesPerSecond = in.number();
-        return Optional.of(new Move(id, job, switchedAt, in.layout(), in.changes(), paused, bytesPerSecond));
+        return Optional.of(new Move(id, job, switchedAt, target.get(), in.changes(), paused, bytesPerSecond));
     }
 
     private static EndedMove ended(RingReader in) {

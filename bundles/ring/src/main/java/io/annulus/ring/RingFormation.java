@@ -256,7 +256,7 @@ final class RingFormation implements RingService {
 
     /** Sends a node the ring in use, if there is one. */
     void tell(Endpoint node) {
-        ring.ifPresent(known -> messenger.send(node, new RingReply(RingCodec.encode(known.value()))));
+        ring.ifPresent(known -> messenger.send(node, new RingReply(RingCodec.encodeForTransfer(known.value()))));
     }
 
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */

@@ -32,6 +32,9 @@ final class RingHealth {
     /** Only the leader polls members every second; other nodes ask this often, so that short jobs cost nothing more. */
     private static final long ASK_SECONDS = 15;
 
+    /** Following a job takes a message to every member, so in a larger ring only the voters do it. */
+    private static final int MOST_FOLLOWERS = 32;
+
     private final Membership membership;
     private final RingMover mover;
     private final Map<NodeId, List<Long>> copied = new TreeMap<>();
@@ -52,7 +55,11 @@ final class RingHealth {
     }
 
     void check(EvenRing ring, Electorate voters) {
-        problems = Stream.concat(voters(voters).stream(), job(ring).stream()).toList();
+        boolean followsJobs = ring.members().size() <= MOST_FOLLOWERS
+                || voters.electors().stream()
+                        .anyMatch(voter -> voter.node().equals(membership.self().node()));
+        problems = Stream.concat(voters(voters).stream(), followsJobs ? job(ring).stream() : Stream.empty())
+                .toList();
     }
 
     private Optional<Problem> voters(Electorate electorate) {

@@ -9,7 +9,10 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Supplier;
 
 /**
@@ -69,6 +72,32 @@ final class RingReader {
             owners[arc] = in.getShort() & 0xffff;
         }
         return new Layout(arcBits, members, owners, list(this::quorum));
+    }
+
+    Layout difference(Layout base) {
+        List<RingMember> members = list(() -> {
+            int formerly = in.getInt();
+            return formerly == -1
+                    ? member()
+                    : base.members().get(index(formerly, base.members().size()));
+        });
+        Map<RingMember, Integer> indexes = new HashMap<>();
+        members.forEach(member -> indexes.put(member, indexes.size()));
+        int[] now = base.members().stream()
+                .mapToInt(member -> indexes.getOrDefault(member, -1))
+                .toArray();
+        int[] owners = Arrays.stream(base.owners()).map(owner -> now[owner]).toArray();
+        for (int[] reassigned : list(() -> new int[] {in.getInt(), in.getInt()})) {
+            owners[index(reassigned[0], owners.length)] = reassigned[1];
+        }
+        return new Layout(base.arcBits(), members, owners, list(this::quorum));
+    }
+
+    private static int index(int index, int size) {
+        if (index < 0 || index >= size) {
+            throw new IllegalArgumentException("index " + index + " is out of range for " + size + " elements");
+        }
+        return index;
     }
 
     List<RingChange> changes() {

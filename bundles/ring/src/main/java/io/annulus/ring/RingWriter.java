@@ -7,7 +7,10 @@ import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.zip.CRC32C;
 
 /** Writes the parts of a ring, one after another; the layout stands in the package's documentation. */
@@ -58,6 +61,32 @@ final class RingWriter {
         ByteBuffer owners = room(Short.BYTES * layout.owners().length);
         for (int owner : layout.owners()) {
             owners.putShort((short) owner);
+        }
+        integer(layout.quorums().size());
+        layout.quorums().forEach(this::quorum);
+    }
+
+    /** Writes a layout as its difference from one with the same arcs. */
+    void difference(Layout base, Layout layout) {
+        Map<RingMember, Integer> inBase = new HashMap<>();
+        base.members().forEach(member -> inBase.put(member, inBase.size()));
+        int[] formerly = layout.members().stream()
+                .mapToInt(member -> inBase.getOrDefault(member, -1))
+                .toArray();
+        integer(formerly.length);
+        for (int i = 0; i < formerly.length; i++) {
+            integer(formerly[i]);
+            if (formerly[i] < 0) {
+                member(layout.members().get(i));
+            }
+        }
+        int[] reassigned = IntStream.range(0, layout.owners().length)
+                .filter(arc -> formerly[layout.owners()[arc]] != base.owners()[arc])
+                .toArray();
+        integer(reassigned.length);
+        for (int arc : reassigned) {
+            integer(arc);
+            integer(layout.owners()[arc]);
         }
         integer(layout.quorums().size());
         layout.quorums().forEach(this::quorum);

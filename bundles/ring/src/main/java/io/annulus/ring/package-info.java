@@ -29,6 +29,9 @@
  *   text     u16 n, n bytes UTF-8
  * </pre>
  *
+ * <p>Format 5 is only sent and never stored or hashed. It is format 4 with the target layout as a difference: i32 members, each the i32 index
+ * in the present layout, or -1 and the member; i32 reassigned arcs, each i32 arc and i32 owner; i32 quorums.
+ *
  * <p>The hash of a ring is the first half of the token of these bytes.
  */
 package io.annulus.ring;

@@ -217,6 +217,7 @@ class EvenRingTest {
         for (int round = 0; round < 100; round++) {
             RingValue ring = RandomRings.next(random);
             assertEquals(ring, RingCodec.decode(RingCodec.encode(ring)));
+            assertEquals(ring, RingCodec.decode(RingCodec.encodeForTransfer(ring)));
         }
     }
 

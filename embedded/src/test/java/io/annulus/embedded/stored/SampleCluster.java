@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /** The three nodes of a sample, or some of them, in this process. Existing samples depend on these names and addresses. */
@@ -95,5 +96,15 @@ final class SampleCluster implements AutoCloseable {
     @Override
     public void close() {
         nodes.forEach(AnnulusNode::close);
+    }
+
+    static void awaitThat(String what, BooleanSupplier condition) {
+        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
+        while (!condition.getAsBoolean()) {
+            if (System.nanoTime() - deadline > 0) {
+                throw new IllegalStateException("timed out waiting until " + what);
+            }
+            Thread.yield();
+        }
     }
 }

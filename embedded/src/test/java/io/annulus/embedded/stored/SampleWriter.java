@@ -26,8 +26,6 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
@@ -86,7 +84,7 @@ public final class SampleWriter {
 
     private static void awaitJobs(SampleCluster cluster) {
         for (int node : SampleCluster.NODES) {
-            awaitThat("the ring change has ended", () -> Stream.of(1, node)
+            SampleCluster.awaitThat("the ring change has ended", () -> Stream.of(1, node)
                     .flatMap(number -> await(cluster.node(number).topology().jobs()).stream())
                     .allMatch(job -> job.state().isEnd()));
         }
@@ -118,7 +116,7 @@ public final class SampleWriter {
             } finally {
                 third.destroyForcibly().waitFor();
             }
-            awaitThat("node 3 is marked down", () -> Stream.of(1, 2)
+            SampleCluster.awaitThat("node 3 is marked down", () -> Stream.of(1, 2)
                     .allMatch(node -> cluster.node(node).annulus().members().stream()
                             .anyMatch(view -> view.status() == MemberStatus.DOWN)));
             records.writeHinted(cluster);
@@ -129,15 +127,5 @@ public final class SampleWriter {
         CompletableFuture<T> done = new CompletableFuture<>();
         loop.execute(() -> task.accept(Completion.of(done::complete, done::completeExceptionally)));
         await(done);
-    }
-
-    private static void awaitThat(String what, BooleanSupplier condition) {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(SampleCluster.WAIT_SECONDS);
-        while (!condition.getAsBoolean()) {
-            if (System.nanoTime() - deadline > 0) {
-                throw new IllegalStateException("timed out waiting until " + what);
-            }
-            Thread.yield();
-        }
     }
 }

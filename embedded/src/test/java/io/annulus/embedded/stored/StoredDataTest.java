@@ -25,17 +25,21 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.RingState;
+import io.annulus.api.runtime.Stage;
+import io.annulus.embedded.AnnulusNode;
 import io.annulus.embedded.ShiftedClock;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -81,6 +85,36 @@ class StoredDataTest {
         try (SampleCluster cluster = start()) {
             assertHoldsExpected(cluster);
         }
+    }
+
+    @Test
+    void dataOfTheFirstReleaseGainsStoredMerkleHashes() throws IOException {
+        Assumptions.assumeTrue(sample.folder().endsWith("format-1"));
+        unpackDirectories();
+        clock = new ShiftedClock(sample.writtenAt().plus(Duration.ofHours(1)));
+        List<Long> bytesRead = new ArrayList<>();
+        for (int start = 0; start < 2; start++) {
+            try (SampleCluster cluster = start()) {
+                AnnulusNode node = cluster.node(1);
+                await(node.annulus().awaitHints(WAIT_MILLIS));
+                node.startRepair();
+                SampleCluster.awaitThat(
+                        "the round is over",
+                        () -> node.repairStatus().requested().orElseThrow().over());
+                bytesRead.add(node.repairStages().stream()
+                        .filter(stage -> stage.name().equals("repair.reads"))
+                        .mapToLong(Stage::done)
+                        .sum());
+                // Less than 64 MiB of rebuilt hashes are stored only with the next flush.
+                for (String name : List.of(CAUSAL, LWW)) {
+                    await(node.keyspace(name).put(bytes("new"), bytes("value"), ALL));
+                }
+                await(node.annulus().drain(WAIT_MILLIS));
+            }
+        }
+        assertTrue(
+                bytesRead.get(0) > 0 && bytesRead.get(1) == 0,
+                "read by a round before and after a restart: " + bytesRead);
     }
 
     /** The directories, hints, tombstones and write ids are now far older than {@code tombstone.hours}. */

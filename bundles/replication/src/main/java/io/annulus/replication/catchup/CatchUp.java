@@ -16,6 +16,7 @@ import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.journal.JournalReply;
 import io.annulus.spi.repair.MissedWrites;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -40,6 +41,9 @@ public final class CatchUp {
     /** Written by the event loop, read by health checks. */
     private volatile boolean isBehind;
 
+    /** Written by the event loop, read by health checks. */
+    private volatile Optional<Problem> stuck = Optional.empty();
+
     /** @param announcer is told repeatedly whether this node is catching up */
     public CatchUp(
             NodeContext node,
@@ -60,6 +64,7 @@ public final class CatchUp {
         routes.on(Verb.JOURNAL_OFFER, JournalOffer.class, this::onOffer);
         routes.replies(Verb.JOURNAL_REPLY, JournalReply.class, JournalReply::requestId);
         routes.add(node.runtime().problems().add(() -> isBehind ? List.of(CATCHING_UP) : List.of()));
+        routes.add(node.runtime().problems().add(() -> stuck.stream().toList()));
     }
 
     public void start() {
@@ -75,6 +80,9 @@ public final class CatchUp {
     private void tick() {
         timer = node.atNextTick(TICK_MILLIS, this::tick);
         sender.tick();
+        stuck = sender.obstacle()
+                .map(why ->
+                        Problem.degraded("repair", "The journal has repaired no writes for 30 minutes: " + why + "."));
         arrears.tick(receiver.isReceiving());
         announce();
     }

@@ -23,6 +23,9 @@ final class Cursors {
         Backlog backlog = Backlog.NONE;
         boolean isServed;
 
+        /** For how many ticks the owner has been up and confirmed nothing. */
+        int stuckTicks;
+
         /** Without that, it may have all the writes, and only no longer remember their hashes. */
         boolean wasDown;
 

@@ -58,6 +58,9 @@ final class JournalSender {
     private static final int PASS_PAGES = 128;
     private static final int MOST_SERVED = 4;
 
+    /** Longer than an owner lets hints go first. */
+    private static final int STUCK_TICKS = 1_800;
+
     /** An owner that was down, and lags for longer, is told to stay out of read quorums. */
     private static final long BEHIND_NANOS = TimeUnit.SECONDS.toNanos(60);
 
@@ -101,10 +104,10 @@ final class JournalSender {
 
     /** Called once a second. */
     void tick() {
+        ticks++;
         if (!isOpen) {
             return;
         }
-        ticks++;
         ends.add(log.end());
         if (ends.size() > SETTLE_TICKS) {
             ends.remove();
@@ -123,6 +126,19 @@ final class JournalSender {
             }
             serveLagging();
         }
+    }
+
+    /** Why the journal has repaired nothing for half an hour, if so. */
+    Optional<String> obstacle() {
+        if (!isOpen) {
+            return Optional.of("it cannot be read; check the disk with kv:doctor")
+                    .filter(why -> ticks > STUCK_TICKS);
+        }
+        return cursors.lagging.entrySet().stream()
+                .filter(owner -> owner.getValue().stuckTicks > STUCK_TICKS)
+                .findFirst()
+                .map(owner -> owner.getKey()
+                        + " is up but does not accept the writes that it lacks; run kv:doctor on that node");
     }
 
     void close() {
@@ -149,6 +165,7 @@ final class JournalSender {
         cursors.shared = Math.max(cursors.shared, oldest);
         for (Map.Entry<NodeId, Lag> owner : cursors.lagging.entrySet()) {
             Lag lag = owner.getValue();
+            lag.stuckTicks = node.membership().statusOf(owner.getKey()) == MemberStatus.UP ? lag.stuckTicks + 1 : 0;
             lag.wasDown |=
                     lag.backlog != Backlog.NONE || node.membership().statusOf(owner.getKey()) == MemberStatus.DOWN;
             if (!lag.wasDown) {
@@ -272,6 +289,7 @@ final class JournalSender {
             lag.isServed = isDone;
             if (isDone) {
                 lag.position = batch.next();
+                lag.stuckTicks = 0;
                 node.loop().execute(() -> passLagging(target.owner(), lag));
             }
         });

@@ -17,6 +17,7 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.function.BooleanSupplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -62,6 +63,24 @@ class JournalRepairTest {
 
         long bytesPerWrite = wire.of(Verb.JOURNAL_OFFER::equals) / 2_000;
         assertTrue(bytesPerWrite >= 6 * 16 && bytesPerWrite < 6 * 18, wire::toString);
+    }
+
+    @Test
+    void anOwnerThatIsUpAndTakesNoRepairsIsReportedUntilItDoes() {
+        ScaleWorld store = cluster(StoreKind.MAP);
+        missOnTheThird(store);
+        store.world
+                .network()
+                .deliverOnly(
+                        (from, message) -> message.verb() != Verb.JOURNAL_REPLY && message.verb() != Verb.HINT_OFFER);
+        BooleanSupplier isReported = () -> store.annulus(1).problems().stream()
+                .anyMatch(problem -> problem.startsWith("The journal has repaired no writes"));
+
+        store.world.runFor(Duration.ofMinutes(31));
+        assertTrue(isReported.getAsBoolean());
+
+        store.world.network().deliverOnly((from, message) -> true);
+        assertTrue(store.until(Duration.ofMinutes(1), () -> !isReported.getAsBoolean()));
     }
 
     @Test
