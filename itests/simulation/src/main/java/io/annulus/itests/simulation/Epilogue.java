@@ -29,6 +29,7 @@ import java.util.concurrent.CompletionStage;
 final class Epilogue {
 
     private static final Duration LIMIT = Duration.ofSeconds(30);
+    private static final Duration RETIREMENT_STEP = Duration.ofMillis(200);
     private static final Set<State> SAID = EnumSet.of(State.VALUE, State.TOMBSTONE, State.ABSENT);
 
     private final SimulatedWorld world;
@@ -62,7 +63,7 @@ final class Epilogue {
     /** Asks each replica. */
     void lookAtReplicas() {
         for (String key : keys) {
-            for (ReplicaHolding holding : counting(key)) {
+            for (ReplicaHolding holding : atRest(key)) {
                 List<byte[]> values =
                         holding.siblings().stream().map(Sibling::value).toList();
                 TypedLook look = TypedLook.typeOf(key)
@@ -73,6 +74,16 @@ final class Epilogue {
                         new ReplicaState(holding.node(), key, look.values(), look.count(), digest(holding)));
             }
         }
+    }
+
+    /** Where tombstones are purged, origins are retired too, and such a write may have reached only some replicas yet. */
+    private List<ReplicaHolding> atRest(String key) {
+        List<ReplicaHolding> holdings = counting(key);
+        if (!forgets || holdings.stream().map(this::digest).distinct().count() == 1) {
+            return holdings;
+        }
+        world.runFor(RETIREMENT_STEP);
+        return counting(key);
     }
 
     /** Where deletes are forgotten, some replicas may remember one that others do not. */
