@@ -141,6 +141,16 @@ public interface Keyspace {
      */
     CompletionStage<WriteFate> outcome(byte[] key, WriteId id);
 
+    /**
+     * Requests that use only the first owners of each key's preference list. Needs feature level 2.
+     *
+     * @param n from 1 to the keyspace's N
+     * @throws IllegalArgumentException if n is out of that range
+     */
+    default FirstOwners firstOwners(int n) {
+        throw new UnsupportedOperationException("This implementation of Keyspace always uses all owners.");
+    }
+
     /** What is configured for this keyspace; the ring may say another N, R and W. */
     KeyspaceSettings settings();
 }

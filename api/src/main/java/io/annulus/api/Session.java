@@ -28,6 +28,17 @@ public final class Session {
     }
 
     /**
+     * A session with causal consistency across keys and keyspaces: whoever reads one of its writes at a quorum also finds, at a quorum, everything
+     * that the session had read or written before. The reader needs no session and no token.
+     *
+     * <p>An operation completes only once a majority of the key's owners holds its result, so it needs a synced keyspace and fails on the
+     * minority side of a partition. The token stays at 8 bytes, and {@link #merge} of another causal session's token never fails.
+     */
+    public static Session causal() {
+        return new Session(Floors.CAUSAL);
+    }
+
+    /**
      * A session that goes on from a token.
      *
      * @throws IllegalArgumentException when the token is damaged, or of a newer release
@@ -42,7 +53,8 @@ public final class Session {
     }
 
     /**
-     * From now on this session has also seen what another one had.
+     * From now on this session has also seen what another one had. It is {@linkplain #causal causal} if either was; that guarantee
+     * does not cover what a plain session saw before.
      *
      * @throws IllegalArgumentException when the token is damaged, or of a newer release
      * @throws IllegalStateException when both together have seen more than one token can tell; this session is as it was

@@ -1,5 +1,6 @@
 package io.annulus.testkit;
 
+import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Merge;
@@ -67,6 +68,33 @@ final class DrivenKeyspace implements Keyspace {
         Optional<Fault> fault = faults.ofRead().or(faults::ofWrite);
         return begin(
                 true, Optional.empty(), write.timeoutMillis(), fault, real -> real.update(key, merge, read, write));
+    }
+
+    @Override
+    public FirstOwners firstOwners(int n) {
+        driven.ask(world -> node.keyspace(settings.name())).ifPresent(real -> real.firstOwners(n));
+        return new FirstOwners() {
+            @Override
+            public CompletionStage<ReadResult> get(byte[] key, ReadOptions options) {
+                return begin(
+                        false, Optional.empty(), options.timeoutMillis(), faults.ofRead(), real -> real.firstOwners(n)
+                                .get(key, options));
+            }
+
+            @Override
+            public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
+                return begin(
+                        true, options.writeId(), options.timeoutMillis(), faults.ofWrite(), real -> real.firstOwners(n)
+                                .put(key, value, options));
+            }
+
+            @Override
+            public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
+                return begin(
+                        true, options.writeId(), options.timeoutMillis(), faults.ofWrite(), real -> real.firstOwners(n)
+                                .delete(key, options));
+            }
+        };
     }
 
     @Override

@@ -13,7 +13,7 @@ import java.util.TreeMap;
  *
  * <pre>
  *   0  u8  format, 1
- *   1  u8  1 when more keys were seen than are listed, else 0
+ *   1  u8  1 when more keys were seen than are listed, 2 for a causal session, else 0
  *   2  u8  O, origins       3  O * i64 origin, ascending
  *   .  varint K, keys       .  K * (i64 hash, ascending; varint 2 * D + 1 where there is a timestamp, else 2 * D;
  *                                   i64 timestamp, where there is one; D * (u8 number of the origin, varint sequence))
@@ -28,15 +28,27 @@ public final class Floors {
     public static final int MAX_BYTES = 1024;
 
     /** Those of a session that has seen nothing. */
-    public static final Floors NONE = encoded(new TreeMap<>(), true).orElseThrow();
+    public static final Floors NONE = encoded(new TreeMap<>(), Listing.WHOLE).orElseThrow();
+
+    /** Those of a causal session that has seen nothing. */
+    public static final Floors CAUSAL = encoded(new TreeMap<>(), Listing.CAUSAL).orElseThrow();
+
+    /** How much of what was seen is listed. The ordinal is stored, and a join takes the later one. */
+    enum Listing {
+        WHOLE,
+        /** There was no room for some keys. */
+        PARTIAL,
+        /** Nothing is added, because a majority holds whatever the session sees. */
+        CAUSAL
+    }
 
     private final SortedMap<Long, Floor> floors;
-    private final boolean whole;
+    private final Listing listing;
     private final byte[] bytes;
 
-    private Floors(SortedMap<Long, Floor> floors, boolean whole, byte[] bytes) {
+    private Floors(SortedMap<Long, Floor> floors, Listing listing, byte[] bytes) {
         this.floors = floors;
-        this.whole = whole;
+        this.listing = listing;
         this.bytes = bytes;
     }
 
@@ -47,7 +59,7 @@ public final class Floors {
      */
     public static Floors of(byte[] bytes) {
         FloorsReader reader = new FloorsReader(bytes);
-        return new Floors(reader.floors(), reader.isWhole(), bytes.clone());
+        return new Floors(reader.floors(), reader.listing(), bytes.clone());
     }
 
     /** The hash that names a key. */
@@ -58,7 +70,12 @@ public final class Floors {
 
     /** Whether every key that was seen is listed. Of the others it is known that a majority of their owners holds what was seen. */
     public boolean isWhole() {
-        return whole;
+        return listing == Listing.WHOLE;
+    }
+
+    /** Whether they belong to a causal session, which lists only what it got from other sessions. */
+    public boolean isCausal() {
+        return listing == Listing.CAUSAL;
     }
 
     /** How many keys are listed. */
@@ -78,12 +95,12 @@ public final class Floors {
         }
         SortedMap<Long, Floor> changed = new TreeMap<>(floors);
         changed.put(hash, floor);
-        return encoded(changed, whole);
+        return encoded(changed, listing);
     }
 
     /** These, saying that more keys were seen. */
     public Floors andMore() {
-        return whole ? encoded(floors, false).orElseThrow() : this;
+        return isWhole() ? encoded(floors, Listing.PARTIAL).orElseThrow() : this;
     }
 
     /**
@@ -91,15 +108,17 @@ public final class Floors {
      * for.
      */
     public Optional<Floors> join(Floors other) {
-        if (!whole && !floors.keySet().containsAll(other.floors.keySet())
-                || !other.whole && !other.floors.keySet().containsAll(floors.keySet())) {
+        Listing joined = listing.compareTo(other.listing) >= 0 ? listing : other.listing;
+        if (joined == Listing.PARTIAL
+                && (!isWhole() && !floors.keySet().containsAll(other.floors.keySet())
+                        || !other.isWhole() && !other.floors.keySet().containsAll(floors.keySet()))) {
             return Optional.empty();
         }
         SortedMap<Long, Floor> all = new TreeMap<>(floors);
         for (Map.Entry<Long, Floor> entry : other.floors.entrySet()) {
             all.merge(entry.getKey(), entry.getValue(), Floor::join);
         }
-        return encoded(all, whole && other.whole);
+        return encoded(all, joined);
     }
 
     /** A copy of the bytes. */
@@ -107,12 +126,12 @@ public final class Floors {
         return bytes.clone();
     }
 
-    private static Optional<Floors> encoded(SortedMap<Long, Floor> floors, boolean whole) {
-        return FloorsWriter.write(floors, whole).map(bytes -> new Floors(floors, whole, bytes));
+    private static Optional<Floors> encoded(SortedMap<Long, Floor> floors, Listing listing) {
+        return FloorsWriter.write(floors, listing).map(bytes -> new Floors(floors, listing, bytes));
     }
 
     @Override
     public String toString() {
-        return floors + (whole ? "" : " and more");
+        return floors + (isWhole() ? "" : " and more");
     }
 }

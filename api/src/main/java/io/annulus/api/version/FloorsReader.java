@@ -11,7 +11,7 @@ import java.util.TreeMap;
 final class FloorsReader {
 
     private final ByteBuffer in;
-    private final boolean whole;
+    private final Floors.Listing listing;
     private final SortedMap<Long, Floor> floors = new TreeMap<>();
 
     FloorsReader(byte[] bytes) {
@@ -28,7 +28,11 @@ final class FloorsReader {
         }
         in.position(1).limit(end);
         try {
-            whole = in.get() == 0;
+            listing = switch (in.get()) {
+                case 0 -> Floors.Listing.WHOLE;
+                case 2 -> Floors.Listing.CAUSAL;
+                default -> Floors.Listing.PARTIAL;
+            };
             read();
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw malformed("it is truncated");
@@ -42,8 +46,8 @@ final class FloorsReader {
         return floors;
     }
 
-    boolean isWhole() {
-        return whole;
+    Floors.Listing listing() {
+        return listing;
     }
 
     private void read() {

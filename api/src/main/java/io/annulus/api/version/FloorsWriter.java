@@ -17,7 +17,7 @@ final class FloorsWriter {
     private FloorsWriter() {}
 
     /** The bytes; empty when they would be too many. */
-    static Optional<byte[]> write(SortedMap<Long, Floor> floors, boolean whole) {
+    static Optional<byte[]> write(SortedMap<Long, Floor> floors, Floors.Listing listing) {
         long[] origins = floors.values().stream()
                 .flatMap(floor -> floor.dots().stream())
                 .mapToLong(Dot::origin)
@@ -26,7 +26,7 @@ final class FloorsWriter {
                 .toArray();
         ByteBuffer out = ByteBuffer.allocate(Floors.MAX_BYTES);
         try {
-            out.put(FORMAT).put((byte) (whole ? 0 : 1)).put((byte) origins.length);
+            out.put(FORMAT).put((byte) listing.ordinal()).put((byte) origins.length);
             for (long origin : origins) {
                 out.putLong(origin);
             }

@@ -12,13 +12,29 @@ import java.util.Objects;
  * @param settings what holds for it
  * @param table its records
  * @param readTimes how long reads of it take
+ * @param firstOwners how many of each key's owners an operation uses, 0 for all
  */
-public record KeyspaceState(KeyspaceSettings settings, Table table, TailTimes readTimes) {
+public record KeyspaceState(KeyspaceSettings settings, Table table, TailTimes readTimes, int firstOwners) {
+    /** Separates the number of owners from the name. No name contains it. */
+    static final char OWNERS_SEPARATOR = '/';
 
     public KeyspaceState {
         Objects.requireNonNull(settings, "settings");
         Objects.requireNonNull(table, "table");
         Objects.requireNonNull(readTimes, "readTimes");
+    }
+
+    public KeyspaceState(KeyspaceSettings settings, Table table, TailTimes readTimes) {
+        this(settings, table, readTimes, 0);
+    }
+
+    public KeyspaceState withFirstOwners(int number) {
+        return number == firstOwners ? this : new KeyspaceState(settings, table, readTimes, number);
+    }
+
+    /** The name in a forwarded write, which {@link ServedKeyspaces#findForwarded} resolves. From feature level 2 on it may include the number of owners. */
+    public String forwardedName() {
+        return firstOwners == 0 ? name() : name() + OWNERS_SEPARATOR + firstOwners;
     }
 
     public String name() {

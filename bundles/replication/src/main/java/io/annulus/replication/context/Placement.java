@@ -1,11 +1,11 @@
 package io.annulus.replication.context;
 
 import io.annulus.api.AnnulusException;
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.PreferenceList;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
@@ -22,11 +22,16 @@ import java.util.Set;
  * Where the copies of one key are, in one ring: whom reads ask, and the one or two sets of owners that a write must reach.
  *
  * @param replicas what the ring says
+ * @param isNarrowed whether owners were left out, so that no quorum among the rest is sure to meet those of other requests
  */
-public record Placement(Replicas replicas) {
+public record Placement(Replicas replicas, boolean isNarrowed) {
 
     public Placement {
         Objects.requireNonNull(replicas, "replicas");
+    }
+
+    public Placement(Replicas replicas) {
+        this(replicas, false);
     }
 
     /**
@@ -34,7 +39,7 @@ public record Placement(Replicas replicas) {
      *
      * @throws AnnulusException not applied, when there is no ring to place it in
      */
-    static Placement of(RingState state, KeyspaceSettings settings, Token token) {
+    static Placement of(RingState state, KeyspaceState keyspace, Token token) {
         if (state.ring().isEmpty() || state.standing() == Standing.CONFLICT) {
             throw new StoreClosedException("The node is not serving yet: " + state.explanation(), Receipt.none(0));
         }
@@ -43,7 +48,32 @@ public record Placement(Replicas replicas) {
             throw new StoreClosedException(
                     "No member of the ring owns data. Give at least one member a weight above 0.", Receipt.none(0));
         }
-        return new Placement(ring.replicas(token, settings));
+        Placement all = new Placement(ring.replicas(token, keyspace.settings()));
+        return keyspace.firstOwners() == 0 || keyspace.firstOwners() >= all.mostCopies()
+                ? all
+                : all.narrowedTo(keyspace.firstOwners());
+    }
+
+    private Placement narrowedTo(int owners) {
+        List<ReplicaSet> written =
+                replicas.write().stream().map(set -> narrowed(set, owners)).toList();
+        return new Placement(
+                new Replicas(
+                        epoch(),
+                        narrowed(replicas.read(), owners),
+                        written,
+                        replicas.readsSince(),
+                        replicas.writesSince()),
+                true);
+    }
+
+    private static ReplicaSet narrowed(ReplicaSet set, int owners) {
+        int copies = Math.min(owners, set.copies());
+        return new ReplicaSet(
+                copies,
+                Math.min(set.reads(), copies),
+                Math.min(set.writes(), copies),
+                new PreferenceList(set.list().owners().subList(0, copies), List.of()));
     }
 
     public long epoch() {

@@ -44,7 +44,7 @@ public final class RingInUse {
      * @throws AnnulusException not applied, if there is no usable ring
      */
     public Placement place(KeyspaceState keyspace, Token token) {
-        return Placement.of(rings.state(), keyspace.settings(), token);
+        return Placement.of(rings.state(), keyspace, token);
     }
 
     /** The current placement of a key, or empty if there is no usable ring. Any thread. */
@@ -53,7 +53,7 @@ public final class RingInUse {
         boolean usable = state.standing() != Standing.CONFLICT
                 && state.ring().isPresent()
                 && state.ring().get().owningMembers() > 0;
-        return usable ? Optional.of(Placement.of(state, keyspace.settings(), token)) : Optional.empty();
+        return usable ? Optional.of(Placement.of(state, keyspace, token)) : Optional.empty();
     }
 
     /**

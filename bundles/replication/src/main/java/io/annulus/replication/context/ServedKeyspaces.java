@@ -29,4 +29,16 @@ public final class ServedKeyspaces {
     public Collection<KeyspaceState> all() {
         return byName.values();
     }
+
+    /** The keyspace of a {@linkplain KeyspaceState#forwardedName forwarded name}; empty also if the number of owners is malformed. */
+    public Optional<KeyspaceState> findForwarded(String name) {
+        int separator = name.indexOf(KeyspaceState.OWNERS_SEPARATOR);
+        if (separator < 0) {
+            return find(name);
+        }
+        String owners = name.substring(separator + 1);
+        return find(name.substring(0, separator))
+                .filter(any -> owners.matches("[1-9][0-9]?"))
+                .map(keyspace -> keyspace.withFirstOwners(Integer.parseInt(owners)));
+    }
 }

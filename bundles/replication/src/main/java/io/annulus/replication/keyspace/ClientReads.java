@@ -47,8 +47,9 @@ public final class ClientReads {
      * @param beginNanos when the client called
      */
     void get(KeyspaceState keyspace, GetCommand command, long beginNanos, int leftMillis, Completion<ReadResult> done) {
-        boolean shares =
-                reads.countRead(command.token()) && command.options().session().isEmpty();
+        boolean shares = reads.countRead(command.token())
+                && command.options().session().isEmpty()
+                && keyspace.firstOwners() == 0;
         if (shares && shared.join(keyspace.name(), command, beginNanos, done)) {
             return;
         }

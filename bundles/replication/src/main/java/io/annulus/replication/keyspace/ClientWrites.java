@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.Context;
 import io.annulus.api.DiscardedWrite;
+import io.annulus.api.Guarantee;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
@@ -72,7 +73,7 @@ public final class ClientWrites {
 
     private static GuaranteeNotMetException unnoted(PutOutcome outcome, Throwable cause) {
         return new GuaranteeNotMetException(
-                "The write was acknowledged, but the session token is full, so a majority of the owners"
+                "The write was acknowledged, but the session is causal or its token is full, so a majority of the owners"
                         + " must hold the write, and that could not be confirmed."
                         + " Read the key before you rely on the write, or start a new session. Cause: "
                         + cause.getMessage(),
@@ -105,7 +106,7 @@ public final class ClientWrites {
         }
 
         void start() {
-            if (session.isPresent() && session.get().mayBeUnlisted()) {
+            if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
                 readAtomically(
                         outcome -> {
                             floor = outcome.record().map(versioning::floor).orElse(Floor.NONE);
@@ -117,6 +118,23 @@ public final class ClientWrites {
             }
         }
 
+        /** A majority holds what a causal session has seen. Only a last-write-wins timestamp must be chosen after it. */
+        private boolean followsByItself() {
+            return session.orElseThrow().isCausal()
+                    && keyspace.isSynced()
+                    && keyspace.settings().mode() == KeyspaceMode.CAUSAL;
+        }
+
+        /** While the key moves, a receipt describes only one of its two sets of owners. */
+        private boolean isHeldByMajority(Receipt receipt) {
+            return node.sure(receipt).guarantee() == Guarantee.OVERLAP
+                    && 2 * receipt.admittedOwners() > receipt.copies()
+                    && node.ring()
+                            .placeAgain(keyspace, request.token())
+                            .filter(now -> now.epoch() == receipt.ringEpoch() && !now.isMoving())
+                            .isPresent();
+        }
+
         @Override
         public void onResult(PutOutcome outcome) {
             if (session.isEmpty()) {
@@ -126,7 +144,7 @@ public final class ClientWrites {
             Floor wrote = new Floor(outcome.timestamp(), List.of(outcome.dot()));
             // A new version follows everything that the session saw. A retry with a write id may be older.
             floor = level.writeId().isPresent() ? floor.join(wrote) : wrote;
-            if (session.get().saw(floor, false)) {
+            if (session.get().saw(floor, session.get().isCausal() && isHeldByMajority(outcome.receipt()))) {
                 deliver(outcome);
             } else {
                 readAtomically(

@@ -17,6 +17,7 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.client.Access;
@@ -162,7 +163,8 @@ public final class Operations {
                 request.bytes(),
                 request.timeoutMillis(settings),
                 stage,
-                (state, leftMillis, done) -> writes.put(state, request, leftMillis, done)));
+                (state, leftMillis, done) ->
+                        writes.put(narrowed(state, request.firstOwners()), request, leftMillis, done)));
     }
 
     void get(String keyspace, Access access, GetCommand command, StoreStage<ReadResult> stage) {
@@ -175,16 +177,21 @@ public final class Operations {
             answeredLocally.increment();
             stage.complete(local.get());
         } else {
-            getOnLoop(keyspace, access, command, stage, beginNanos);
+            getOnLoop(keyspace, access, command, 0, stage, beginNanos);
         }
     }
 
-    void getOnLoop(String keyspace, Access access, GetCommand command, StoreStage<ReadResult> stage) {
-        getOnLoop(keyspace, access, command, stage, node.now());
+    void getOnLoop(String keyspace, Access access, GetCommand command, int firstOwners, StoreStage<ReadResult> stage) {
+        getOnLoop(keyspace, access, command, firstOwners, stage, node.now());
     }
 
     private void getOnLoop(
-            String keyspace, Access access, GetCommand command, StoreStage<ReadResult> stage, long beginNanos) {
+            String keyspace,
+            Access access,
+            GetCommand command,
+            int firstOwners,
+            StoreStage<ReadResult> stage,
+            long beginNanos) {
         submit(new Task<>(
                 new Asked(keyspace, Operation.GET, Optional.empty(), false),
                 access,
@@ -193,8 +200,17 @@ public final class Operations {
                 stage,
                 (state, leftMillis, done) -> {
                     localReads.renew(state, command.options());
-                    reads.get(state, command, beginNanos, leftMillis, done);
+                    reads.get(narrowed(state, firstOwners), command, beginNanos, leftMillis, done);
                 }));
+    }
+
+    private KeyspaceState narrowed(KeyspaceState keyspace, int firstOwners) {
+        if (firstOwners > 0 && node.ring().epoch() != 0 && node.ring().featureLevel() < FeatureLevel.SECOND) {
+            throw new UnavailableException(
+                    "Using only the first owners needs feature level 2. The operation was not applied. Upgrade every node, then run kv:upgrade --commit.",
+                    Receipt.none(0));
+        }
+        return keyspace.withFirstOwners(firstOwners);
     }
 
     /** Asks every owner for its own copy of a key. */

@@ -17,11 +17,13 @@ import java.util.Optional;
  * @param value the value, empty for a delete
  * @param context the encoded context of the options
  * @param options the preferred options, with their fallbacks
+ * @param firstOwners the number of owners to use, 0 for all
  */
-record PutRequest(Token token, byte[] key, Optional<byte[]> value, byte[] context, WriteOptions options) {
+record PutRequest(
+        Token token, byte[] key, Optional<byte[]> value, byte[] context, WriteOptions options, int firstOwners) {
 
-    PutRequest(byte[] key, Optional<byte[]> value, WriteOptions options) {
-        this(Token.of(key), key, value, options.context().toBytes(), options);
+    PutRequest(byte[] key, Optional<byte[]> value, WriteOptions options, int firstOwners) {
+        this(Token.of(key), key, value, options.context().toBytes(), options, firstOwners);
     }
 
     /**
@@ -31,7 +33,10 @@ record PutRequest(Token token, byte[] key, Optional<byte[]> value, byte[] contex
      * @param expiryMillis wall time at which the value expires, 0 for never
      */
     PutCommand command(KeyspaceSettings settings, WriteOptions level, long leftMillis, long expiryMillis, Floor floor) {
-        boolean sloppy = level.writeId().isEmpty() && level.sloppy().orElse(settings.sloppy());
+        boolean isCausal =
+                level.session().filter(session -> session.floors().isCausal()).isPresent();
+        boolean sloppy =
+                level.writeId().isEmpty() && firstOwners == 0 && level.sloppy().orElse(settings.sloppy() && !isCausal);
         AckDemand demand = new AckDemand(Acks.of(level), sloppy, level.spread());
         return new PutCommand(
                 token, key, context, value, demand, (int) leftMillis, expiryMillis, floor, level.writeId());

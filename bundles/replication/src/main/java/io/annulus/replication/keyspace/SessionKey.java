@@ -17,6 +17,7 @@ final class SessionKey {
     private final long hash;
     private final Floor floor;
     private final boolean mayBeUnlisted;
+    private final boolean isCausal;
 
     private SessionKey(Session session, String keyspace, Token token) {
         Floors floors = session.floors();
@@ -24,6 +25,7 @@ final class SessionKey {
         this.hash = Floors.hash(keyspace, token);
         this.floor = floors.floor(hash);
         this.mayBeUnlisted = !floors.isWhole();
+        this.isCausal = floors.isCausal();
     }
 
     static Optional<SessionKey> of(Optional<Session> session, String keyspace, Token token) {
@@ -40,6 +42,11 @@ final class SessionKey {
         return mayBeUnlisted;
     }
 
+    /** Whether a majority must hold everything that the session sees, before the operation completes. */
+    boolean isCausal() {
+        return isCausal;
+    }
+
     /**
      * Notes what the operation showed or wrote.
      *
@@ -47,7 +54,7 @@ final class SessionKey {
      * @return false when it could not be noted, and a majority has to hold it first
      */
     boolean saw(Floor seen, boolean held) {
-        if (seen.isNone() || session.saw(hash, floor, seen)) {
+        if (seen.isNone() || !isCausal && session.saw(hash, floor, seen)) {
             return true;
         }
         if (held) {

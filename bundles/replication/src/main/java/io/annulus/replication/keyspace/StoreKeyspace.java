@@ -1,6 +1,7 @@
 package io.annulus.replication.keyspace;
 
 import io.annulus.api.Client;
+import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -118,7 +119,24 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     }
 
     @Override
+    public FirstOwners firstOwners(int n) {
+        int copies = operations.mostCopies(settings(), new byte[1]);
+        int most = Math.max(copies, settings().copies());
+        if (n < 1 || n > most) {
+            throw new IllegalArgumentException("A request cannot use " + n + " owners, because keyspace '"
+                    + settings().name() + "' has N = " + most + ". Request 1 to " + most
+                    + ", or raise N with kv:keyspace-alter.");
+        }
+        return new NarrowedKeyspace(this, n);
+    }
+
+    @Override
     public StoreStage<ReadResult> get(byte[] key, ReadOptions options) {
+        return get(key, options, 0);
+    }
+
+    /** @param firstOwners the number of owners to use, 0 for all */
+    StoreStage<ReadResult> get(byte[] key, ReadOptions options, int firstOwners) {
         checkKey(key);
         Objects.requireNonNull(options, "options");
         checkLevels(options, key);
@@ -126,18 +144,22 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
         StoreStage<ReadResult> stage = new StoreStage<>(callbacks);
         byte[] own = key.clone();
         GetCommand command = new GetCommand(Token.of(own), own, options, timeout);
-        if (merging.isAsked()) {
-            // The merge function is another bundle's code, and must not run on the caller's thread.
-            StoreStage<ReadResult> merged = stage.mapped(merging::merged);
-            operations.getOnLoop(settings().name(), access, command, stage);
-            return merged;
+        // The merge function is another bundle's code, and must not run on the caller's thread.
+        StoreStage<ReadResult> result = merging.isAsked() ? stage.mapped(merging::merged) : stage;
+        if (merging.isAsked() || firstOwners > 0) {
+            operations.getOnLoop(settings().name(), access, command, firstOwners, stage);
+        } else {
+            operations.get(settings().name(), access, command, stage);
         }
-        operations.get(settings().name(), access, command, stage);
-        return stage;
+        return result;
     }
 
     @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
+        return put(key, value, options, 0);
+    }
+
+    CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options, int firstOwners) {
         checkKey(key);
         Objects.requireNonNull(value, "value");
         checkWrite(key, options);
@@ -146,11 +168,15 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
             refused.completeExceptionally(tooLarge(value, options));
             return refused;
         }
-        return write(key, Optional.of(value), options);
+        return write(new PutRequest(key.clone(), Optional.of(value), options, firstOwners));
     }
 
     @Override
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
+        return delete(key, options, 0);
+    }
+
+    CompletionStage<WriteResult> delete(byte[] key, WriteOptions options, int firstOwners) {
         checkKey(key);
         checkWrite(key, options);
         if (options.ttlMillis() != 0) {
@@ -161,7 +187,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
             throw new IllegalArgumentException("A delete without a context would remove nothing in causal keyspace '"
                     + settings().name() + "'. Read the key and pass the context of the result.");
         }
-        return write(key, Optional.empty(), options);
+        return write(new PutRequest(key.clone(), Optional.empty(), options, firstOwners));
     }
 
     @Override
@@ -309,18 +335,16 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
 
     @Override
     public CompletionStage<WriteResult> putDelta(byte[] key, byte[] delta, WriteOptions options) {
-        StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
-        operations.put(
-                settings(),
-                access,
-                new PutRequest(Token.of(key), key, Optional.of(delta), PutCommand.deltaContext(), options),
-                stage);
-        return stage;
+        return write(new PutRequest(Token.of(key), key, Optional.of(delta), PutCommand.deltaContext(), options, 0));
     }
 
     CompletionStage<WriteResult> write(byte[] key, Optional<byte[]> value, WriteOptions options) {
+        return write(new PutRequest(key.clone(), value, options, 0));
+    }
+
+    private CompletionStage<WriteResult> write(PutRequest request) {
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
-        operations.put(settings(), access, new PutRequest(key.clone(), value, options), stage);
+        operations.put(settings(), access, request, stage);
         return stage;
     }
 

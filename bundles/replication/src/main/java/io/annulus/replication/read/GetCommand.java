@@ -75,7 +75,9 @@ public record GetCommand(Token token, byte[] key, ReadOptions options, int timeo
             participants[i] =
                     new Participant(owners.get(i).node().name(), owners.get(i).rack(), Role.OWNER);
         }
-        int writes = keyspace.isSynced() ? placement.replicas().read().writes() : 0;
+        int writes = keyspace.isSynced() && !placement.isNarrowed()
+                ? placement.replicas().read().writes()
+                : 0;
         return new ReadQuorum(
                 new Need(required(placement), placement.copies(), writes, Need.ALL), List.of(participants));
     }

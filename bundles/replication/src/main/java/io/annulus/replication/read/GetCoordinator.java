@@ -73,7 +73,7 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
         boolean needsSync = command.atomic() || command.options().level() == ReadOptions.Level.BOUNDED;
         if (needsSync && !keyspace.isSynced()) {
             completion.onFailure(new GuaranteeNotMetException(
-                    "Atomic and bounded-staleness reads require a synced keyspace, because a power failure"
+                    "Atomic and bounded-staleness reads, and causal sessions, require a synced keyspace, because a power failure"
                             + " can otherwise lose acknowledged writes. Use a quorum read, or set durability = synced.",
                     Effect.NOT_APPLIED,
                     Receipt.none(0)));

@@ -65,7 +65,7 @@ final class CoordinateHandler {
         }
         Completion<PutOutcome> completion =
                 Completion.of(outcome -> replyDone(from, request, outcome), cause -> replyFailed(from, request, cause));
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(request.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findForwarded(request.keyspace());
         if (keyspace.isEmpty()) {
             reply(
                     from,

@@ -102,7 +102,7 @@ final class ForwardCoordinator extends Underway {
         CoordinateRequest request = new CoordinateRequest(
                 requestId,
                 placement.epoch(),
-                keyspace.name(),
+                keyspace.forwardedName(),
                 command.demand(),
                 TimeLeft.until(
                         startNanos

@@ -44,7 +44,7 @@ final class WriteRound {
         this.lineage = lineage;
         this.targets = WritePlan.of(placement, command.demand(), keptForAll, reachable);
         this.quorum = new WriteQuorum(
-                WritePlan.needs(placement, targets, command.acks(), synced),
+                WritePlan.needs(placement, targets, command.acks(), synced && !placement.isNarrowed()),
                 participants(targets),
                 command.demand().spread(),
                 synced);

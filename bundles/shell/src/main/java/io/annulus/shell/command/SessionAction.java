@@ -11,12 +11,14 @@ import org.apache.karaf.shell.api.action.Option;
 abstract class SessionAction extends KeyAction {
 
     private static final String NEW = "new";
+    private static final String CAUSAL = "causal";
 
     @Option(
             name = "--session",
             description =
                     "Run in a session, so that reads return nothing older than what the session has read or written,"
-                            + " and print the session token. Use 'new' or the token that the previous command printed.",
+                            + " and print the session token. Use 'new', 'causal' for causal consistency across keys,"
+                            + " or the token that the previous command printed.",
             valueToShowInHelp = "")
     String typedSession;
 
@@ -25,7 +27,12 @@ abstract class SessionAction extends KeyAction {
     /** The session that was typed; the same object each time. */
     final Optional<Session> session() {
         if (session.isEmpty() && typedSession != null) {
-            session = Optional.of(typedSession.equals(NEW) ? Session.begin() : Session.of(decoded(typedSession)));
+            session = Optional.of(
+                    switch (typedSession) {
+                        case NEW -> Session.begin();
+                        case CAUSAL -> Session.causal();
+                        default -> Session.of(decoded(typedSession));
+                    });
         }
         return session;
     }

@@ -51,6 +51,7 @@ import io.annulus.shell.Node;
 import io.annulus.shell.doctor.FakeHost;
 import io.annulus.shell.doctor.Host;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -234,6 +235,19 @@ final class FakeNode implements Annulus {
                         none,
                         new Latencies(List.of(2L), 0),
                         Map.of("OutcomeUnknownException", 2L)));
+    }
+
+    /** What was asked of the held hints: true for replay. */
+    final List<Boolean> released = new ArrayList<>();
+
+    @Override
+    public HintStatus heldHints() {
+        return new HintStatus(3, 300, 1);
+    }
+
+    @Override
+    public void releaseHeldHints(boolean replay) {
+        released.add(replay);
     }
 
     @Override

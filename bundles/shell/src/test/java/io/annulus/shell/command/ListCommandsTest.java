@@ -88,6 +88,19 @@ class ListCommandsTest {
     }
 
     @Test
+    void heldHintsAreReplayedOrDroppedOnlyByName() throws Exception {
+        HintsCommand hints = new HintsCommand();
+        for (String order : List.of("drop", "replay")) {
+            hints.held = order;
+            hints.run(node.node(), out);
+        }
+        hints.held = "yes";
+
+        assertThrows(CommandException.class, () -> hints.run(node.node(), out));
+        assertEquals(List.of(false, true), node.released);
+    }
+
+    @Test
     void twoRingsOfOneEpochAreToldApart() throws Exception {
         node.answer(FakeNode.FIRST, 7, Standing.OWNER);
         node.opinions.put(
