@@ -14,6 +14,7 @@ import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.replication.type.KeyQueue.Latest;
 import io.annulus.spi.health.Callbacks;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -83,9 +84,11 @@ final class Batch {
         return failure instanceof CompletionException ? failure.getCause() : failure;
     }
 
-    /** A session's write must carry all that the session has seen of the key. */
+    /** A session's write must carry all that the session has seen. Other types are large only by their writers, whose retirement needs one sibling. */
     private boolean mayWriteDelta() {
         return deltas.takesDeltas()
+                && EnumSet.of(DataType.SET, DataType.MAP)
+                        .contains(changes.get(0).type())
                 && changes.get(0).write().session().isEmpty()
                 && changes.stream().noneMatch(waiting -> waiting.change() instanceof Change.Clear);
     }

@@ -10,6 +10,7 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WrongTypeException;
 import io.annulus.api.message.Verb;
+import io.annulus.api.type.Increment;
 import io.annulus.api.type.SetView;
 import io.annulus.itests.simulation.StoreKind;
 import java.nio.ByteBuffer;
@@ -97,6 +98,13 @@ class SetDeltaTest {
                 assertThrows(CompletionException.class, () -> store.await(set(0).add(ScaleWorld.key(501))));
 
         assertInstanceOf(WrongTypeException.class, refused.getCause());
+    }
+
+    @Test
+    void aCounterWithManyWritersKeepsOneSibling() {
+        store.each(500, i -> store.keyspace(0).counter(KEY).increment(new Increment(i, 1, 1)));
+
+        assertEquals(1, store.await(store.keyspace(0).counter(KEY).increment(1)).siblings());
     }
 
     private SetView set(int node) {
