@@ -490,4 +490,22 @@
     <field name="horizonMillis" id="3" type="int64"/>
     <field name="mayHoldHints" id="2" type="Flag"/>
   </sbe:message>
+
+  <sbe:message name="BallotRequest" id="53" description="An owner is asked for a step of consensus on a key; from feature level 2 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="sentNanos" id="3" type="int64" description="Monotonic clock of the sender"/>
+    <field name="leftMillis" id="4" type="int32"/>
+    <data name="keyspace" id="5" type="Text"/>
+    <data name="key" id="6" type="Blob"/>
+    <data name="record" id="7" type="Blob"/>
+  </sbe:message>
+
+  <sbe:message name="BallotReply" id="54" description="The owner votes">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="storeId" id="2" type="int64"/>
+    <field name="promised" id="3" type="int64"/>
+    <field name="status" id="4" type="StatusCode"/>
+    <data name="record" id="5" type="Blob"/>
+  </sbe:message>
 </sbe:messageSchema>

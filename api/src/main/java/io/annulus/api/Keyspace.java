@@ -10,6 +10,7 @@ import io.annulus.api.type.Reading;
 import io.annulus.api.type.Register;
 import io.annulus.api.type.SetView;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -62,8 +63,47 @@ public interface Keyspace {
      *
      * <p>Concurrent updates of one causal key with equal options and no session may share a read and a write. Each function
      * then receives the result of the previous one, and its own result is stored only together with that one.
+     *
+     * <p>In a linearizable keyspace the update is atomic. The function is called again, until the write's timeout, whenever the key changed meanwhile.
      */
     CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write);
+
+    /** Writes a key of a linearizable keyspace only if it has no value. */
+    default CompletionStage<ConditionalResult> putIfAbsent(byte[] key, byte[] value) {
+        return compareAndSet(key, Expected.absent(), value);
+    }
+
+    /** As {@link #compareAndSet(byte[], Expected, Optional, WriteOptions)} with a value and the default options. */
+    default CompletionStage<ConditionalResult> compareAndSet(byte[] key, Expected expected, byte[] value) {
+        return compareAndSet(key, expected, Optional.of(value), WriteOptions.defaults());
+    }
+
+    /** Deletes a key of a linearizable keyspace only if it meets a condition. */
+    default CompletionStage<ConditionalResult> deleteIf(byte[] key, Expected expected) {
+        return compareAndSet(key, expected, Optional.empty(), WriteOptions.defaults());
+    }
+
+    /**
+     * Writes or deletes a key of a {@linkplain KeyspaceSettings#linearizable() linearizable} keyspace, atomically and only if it meets a condition.
+     * After an {@link OutcomeUnknownException}, repeat the call with the same {@linkplain #newWriteId write id}; it has at most one effect.
+     *
+     * @param value empty to delete the key
+     * @param options may set a timeout, a TTL and a write id
+     * @throws IllegalArgumentException in another kind of keyspace, or for options that ask for less than a majority of the owners
+     */
+    default CompletionStage<ConditionalResult> compareAndSet(
+            byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        throw new UnsupportedOperationException("This implementation of Keyspace has no conditional writes.");
+    }
+
+    /**
+     * The leases that are stored in this keyspace.
+     *
+     * @throws IllegalArgumentException unless it is linearizable
+     */
+    default Leases leases() {
+        throw new UnsupportedOperationException("This implementation of Keyspace has no leases.");
+    }
 
     /** The counter under a key of a causal keyspace. */
     default Counter counter(byte[] key) {

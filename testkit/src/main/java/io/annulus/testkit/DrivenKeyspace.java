@@ -1,8 +1,12 @@
 package io.annulus.testkit;
 
+import io.annulus.api.ConditionalResult;
+import io.annulus.api.Expected;
 import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Lease;
+import io.annulus.api.Leases;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
@@ -68,6 +72,68 @@ final class DrivenKeyspace implements Keyspace {
         Optional<Fault> fault = faults.ofRead().or(faults::ofWrite);
         return begin(
                 true, Optional.empty(), write.timeoutMillis(), fault, real -> real.update(key, merge, read, write));
+    }
+
+    @Override
+    public CompletionStage<ConditionalResult> compareAndSet(
+            byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        return begin(
+                true,
+                options.writeId(),
+                options.timeoutMillis(),
+                faults.ofWrite(),
+                real -> real.compareAndSet(key, expected, value, options));
+    }
+
+    @Override
+    public Leases leases() {
+        driven.ask(world -> node.keyspace(settings.name())).ifPresent(Keyspace::leases);
+        return (name, holder, duration, wait) ->
+                begin(true, Optional.empty(), 0, faults.ofWrite(), real -> real.leases()
+                        .acquire(name, holder, duration, wait)
+                        .thenApply(lease -> lease.map(DrivenLease::new)));
+    }
+
+    /** A lease whose stages run the cluster while a test waits for them. */
+    private final class DrivenLease implements Lease {
+        private final Lease real;
+
+        DrivenLease(Lease real) {
+            this.real = real;
+        }
+
+        @Override
+        public long token() {
+            return real.token();
+        }
+
+        @Override
+        public boolean isValid() {
+            return driven.ask(world -> real.isValid());
+        }
+
+        @Override
+        public CompletionStage<Boolean> renew() {
+            return begin(true, Optional.empty(), 0, faults.ofWrite(), keyspace -> real.renew());
+        }
+
+        @Override
+        public void keepAlive() {
+            driven.ask(world -> {
+                real.keepAlive();
+                return this;
+            });
+        }
+
+        @Override
+        public CompletionStage<Boolean> release() {
+            return begin(true, Optional.empty(), 0, faults.ofWrite(), keyspace -> real.release());
+        }
+
+        @Override
+        public CompletionStage<Lease> lost() {
+            return real.lost().thenApply(any -> this);
+        }
     }
 
     @Override

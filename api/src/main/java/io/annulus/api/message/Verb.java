@@ -94,6 +94,10 @@ public enum Verb {
     HINT_CHECK_REQUEST(TrafficKind.CONTROL),
     /** The node answers. */
     HINT_CHECK_REPLY(TrafficKind.CONTROL),
+    /** An owner is asked for a step of consensus on a key. */
+    BALLOT_REQUEST(TrafficKind.REQUEST),
+    /** The owner votes. */
+    BALLOT_REPLY(TrafficKind.REQUEST),
     ;
 
     private final TrafficKind traffic;

@@ -164,7 +164,7 @@ public final class PageState {
     private static Map<String, Object> keyspace(KeyspaceSettings settings, Annulus annulus) {
         return map(
                 "name", settings.name(),
-                "mode", settings.mode().text(),
+                "mode", settings.modeText(),
                 "copies", settings.copies(),
                 "reads", settings.reads(),
                 "writes", settings.writes(),

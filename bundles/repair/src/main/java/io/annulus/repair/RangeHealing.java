@@ -3,8 +3,10 @@ package io.annulus.repair;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Ring;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.consensus.Votes;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -21,6 +23,7 @@ final class RangeHealing {
     private final RangeTask task;
     private final Runnable waits;
     private final QuarantineEnd end;
+    private final long startNanos;
     private Optional<RangePass> pass = Optional.empty();
     private boolean finishing;
     private boolean over;
@@ -36,6 +39,8 @@ final class RangeHealing {
         this.keyspace = task.keyspace();
         this.task = task;
         this.healed = healed;
+        this.startNanos = environment.nanos()
+                + (keyspace.settings().linearizable() ? TimeUnit.MILLISECONDS.toNanos(Votes.REPAIR_DELAY_MILLIS) : 0);
         this.end = new QuarantineEnd(copier, keyspace.table(), Span.of(task.range()), lifted -> {
             over = true;
             if (lifted) {
@@ -90,7 +95,7 @@ final class RangeHealing {
      * what only they have is not lost, and comes with the next comparison.
      */
     void goOn() {
-        if (over || finishing || pass.isPresent()) {
+        if (over || finishing || pass.isPresent() || environment.nanos() - startNanos < 0) {
             return;
         }
         if (task.settle(owner -> !environment.isUp(owner))) {

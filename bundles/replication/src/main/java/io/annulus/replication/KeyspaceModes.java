@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.SystemStore;
@@ -11,6 +12,7 @@ import java.io.DataOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -21,7 +23,7 @@ import java.util.TreeMap;
  *
  * <pre>
  *  0  u8  format, 1     1  u16 number of keyspaces, each:
- *  .  u16 L, L bytes of the name     .  u8 0 causal, 1 last-write-wins     .  u16 M, M bytes of the source
+ *  .  u16 L, L bytes of the name     .  u8 0 causal, 1 last-write-wins, 2 linearizable     .  u16 M, M bytes of the source
  * </pre>
  */
 final class KeyspaceModes {
@@ -30,7 +32,10 @@ final class KeyspaceModes {
     private static final byte FORMAT = 1;
     private static final long NEW_NANOS = 600_000_000_000L;
 
-    private record Known(KeyspaceMode mode, String source) {}
+    private static final List<String> MODES =
+            List.of(KeyspaceMode.CAUSAL.text(), KeyspaceMode.LAST_WRITE_WINS.text(), KeyspaceSettings.LINEARIZABLE);
+
+    private record Known(String mode, String source) {}
 
     private final SystemStore store;
     private final Map<String, Known> known = new TreeMap<>();
@@ -46,14 +51,14 @@ final class KeyspaceModes {
     /** Why a keyspace cannot be of that mode; empty when it can. */
     Optional<IllegalArgumentException> objectionTo(KeyspaceDefinition definition) {
         String name = definition.settings().name();
-        KeyspaceMode mode = definition.settings().mode();
+        String mode = definition.settings().modeText();
         Known before = known.get(name);
-        return before == null || before.mode() == mode
+        return before == null || before.mode().equals(mode)
                 ? Optional.empty()
                 : Optional.of(new IllegalArgumentException("Keyspace '" + name + "' cannot change to mode "
-                        + mode.text() + " as requested by " + named(definition.source()) + ": it was created as "
-                        + before.mode().text() + " by " + named(before.source())
-                        + ". Its data is unchanged. Set mode = " + before.mode().text()
+                        + mode + " as requested by " + named(definition.source()) + ": it was created as "
+                        + before.mode() + " by " + named(before.source())
+                        + ". Its data is unchanged. Set mode = " + before.mode()
                         + ", or use another keyspace name."));
     }
 
@@ -61,7 +66,7 @@ final class KeyspaceModes {
         return known.containsKey(name) && known.get(name).source().isEmpty();
     }
 
-    Optional<KeyspaceMode> modeOf(String name) {
+    Optional<String> modeOf(String name) {
         return Optional.ofNullable(known.get(name)).map(Known::mode);
     }
 
@@ -83,7 +88,7 @@ final class KeyspaceModes {
             completion.onResult(name);
             return;
         }
-        known.put(name, new Known(definition.settings().mode(), definition.source()));
+        known.put(name, new Known(definition.settings().modeText(), definition.source()));
         noted.put(name, nowNanos);
         store.write(NAME, encode(), Completion.of(completion::onResult, failure -> {
             known.remove(name);
@@ -102,7 +107,7 @@ final class KeyspaceModes {
             out.writeShort(known.size());
             for (Map.Entry<String, Known> entry : known.entrySet()) {
                 out.writeUTF(entry.getKey());
-                out.writeByte(entry.getValue().mode() == KeyspaceMode.CAUSAL ? 0 : 1);
+                out.writeByte(MODES.indexOf(entry.getValue().mode()));
                 out.writeUTF(entry.getValue().source());
             }
         } catch (IOException e) {
@@ -120,8 +125,12 @@ final class KeyspaceModes {
             }
             for (int left = in.readUnsignedShort(); left > 0; left--) {
                 String name = in.readUTF();
-                KeyspaceMode mode = in.readByte() == 0 ? KeyspaceMode.CAUSAL : KeyspaceMode.LAST_WRITE_WINS;
-                known.put(name, new Known(mode, in.readUTF()));
+                int mode = in.readUnsignedByte();
+                if (mode >= MODES.size()) {
+                    throw new CorruptDataException("Keyspace '" + name + "' has mode " + mode
+                            + ", which this release does not support. Run the release that created it.");
+                }
+                known.put(name, new Known(MODES.get(mode), in.readUTF()));
             }
         } catch (IOException e) {
             throw new CorruptDataException("System value '" + NAME + "' is truncated.", e);

@@ -13,6 +13,7 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.admin.Drain;
 import io.annulus.replication.admin.StoreAnnulus;
+import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.catchup.CatchUp;
 import io.annulus.replication.client.Clients;
 import io.annulus.replication.context.Maintenance;
@@ -36,6 +37,7 @@ import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.load.RecentReads;
 import io.annulus.replication.outcome.Outcomes;
 import io.annulus.replication.read.Reads;
+import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PurgeHorizon;
@@ -72,6 +74,7 @@ final class RequestPath {
     private final RecordComposer composer;
     private final Maintenance maintenance;
     private final Outcomes outcomes;
+    private final Consensus consensus;
     private final PurgeHorizon horizon;
     private final Forgetter forgetter;
     private final HintedHandoff handoff;
@@ -117,14 +120,23 @@ final class RequestPath {
                 new ClientReads(node, versioning, reads, new RecentReads(config.maxRecentBytes(), runtime.time()));
         ClientWrites clientWrites = new ClientWrites(node, versioning, reads, writes, writeIds, discards);
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
-        operations = new Operations(node, admission, clientReads, localReads, clientWrites, outcomes, writeIds);
+        BallotFloors floors = new BallotFloors(storage.system());
+        consensus = new Consensus(node, versioning, local, floors, retention);
+        operations = new Operations(
+                node,
+                admission,
+                clientReads,
+                localReads,
+                clientWrites,
+                new Operations.Resolvers(outcomes, consensus),
+                writeIds);
 
         writers = new WriterStore(storage, runtime.random(), retention.keepMillis());
         drain = new Drain(node, clients, writes, hints, storage);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
         horizon = new PurgeHorizon(node, storage.system(), retention);
-        Forgetter.Records records =
-                new Forgetter.Records(storage, versioning, intake, new Retirer(node, versioning, reads, writes));
+        Forgetter.Records records = new Forgetter.Records(
+                storage, versioning, intake, floors, new Retirer(node, versioning, reads, writes));
         Table heldTable = storage.openTable(new TableSpec(HeldHints.TABLE, versioning));
         HintStore held = new HintStore(heldTable, config.maxHintBytes(), 0, runtime.time());
         BooleanSupplier mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
@@ -152,6 +164,7 @@ final class RequestPath {
         local.register(routes, keeper);
         reads.register(routes);
         outcomes.register(routes);
+        consensus.register(routes);
         handoff.register(routes);
         catchUp.register(routes);
         forgetter.register(routes);

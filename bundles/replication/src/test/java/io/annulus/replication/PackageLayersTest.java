@@ -26,9 +26,9 @@ class PackageLayersTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("quorum", "load", "fence", "type"),
             Set.of("context", "client"),
-            Set.of("hint", "health", "journal"),
+            Set.of("hint", "health", "journal", "lease"),
             Set.of("replica"),
-            Set.of("read", "tombstone"),
+            Set.of("read", "tombstone", "cas"),
             Set.of("write", "handoff", "catchup"),
             Set.of("outcome", "retire"),
             Set.of("keyspace"),

@@ -75,6 +75,10 @@ final class Plans {
     private static List<String> warnings(RingValue ring, List<RingChange> changes) {
         List<String> warnings = new ArrayList<>();
         Set<NodeId> lost = Move.deadOf(changes);
+        if (lost.size() > 1) {
+            warnings.add("a key that had most of its replicas on these " + lost.size()
+                    + " nodes may return to an earlier value, even in a linearizable keyspace");
+        }
         takingTheirOwnPlace(changes).forEach(node -> {
             lost.remove(node);
             warnings.add("data stored only in the previous data directory of " + node

@@ -1,7 +1,6 @@
 package io.annulus.shell;
 
 import io.annulus.api.Annulus;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
@@ -41,7 +40,7 @@ public final class Described {
     }
 
     private static String told(KeyspaceSettings settings) {
-        return (settings.mode() == KeyspaceMode.CAUSAL ? "causal" : "last write wins") + ", N " + settings.copies();
+        return settings.modeText().replace('-', ' ') + ", N " + settings.copies();
     }
 
     /** Jobs that change the ring. */

@@ -13,6 +13,7 @@ final class RecordCodec {
     private static final byte FORMAT = 1;
     private static final byte CAUSAL = 1;
     private static final byte REGISTER = 2;
+    private static final byte ACCEPTOR = 3;
 
     private static final int TIMESTAMP_AT = 2;
     private static final int VECTOR_SIZE_AT = 10;
@@ -41,7 +42,7 @@ final class RecordCodec {
         }
         return switch (record[1]) {
             case CAUSAL -> RecordKind.CAUSAL;
-            case REGISTER -> RecordKind.LAST_WRITE_WINS;
+            case REGISTER, ACCEPTOR -> RecordKind.LAST_WRITE_WINS;
             default -> throw error.apply("it has unknown kind " + record[1]);
         };
     }
@@ -139,22 +140,38 @@ final class RecordCodec {
     }
 
     static byte[] encode(Register register) {
+        return encode(register, new byte[0]);
+    }
+
+    /** @param trailer empty for a last-write-wins record, and otherwise what {@link AcceptorCodec} adds */
+    static byte[] encode(Register register, byte[] trailer) {
         Cell cell = register.cell();
-        byte[] bytes = new byte[Math.addExact(REGISTER_HEADER_BYTES + Bytes.CRC_BYTES, cell.length())];
+        byte[] bytes = new byte[Math.addExact(REGISTER_HEADER_BYTES + trailer.length + Bytes.CRC_BYTES, cell.length())];
         bytes[0] = FORMAT;
-        bytes[1] = REGISTER;
+        bytes[1] = trailer.length == 0 ? REGISTER : ACCEPTOR;
         bytes[2] = (byte) (register.tombstone() ? 1 : 0);
         Bytes.putLong(bytes, REGISTER_TIMESTAMP_AT, cell.timestamp());
         DotTable.writePair(bytes, 11, cell.dot().origin(), cell.dot().sequence());
         Bytes.putLong(bytes, REGISTER_EXPIRY_AT, cell.expiryMillis());
         Bytes.putInt(bytes, 35, cell.length());
         System.arraycopy(cell.source(), cell.offset(), bytes, REGISTER_HEADER_BYTES, cell.length());
+        System.arraycopy(trailer, 0, bytes, REGISTER_HEADER_BYTES + cell.length(), trailer.length);
         return Bytes.seal(bytes);
     }
 
     /** Whether it looks like a last-write-wins record; its checksum is not looked at. */
     static boolean isRegister(byte[] record) {
         return record.length >= REGISTER_HEADER_BYTES + Bytes.CRC_BYTES && record[0] == FORMAT && record[1] == REGISTER;
+    }
+
+    /** Whether a record whose {@link #kindOf} was checked belongs to a linearizable keyspace. */
+    static boolean isAcceptorState(byte[] record) {
+        return record[1] == ACCEPTOR;
+    }
+
+    /** Whether a record whose {@link #kindOf} was checked has siblings and a context. */
+    static boolean isCausal(byte[] record) {
+        return record[1] == CAUSAL;
     }
 
     /** The timestamp, unsigned, of what looks like a last-write-wins record. */
@@ -164,17 +181,17 @@ final class RecordCodec {
 
     /** How many values a record has whose {@link #kindOf} was checked, without opening it. */
     static int values(byte[] record) {
-        return isRegister(record) ? 1 - record[2] : Bytes.getInt(record, SIBLINGS_AT);
+        return !isCausal(record) ? 1 - record[2] : Bytes.getInt(record, SIBLINGS_AT);
     }
 
     /** The entries and dots in the context of a verified record, without opening it. */
     static int contextSize(byte[] record) {
-        return isRegister(record) ? 0 : Bytes.getInt(record, VECTOR_SIZE_AT) + Bytes.getInt(record, CLOUD_SIZE_AT);
+        return !isCausal(record) ? 0 : Bytes.getInt(record, VECTOR_SIZE_AT) + Bytes.getInt(record, CLOUD_SIZE_AT);
     }
 
     /** The expiry of a value of a record whose {@link #kindOf} was checked, 0 for never, without opening it. */
     static long expiryOf(byte[] record, int value) {
-        if (isRegister(record)) {
+        if (!isCausal(record)) {
             return Bytes.getLong(record, REGISTER_EXPIRY_AT);
         }
         int at = CAUSAL_HEADER_BYTES + DotTable.PAIR_BYTES * contextSize(record) + SIBLING_BYTES * value;
@@ -192,7 +209,12 @@ final class RecordCodec {
         if (record[2] < 0 || record[2] > 1 || tombstone && length != 0) {
             throw error.apply("its tombstone flag " + record[2] + " is invalid for a value of " + length + " bytes");
         }
-        if (length != record.length - REGISTER_HEADER_BYTES - Bytes.CRC_BYTES || Bytes.getLong(record, 19) < 1) {
+        long trailer = (long) record.length - REGISTER_HEADER_BYTES - Bytes.CRC_BYTES - length;
+        boolean fits = isAcceptorState(record)
+                ? trailer >= AcceptorCodec.FIXED_BYTES
+                        && (trailer - AcceptorCodec.FIXED_BYTES) % AcceptorCodec.WRITE_BYTES == 0
+                : trailer == 0;
+        if (length < 0 || !fits || Bytes.getLong(record, 19) < 1) {
             throw error.apply(
                     "its value length " + length + " or sequence " + Bytes.getLong(record, 19) + " is invalid");
         }

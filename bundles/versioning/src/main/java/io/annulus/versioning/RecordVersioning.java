@@ -8,6 +8,8 @@ import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.consensus.AcceptorRecords;
+import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.ContextUpkeep;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -15,7 +17,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Records of dotted version vector sets and of last-write-wins registers. Stateless; any thread. */
-public final class RecordVersioning implements Versioning, ContextUpkeep {
+public final class RecordVersioning implements Versioning, ContextUpkeep, AcceptorRecords {
 
     /**
      * Most entries and dots in the context of a record that is written here. It is half of what a record may hold, so that
@@ -34,7 +36,10 @@ public final class RecordVersioning implements Versioning, ContextUpkeep {
         }
         return switch (kind) {
             case CAUSAL -> joinCausal(left, right);
-            case LAST_WRITE_WINS -> joinRegisters(left, right);
+            case LAST_WRITE_WINS ->
+                RecordCodec.isAcceptorState(left) || RecordCodec.isAcceptorState(right)
+                        ? AcceptorCodec.join(left, right)
+                        : joinRegisters(left, right);
         };
     }
 
@@ -173,6 +178,9 @@ public final class RecordVersioning implements Versioning, ContextUpkeep {
                         : RecordCodec.encode(new CausalRecord(opened.timestamp(), opened.context(), alive));
             }
             case LAST_WRITE_WINS -> {
+                if (RecordCodec.isAcceptorState(record)) {
+                    yield AcceptorCodec.withoutExpired(record, nowMillis);
+                }
                 Register opened = RecordCodec.decodeRegister(record);
                 yield opened.tombstone() || !opened.cell().isExpired(nowMillis)
                         ? record
@@ -242,7 +250,7 @@ public final class RecordVersioning implements Versioning, ContextUpkeep {
 
     @Override
     public long markedMillis(byte[] record) {
-        return RecordCodec.isRegister(record)
+        return RecordCodec.kindOf(record) != RecordKind.CAUSAL
                 ? 0
                 : ContextMarks.millis(openCausal(record).context());
     }
@@ -283,6 +291,17 @@ public final class RecordVersioning implements Versioning, ContextUpkeep {
     @Override
     public byte[] vectorOf(byte[] context) {
         return ContextCodec.encode(CausalContext.of(ContextCodec.decode(context).vector(), List.of()));
+    }
+
+    @Override
+    public byte[] encode(AcceptorState state) {
+        return AcceptorCodec.encode(state);
+    }
+
+    @Override
+    public AcceptorState decode(byte[] record) {
+        RecordCodec.kindOf(record);
+        return AcceptorCodec.decode(record);
     }
 
     private static byte[] joinCausal(byte[] left, byte[] right) {

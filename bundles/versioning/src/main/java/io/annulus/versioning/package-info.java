@@ -10,6 +10,7 @@
  *
  * <p>Equal content has equal bytes: vectors, clouds and siblings are sorted by (unsigned origin, sequence), a dot that the
  * vector covers or that follows its entry directly is never in the cloud. All numbers are little endian.
+ * Records of linearizable keyspaces have kind 3, which {@code AcceptorCodec} describes.
  *
  * <pre>
  * causal record                              last-write-wins record

@@ -82,6 +82,10 @@ record Sample(Path folder) {
         return lines;
     }
 
+    int format() {
+        return Integer.parseInt(name().substring("format-".length()));
+    }
+
     String name() {
         return folder.getFileName().toString();
     }

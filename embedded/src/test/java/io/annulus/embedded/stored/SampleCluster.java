@@ -25,6 +25,7 @@ final class SampleCluster implements AutoCloseable {
 
     static final String CAUSAL = "causal";
     static final String LWW = "lww";
+    static final String LINEARIZABLE = "linearizable";
 
     /** One keyspace per compression. Each has N=1, so no other replica can hide a record that its owner failed to read. */
     static final List<String> UNREPLICATED = List.of("none", "lz4", "zstd");
@@ -58,6 +59,7 @@ final class SampleCluster implements AutoCloseable {
                 .withKeyspaces(
                         keyspace(CAUSAL, KeyspaceMode.CAUSAL, 3, Compression.LZ4),
                         keyspace(LWW, KeyspaceMode.LAST_WRITE_WINS, 3, Compression.LZ4),
+                        KeyspaceSettings.ofLinearizable(LINEARIZABLE, 3),
                         keyspace("none", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.NONE),
                         keyspace("lz4", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.LZ4),
                         keyspace("zstd", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.ZSTD));

@@ -8,6 +8,7 @@ import static io.annulus.embedded.stored.SampleCluster.bytes;
 
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
+import io.annulus.api.Lease;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Session;
 import io.annulus.api.WriteFate;
@@ -62,6 +63,7 @@ final class SampleRecords {
         keepContexts(causal, cluster.keyspace(2, CAUSAL));
         keepWriteIds(causal, cluster.keyspace(1, LWW));
         writeLargeSet(causal);
+        writeLinearizable(cluster.keyspace(1, SampleCluster.LINEARIZABLE));
         Session session = Session.begin();
         put(causal, "session", bytes("seen"), ALL.withSession(session));
         put(cluster.keyspace(2, LWW), "session", bytes("seen"), ALL.withSession(session));
@@ -128,6 +130,24 @@ final class SampleRecords {
         await(here.flag(expect(CAUSAL, prefix + "flag", "flag", "true"))
                 .with(all, ALL)
                 .enable());
+    }
+
+    private void writeLinearizable(Keyspace keyspace) {
+        await(keyspace.put(
+                bytes("id-applied"),
+                bytes("first"),
+                WriteOptions.defaults().withWriteId(keepWriteId(keyspace, "id-applied"))));
+        kept.put(
+                "linearizable-version",
+                Long.toString(await(keyspace.put(bytes("id-applied"), bytes("second")))
+                        .dot()
+                        .sequence()));
+        Lease lease = await(keyspace.leases().acquire("job", "sample", Duration.ofMillis(500), Duration.ZERO))
+                .orElseThrow();
+        kept.put("lease-token", Long.toString(lease.token()));
+        kept.put(
+                "causal-session-token",
+                Base64.getEncoder().encodeToString(Session.causal().token()));
     }
 
     /** Large enough that its last elements are stored as deltas. */

@@ -12,9 +12,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.AnnulusException;
+import io.annulus.api.ConditionalResult;
 import io.annulus.api.Context;
+import io.annulus.api.Expected;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
+import io.annulus.api.Lease;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
@@ -80,6 +83,9 @@ class StoredDataTest {
             useKeptContexts(cluster);
             useKeptSession(cluster);
             useKeptWriteIds(cluster);
+            if (sample.format() >= 6) {
+                useKeptVersions(cluster);
+            }
             writeOnTop(cluster);
         }
         try (SampleCluster cluster = start()) {
@@ -274,6 +280,21 @@ class StoredDataTest {
                 .values()
                 .isEmpty());
         assertEquals(WriteFate.NOT_APPLIED, await(causal.outcome(bytes("id-fenced"), keptId(causal, "id-fenced"))));
+    }
+
+    private void useKeptVersions(SampleCluster cluster) throws IOException {
+        Keyspace keyspace = cluster.keyspace(3, SampleCluster.LINEARIZABLE);
+        byte[] key = bytes("id-applied");
+        await(keyspace.put(key, bytes("first"), WriteOptions.defaults().withWriteId(keptId(keyspace, "id-applied"))));
+        assertEquals("second", Entry.describe(await(keyspace.get(key))));
+        long version = Long.parseLong(sample.kept("linearizable-version"));
+        ConditionalResult result = await(keyspace.compareAndSet(key, Expected.version(version), bytes("third")));
+        assertTrue(result.applied() && result.version() > version, result::toString);
+        Lease lease = await(keyspace.leases().acquire("job", "test", Duration.ofSeconds(5), Duration.ofSeconds(30)))
+                .orElseThrow();
+        assertTrue(lease.token() > Long.parseLong(sample.kept("lease-token")));
+        Session causal = Session.of(Base64.getDecoder().decode(sample.kept("causal-session-token")));
+        assertTrue(causal.floors().isCausal());
     }
 
     private CompletionStage<?> putWithKeptId(Keyspace keyspace, String key) throws IOException {

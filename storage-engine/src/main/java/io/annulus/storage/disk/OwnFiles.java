@@ -31,6 +31,7 @@ final class OwnFiles implements Directory {
      */
     private static final Set<String> SYSTEM_VALUES = Set.of(
             "alive",
+            "ballot-floors",
             "bars",
             "caught-up",
             "copied",
@@ -42,6 +43,7 @@ final class OwnFiles implements Directory {
             "missed",
             "modes",
             "most-copies",
+            "purge-horizon",
             "ring",
             "settings",
             "verify-position",

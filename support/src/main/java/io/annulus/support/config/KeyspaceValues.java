@@ -1,5 +1,6 @@
 package io.annulus.support.config;
 
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.KeyspaceStorage;
 import io.annulus.support.config.keys.KeyspaceKeys;
@@ -22,9 +23,10 @@ public final class KeyspaceValues {
     public static KeyspaceSettings settings(String instance, Values values) {
         values.validated();
         int copies = values.get(KeyspaceKeys.COPIES);
+        String mode = values.get(KeyspaceKeys.MODE);
         return new KeyspaceSettings(
                 name(instance, values),
-                values.get(KeyspaceKeys.MODE),
+                mode.equals(KeyspaceMode.CAUSAL.text()) ? KeyspaceMode.CAUSAL : KeyspaceMode.LAST_WRITE_WINS,
                 copies,
                 KeyspaceKeys.quorum(values.get(KeyspaceKeys.READS), copies),
                 KeyspaceKeys.quorum(values.get(KeyspaceKeys.WRITES), copies),
@@ -36,7 +38,8 @@ public final class KeyspaceValues {
                         values.get(KeyspaceKeys.DURABILITY),
                         values.get(KeyspaceKeys.COMPRESSION),
                         values.get(KeyspaceKeys.FILTER_BITS),
-                        values.get(KeyspaceKeys.TUNING)));
+                        values.get(KeyspaceKeys.TUNING)),
+                mode.equals(KeyspaceSettings.LINEARIZABLE));
     }
 
     /** The configured name, or else the one in the file's name. */
@@ -50,7 +53,7 @@ public final class KeyspaceValues {
     public static Values of(KeyspaceSettings settings) {
         int majority = settings.copies() / 2 + 1;
         Map<Setting<?>, Object> all = new LinkedHashMap<>();
-        all.put(KeyspaceKeys.MODE, settings.mode().text());
+        all.put(KeyspaceKeys.MODE, settings.modeText());
         all.put(KeyspaceKeys.COPIES, settings.copies());
         all.put(KeyspaceKeys.READS, settings.reads() == majority ? Types.AUTO : settings.reads());
         all.put(KeyspaceKeys.WRITES, settings.writes() == majority ? Types.AUTO : settings.writes());

@@ -51,7 +51,7 @@ final class OwnReport {
     /** Not how its records are stored: nodes need not agree on that. */
     private static void add(KeyspaceSettings keyspace, String merge, Map<String, String> settings) {
         String file = "annulus.keyspace-" + keyspace.name() + "/";
-        settings.put(file + "mode", keyspace.mode().text());
+        settings.put(file + "mode", keyspace.modeText());
         settings.put(file + "merge", merge);
         settings.put(file + "copies", Integer.toString(keyspace.copies()));
         settings.put(file + "reads", Integer.toString(keyspace.reads()));

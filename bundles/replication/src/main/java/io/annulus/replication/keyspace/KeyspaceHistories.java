@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace;
 
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
@@ -29,7 +28,7 @@ public final class KeyspaceHistories {
     private static final String FIRST_QUORUM = "2";
 
     private final SystemStore store;
-    private final Function<String, Optional<KeyspaceMode>> modes;
+    private final Function<String, Optional<String>> modes;
     private final Predicate<String> isOfAProgram;
 
     /** By {@code KEYSPACE/KEY}. */
@@ -45,7 +44,7 @@ public final class KeyspaceHistories {
      * @param isOfAProgram whether a program created that keyspace, rather than a file or a bundle
      */
     public KeyspaceHistories(
-            SystemStore store, Function<String, Optional<KeyspaceMode>> modes, Predicate<String> isOfAProgram) {
+            SystemStore store, Function<String, Optional<String>> modes, Predicate<String> isOfAProgram) {
         this.isOfAProgram = isOfAProgram;
         this.store = store;
         this.modes = modes;
@@ -129,9 +128,8 @@ public final class KeyspaceHistories {
                 own.put(key.substring(keyspace.length() + 1), value);
             }
         });
-        Optional<KeyspaceMode> mode = modes.apply(keyspace);
+        Optional<String> mode = modes.apply(keyspace);
         History history = new History(own, mode.isPresent());
-        return mode.map(known -> history.knowing(KeyspaceKeys.MODE, known.text()))
-                .orElse(history);
+        return mode.map(known -> history.knowing(KeyspaceKeys.MODE, known)).orElse(history);
     }
 }

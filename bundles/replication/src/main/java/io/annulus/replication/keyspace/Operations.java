@@ -20,6 +20,9 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
+import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.OpenOperation;
 import io.annulus.replication.client.StoreStage;
@@ -41,12 +44,15 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /**
  * Admits consumers' operations and queues them on the event loop. A refused operation has had no effect. Any
  * thread.
  */
 public final class Operations {
+    /** The parts that settle a write among all owners: its unknown outcome, or its place in a linearizable keyspace. */
+    public record Resolvers(Outcomes outcomes, Consensus consensus) {}
 
     private final NodeContext node;
     private final Admission admission;
@@ -54,6 +60,7 @@ public final class Operations {
     private final LocalReads localReads;
     private final ClientWrites writes;
     private final Outcomes outcomes;
+    private final Consensus consensus;
     private final WriteIds writeIds;
     private final LongAdder answeredLocally = new LongAdder();
 
@@ -68,14 +75,15 @@ public final class Operations {
             ClientReads reads,
             LocalReads localReads,
             ClientWrites writes,
-            Outcomes outcomes,
+            Resolvers resolvers,
             WriteIds writeIds) {
         this.node = node;
         this.admission = admission;
         this.reads = reads;
         this.localReads = localReads;
         this.writes = writes;
-        this.outcomes = outcomes;
+        this.outcomes = resolvers.outcomes();
+        this.consensus = resolvers.consensus();
         this.writeIds = writeIds;
         readForIds();
     }
@@ -211,6 +219,29 @@ public final class Operations {
                     Receipt.none(0));
         }
         return keyspace.withFirstOwners(firstOwners);
+    }
+
+    /** Runs a command of a linearizable keyspace; {@code result} runs on the event loop. */
+    <T> void decide(
+            String keyspace,
+            Access access,
+            KeyCommand command,
+            Operation operation,
+            int timeoutMillis,
+            Function<KeyOutcome, T> result,
+            StoreStage<T> stage) {
+        Body<T> body = (state, leftMillis, done) -> consensus.submit(
+                state,
+                command,
+                leftMillis,
+                Completion.of(outcome -> done.onResult(result.apply(outcome)), done::onFailure));
+        submit(new Task<>(
+                new Asked(keyspace, operation, command.writeId(), false),
+                access,
+                command.bytes() + admission.answerBytes(),
+                timeoutMillis,
+                stage,
+                body));
     }
 
     /** Asks every owner for its own copy of a key. */

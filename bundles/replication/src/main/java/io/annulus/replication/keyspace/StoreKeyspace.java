@@ -1,10 +1,13 @@
 package io.annulus.replication.keyspace;
 
 import io.annulus.api.Client;
+import io.annulus.api.ConditionalResult;
+import io.annulus.api.Expected;
 import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Leases;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
@@ -24,6 +27,7 @@ import io.annulus.replication.client.Access;
 import io.annulus.replication.client.Clients;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.lease.KeyspaceLeases;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.type.DeltaStore;
 import io.annulus.replication.type.TypedReads;
@@ -55,6 +59,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     private final Access access;
     private final NodeContext node;
     private final Updates updates;
+    private final LinearizableKeys linearizable;
 
     /** The handle through which the node itself reads and writes; consumers get theirs from it. */
     public StoreKeyspace(
@@ -74,6 +79,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
         this.access = clients.own(settings.name(), Callbacks.NODE);
         this.callbacks = access.callbacks();
         this.updates = new Updates(this, node, callbacks);
+        this.linearizable = new LinearizableKeys(this, operations, access, node);
     }
 
     private StoreKeyspace(StoreKeyspace other, Access access) {
@@ -86,6 +92,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
         this.node = other.node;
         this.access = access;
         this.updates = new Updates(this, node, callbacks);
+        this.linearizable = new LinearizableKeys(this, operations, access, node);
     }
 
     /** A handle for one more consumer, with a share of its own in what the node can do. */
@@ -119,7 +126,44 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     }
 
     @Override
+    public CompletionStage<ConditionalResult> compareAndSet(
+            byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        checkKey(key);
+        Objects.requireNonNull(expected, "expected");
+        checkWrite(key, options);
+        requireLinearizable("conditional writes");
+        Optional<byte[]> tooLarge =
+                value.filter(bytes -> bytes.length > settings().maxValueBytes());
+        return tooLarge.isPresent()
+                ? refused(tooLarge.get(), options)
+                : linearizable.compareAndSet(key.clone(), expected, value, options);
+    }
+
+    @Override
+    public Leases leases() {
+        requireLinearizable("leases");
+        return new KeyspaceLeases(node, this, callbacks);
+    }
+
+    private void requireLinearizable(String what) {
+        if (!settings().linearizable()) {
+            throw new IllegalArgumentException("Keyspace '" + settings().name() + "' has mode "
+                    + settings().modeText() + ", which has no " + what + ". Use a keyspace with mode = linearizable.");
+        }
+    }
+
+    private <T> CompletionStage<T> refused(byte[] tooLarge, WriteOptions options) {
+        StoreStage<T> stage = new StoreStage<>(callbacks);
+        stage.completeExceptionally(tooLarge(tooLarge, options));
+        return stage;
+    }
+
+    @Override
     public FirstOwners firstOwners(int n) {
+        if (settings().linearizable()) {
+            throw new IllegalArgumentException("Keyspace '" + settings().name()
+                    + "' is linearizable and always uses a majority of all owners. Use the keyspace itself.");
+        }
         int copies = operations.mostCopies(settings(), new byte[1]);
         int most = Math.max(copies, settings().copies());
         if (n < 1 || n > most) {
@@ -139,6 +183,9 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     StoreStage<ReadResult> get(byte[] key, ReadOptions options, int firstOwners) {
         checkKey(key);
         Objects.requireNonNull(options, "options");
+        if (settings().linearizable()) {
+            return linearizable.get(key.clone(), options);
+        }
         checkLevels(options, key);
         int timeout = orDefault(options.timeoutMillis());
         StoreStage<ReadResult> stage = new StoreStage<>(callbacks);
@@ -164,9 +211,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
         Objects.requireNonNull(value, "value");
         checkWrite(key, options);
         if (value.length > settings().maxValueBytes()) {
-            StoreStage<WriteResult> refused = new StoreStage<>(callbacks);
-            refused.completeExceptionally(tooLarge(value, options));
-            return refused;
+            return refused(value, options);
         }
         return write(new PutRequest(key.clone(), Optional.of(value), options, firstOwners));
     }
@@ -204,6 +249,9 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
         checkKey(key);
         checkWrite(key, write);
         Objects.requireNonNull(read, "read");
+        if (settings().linearizable()) {
+            return linearizable.update(key.clone(), merge, read, write);
+        }
         checkFresh(read);
         checkLevels(read, key);
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
@@ -253,6 +301,9 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     public CompletionStage<WriteFate> outcome(byte[] key, WriteId id) {
         checkKey(key);
         Objects.requireNonNull(id, "id");
+        if (settings().linearizable()) {
+            return linearizable.outcome(key.clone(), id);
+        }
         StoreStage<WriteFate> stage = new StoreStage<>(callbacks);
         byte[] own = key.clone();
         GetCommand command = new GetCommand(
@@ -343,6 +394,9 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     }
 
     private CompletionStage<WriteResult> write(PutRequest request) {
+        if (settings().linearizable()) {
+            return linearizable.write(request.key(), request.value(), request.options());
+        }
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
         operations.put(settings(), access, request, stage);
         return stage;

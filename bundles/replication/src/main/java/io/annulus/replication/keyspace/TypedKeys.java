@@ -67,7 +67,7 @@ final class TypedKeys {
         Objects.requireNonNull(type, "type");
         if (store.settings().mode() != KeyspaceMode.CAUSAL || merges) {
             throw new IllegalArgumentException("Keyspace '" + store.settings().name() + "' cannot hold a " + type
-                    + " because it is last-write-wins or has a merge function."
+                    + " because it is not causal or has a merge function."
                     + " Use a causal keyspace without a merge function.");
         }
     }

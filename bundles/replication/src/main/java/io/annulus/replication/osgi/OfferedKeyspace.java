@@ -171,7 +171,11 @@ final class OfferedKeyspace {
         } else if (registration == null) {
             Dictionary<String, Object> properties = new Hashtable<>();
             properties.put("kv.keyspace", keyspace.settings().name());
-            properties.put("kv.mode", keyspace.settings().mode().name());
+            properties.put(
+                    "kv.mode",
+                    keyspace.settings().linearizable()
+                            ? "LINEARIZABLE"
+                            : keyspace.settings().mode().name());
             registration = context.registerService(Keyspace.class, new Handles(), properties);
         }
     }
@@ -185,7 +189,7 @@ final class OfferedKeyspace {
         /** None for a bundle that was written for the other mode: it would misread what it finds. */
         @Override
         public Keyspace getService(Bundle bundle, ServiceRegistration<Keyspace> service) {
-            String mode = keyspace.settings().mode().text();
+            String mode = keyspace.settings().modeText();
             Optional<BundledKeyspace> other = BundledKeyspace.of(bundle).stream()
                     .filter(brought -> brought.name().equals(keyspace.settings().name()))
                     .filter(brought -> !brought.mode().isEmpty()

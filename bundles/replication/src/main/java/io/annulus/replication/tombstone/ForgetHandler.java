@@ -13,12 +13,16 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.Intake;
+import io.annulus.replication.replica.BallotFloors;
+import io.annulus.spi.consensus.AcceptorRecords;
+import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.ContextUpkeep;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.stream.IntStream;
 
 /** Says which tombstones this owner holds, and forgets those that all owners hold. Owned by the event loop. */
 final class ForgetHandler {
@@ -26,8 +30,10 @@ final class ForgetHandler {
     private final NodeContext node;
     private final Versioning versioning;
     private final Intake intake;
+    private final BallotFloors floors;
 
-    ForgetHandler(NodeContext node, Versioning versioning, Intake intake) {
+    ForgetHandler(NodeContext node, Versioning versioning, Intake intake, BallotFloors floors) {
+        this.floors = floors;
         this.node = node;
         this.versioning = versioning;
         this.intake = intake;
@@ -54,6 +60,64 @@ final class ForgetHandler {
      * @param receiver takes the numbers of those that are not held so, or were not forgotten
      */
     void handle(KeyspaceState keyspace, boolean forgets, List<Tombstone> tombstones, Consumer<List<Integer>> receiver) {
+        if (!forgets || !keyspace.settings().linearizable() || tombstones.isEmpty()) {
+            handleEach(keyspace, forgets, tombstones, receiver);
+            return;
+        }
+        // The promises go with the records, so the keyspace's floor must take their place first. A later promise
+        // changes the digest.
+        long[] highest = {0};
+        int[] open = {tombstones.size()};
+        Runnable refuse = () ->
+                receiver.accept(IntStream.range(0, tombstones.size()).boxed().toList());
+        boolean[] areRead = {true};
+        for (Tombstone tombstone : tombstones) {
+            Consumer<OptionalLong> read = promised -> {
+                areRead[0] &= promised.isPresent();
+                highest[0] = Math.max(highest[0], promised.orElse(0));
+                if (--open[0] > 0) {
+                    return;
+                }
+                if (areRead[0]) {
+                    floors.raise(
+                            keyspace.name(),
+                            highest[0],
+                            Completion.of(
+                                    stored -> handleEach(keyspace, true, tombstones, receiver),
+                                    failure -> refuse.run()));
+                } else {
+                    refuse.run();
+                }
+            };
+            keyspace.table()
+                    .read(
+                            Token.of(tombstone.key()),
+                            tombstone.key(),
+                            Completion.of(
+                                    record -> read.accept(promiseOf(record)),
+                                    failure -> read.accept(OptionalLong.empty())));
+        }
+    }
+
+    private boolean isBelowFloor(KeyspaceState keyspace, Optional<byte[]> record) {
+        return !keyspace.settings().linearizable()
+                || promiseOf(record).orElse(Long.MAX_VALUE) <= floors.of(keyspace.name());
+    }
+
+    /** Empty if the record is corrupt. */
+    private OptionalLong promiseOf(Optional<byte[]> record) {
+        try {
+            return OptionalLong.of(record.map(((AcceptorRecords) versioning)::decode)
+                    .orElse(AcceptorState.NONE)
+                    .promised()
+                    .number());
+        } catch (CorruptRecordException e) {
+            return OptionalLong.empty();
+        }
+    }
+
+    private void handleEach(
+            KeyspaceState keyspace, boolean forgets, List<Tombstone> tombstones, Consumer<List<Integer>> receiver) {
         List<Integer> others = new ArrayList<>();
         int[] open = {tombstones.size() + 1};
         Runnable ended = () -> {
@@ -118,7 +182,7 @@ final class ForgetHandler {
                 keyspace.table(),
                 token,
                 asked.key(),
-                record -> isHeld(record, asked),
+                record -> isHeld(record, asked) && isBelowFloor(keyspace, record),
                 Completion.of(
                         isGone -> {
                             if (isGone || !(versioning instanceof ContextUpkeep)) {

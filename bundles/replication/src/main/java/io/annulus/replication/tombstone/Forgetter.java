@@ -17,6 +17,7 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.journal.KeyLog;
+import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.HintCheckReply;
@@ -44,7 +45,8 @@ public final class Forgetter {
     }
 
     /** Where the records are, and what opens and changes them. */
-    public record Records(StorageEngine storage, Versioning versioning, Intake intake, LiveKeys live) {}
+    public record Records(
+            StorageEngine storage, Versioning versioning, Intake intake, BallotFloors floors, LiveKeys live) {}
 
     private static final long LEAST_PAUSE_MILLIS = 1_000;
     private static final long FIRST_PAUSE_MILLIS = 300_000;
@@ -98,7 +100,7 @@ public final class Forgetter {
                 node,
                 parts.versioning(),
                 retention,
-                new ForgetHandler(node, parts.versioning(), parts.intake()),
+                new ForgetHandler(node, parts.versioning(), parts.intake(), parts.floors()),
                 log,
                 new HashMap<>(),
                 parts.live());

@@ -8,6 +8,7 @@ import io.annulus.shell.Node;
 import io.annulus.shell.json.Json;
 import java.io.PrintStream;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
 
@@ -23,6 +24,10 @@ public final class DeleteCommand extends WriteAction {
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {
         WriteOptions options = options(keyspace, key);
+        if (ifVersion != null) {
+            writeIf(keyspace, key, expectedVersion().orElseThrow(), Optional.empty(), options, out);
+            return;
+        }
         if (options.context().isNone() && keyspace.settings().mode() == KeyspaceMode.CAUSAL) {
             options = replacingWhatIsThere(keyspace, key, options);
             if (options.context().isNone()) {

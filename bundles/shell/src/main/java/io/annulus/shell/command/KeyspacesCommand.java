@@ -61,7 +61,7 @@ public final class KeyspacesCommand extends ListAction {
     private static List<?> row(KeyspaceSettings settings, KeyspaceQuorum quorum, String source) {
         return List.of(
                 settings.name(),
-                settings.mode().text(),
+                settings.modeText(),
                 quorum.copies(),
                 quorum.reads(),
                 quorum.writes(),
@@ -78,7 +78,7 @@ public final class KeyspacesCommand extends ListAction {
     static Map<String, Object> fields(KeyspaceSettings settings, KeyspaceQuorum quorum) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("name", settings.name());
-        fields.put("mode", settings.mode().text());
+        fields.put("mode", settings.modeText());
         fields.put("copies", quorum.copies());
         fields.put("reads", quorum.reads());
         fields.put("writes", quorum.writes());

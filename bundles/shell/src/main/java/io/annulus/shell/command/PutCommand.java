@@ -1,5 +1,6 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.WriteOptions;
 import io.annulus.shell.Answers;
@@ -7,6 +8,7 @@ import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import java.io.PrintStream;
+import java.util.Optional;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -33,6 +35,12 @@ public final class PutCommand extends WriteAction {
                     + " read. A concurrently written value is kept as a sibling.")
     boolean replace;
 
+    @Option(
+            name = "--if-absent",
+            description =
+                    "Write only if the key has no value. Needs a linearizable keyspace. Exits with 2 if it has one.")
+    boolean ifAbsent;
+
     @Argument(index = 1, name = "value", required = true, description = "Value.")
     String typedValue;
 
@@ -42,6 +50,14 @@ public final class PutCommand extends WriteAction {
         WriteOptions options = options(keyspace, key);
         if (ttl != null) {
             options = options.withTtlMillis(Spans.millis("--ttl", ttl));
+        }
+        if (ifAbsent || ifVersion != null) {
+            if (replace || ifAbsent && ifVersion != null) {
+                throw new IllegalArgumentException(
+                        "Use only one of --if-absent, --if-version and --replace. Nothing was changed.");
+            }
+            writeIf(keyspace, key, expectedVersion().orElse(Expected.absent()), Optional.of(value), options, out);
+            return;
         }
         if (replace) {
             if (context != null) {

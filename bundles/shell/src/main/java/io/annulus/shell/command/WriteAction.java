@@ -1,6 +1,8 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.ConditionalResult;
 import io.annulus.api.Context;
+import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Session;
@@ -8,6 +10,7 @@ import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.shell.Answers;
+import io.annulus.shell.Bytes;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Levels;
 import io.annulus.shell.Receipts;
@@ -69,6 +72,56 @@ abstract class WriteAction extends SessionAction {
                     + " value and context is applied at most once, and kv:outcome can resolve its outcome.",
             valueToShowInHelp = "")
     String writeId;
+
+    @Option(
+            name = "--if-version",
+            description = "Apply only if the key has this version, the number after the colon in its dot. Needs a"
+                    + " linearizable keyspace. Exits with 2 if the condition is not met.",
+            valueToShowInHelp = "")
+    String ifVersion;
+
+    /** The condition of {@code --if-version}, which may also be given as a whole dot. */
+    final Optional<Expected> expectedVersion() {
+        if (ifVersion != null && !ifVersion.matches("(0:)?[0-9]{1,19}")) {
+            throw new IllegalArgumentException(
+                    "Invalid --if-version '" + ifVersion + "'. Use the version that kv:put or kv:get --json printed.");
+        }
+        return Optional.ofNullable(ifVersion)
+                .map(text -> Expected.version(Long.parseLong(text.replaceFirst("^0:", ""))));
+    }
+
+    /** Writes a value, or deletes the key, under a condition, and prints the result. */
+    final void writeIf(
+            Keyspace keyspace,
+            byte[] key,
+            Expected expected,
+            Optional<byte[]> value,
+            WriteOptions options,
+            PrintStream out)
+            throws CommandException, InterruptedException {
+        ConditionalResult result =
+                Answers.await(keyspace.compareAndSet(key, expected, value, options), options.timeoutMillis());
+        if (json) {
+            Map<String, Object> fields = fields(key);
+            fields.put("applied", result.applied());
+            fields.put("version", result.version());
+            result.current().ifPresent(current -> Bytes.addTo(fields, "value", current, hex));
+            fields.put("receipt", Receipts.fields(result.receipt()));
+            out.println(Json.of(fields));
+        } else if (result.applied()) {
+            out.println((value.isPresent() ? "written" : "deleted") + " as version " + result.version() + ", "
+                    + Receipts.line(result.receipt()));
+        } else {
+            out.println("not applied: the key "
+                    + result.current()
+                            .map(current ->
+                                    "has version " + result.version() + " and the value " + Bytes.show(current, hex))
+                            .orElse("is absent"));
+        }
+        if (!result.applied()) {
+            answerNo();
+        }
+    }
 
     final WriteOptions options(Keyspace keyspace, byte[] key) {
         Context seen = context == null ? Context.NONE : Context.parse(context);

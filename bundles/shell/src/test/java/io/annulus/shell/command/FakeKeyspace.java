@@ -1,6 +1,8 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.ConditionalResult;
 import io.annulus.api.Context;
+import io.annulus.api.Expected;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -23,6 +25,7 @@ import io.annulus.api.version.Dot;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
@@ -123,5 +126,15 @@ final class FakeKeyspace implements Keyspace {
 
     private static String text(byte[] bytes) {
         return new String(bytes, StandardCharsets.UTF_8);
+    }
+
+    /** Applies a condition of absence only. */
+    @Override
+    public CompletionStage<ConditionalResult> compareAndSet(
+            byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        asked.add("set " + text(key) + " if " + expected);
+        boolean applied = expected == Expected.absent();
+        return CompletableFuture.completedFuture(
+                new ConditionalResult(applied, 9, Optional.of(key).filter(any -> !applied), RECEIPT));
     }
 }

@@ -283,6 +283,23 @@ class KeyCommandsTest {
         return command;
     }
 
+    @Test
+    void conditionalWritesPassTheirConditionOnAndPrintARefusal() throws Exception {
+        FakeKeyspace keyspace = FakeKeyspace.holding();
+        PutCommand put = put("k", "v");
+        put.ifAbsent = true;
+        DeleteCommand delete = delete("k");
+        delete.ifVersion = "0:7";
+
+        assertTrue(run(put, keyspace).startsWith("written as version 9"));
+        assertEquals("not applied: the key has version 9 and the value k\n", run(delete, keyspace));
+        assertEquals(List.of("set k if absent", "set k if version 7"), keyspace.asked);
+        put.ifVersion = "7";
+        assertThrows(IllegalArgumentException.class, () -> run(put, keyspace));
+        delete.ifVersion = "9999999999999999999";
+        assertThrows(IllegalArgumentException.class, () -> run(delete, keyspace));
+    }
+
     private static PutCommand put(String key, String value) {
         PutCommand command = new PutCommand();
         command.typedKey = key;

@@ -34,7 +34,9 @@ public final class KeyspaceBean implements KeyspaceMXBean {
 
     @Override
     public String getMode() {
-        return Words.of(settings().mode());
+        return settings().linearizable()
+                ? settings().modeText()
+                : Words.of(settings().mode());
     }
 
     @Override

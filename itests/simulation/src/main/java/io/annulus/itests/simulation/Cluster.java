@@ -1,6 +1,7 @@
 package io.annulus.itests.simulation;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.NodeStatus;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.cluster.Endpoint;
@@ -44,9 +45,13 @@ final class Cluster implements Gateway {
     private final Timestamps timestamps = new Timestamps();
 
     Cluster(SimulatedWorld world, RunConfig config) {
+        this(world, config, config.workload().keyspaces(), upkeep(config));
+    }
+
+    /** The nodes of a run with other keyspaces and upkeep than it implies. */
+    Cluster(SimulatedWorld world, RunConfig config, List<KeyspaceSettings> served, Upkeep upkeep) {
         config.store().useIn(world);
-        keyspaces = config.workload().keyspaces().size();
-        Upkeep upkeep = upkeep(config);
+        keyspaces = served.size();
         Seams seams = new IssuedDots(config.seams().dotsReserved())
                 .under(config.seams())
                 .under(timestamps.listening());
@@ -62,7 +67,7 @@ final class Cluster implements Gateway {
                     Path.of("/simulated/n" + i))));
         }
         nodes = all.stream()
-                .map(node -> new SimulatedAnnulus(node, config.workload().keyspaces(), seams, upkeep))
+                .map(node -> new SimulatedAnnulus(node, served, seams, upkeep))
                 .toList();
     }
 

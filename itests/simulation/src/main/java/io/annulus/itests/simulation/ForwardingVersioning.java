@@ -5,12 +5,14 @@ import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.consensus.AcceptorRecords;
+import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.ContextUpkeep;
 import java.util.List;
 import java.util.Optional;
 
 /** Versioning that passes everything on; who listens in, or plants a bug, overrides a method. */
-public abstract class ForwardingVersioning implements Versioning, ContextUpkeep {
+public abstract class ForwardingVersioning implements Versioning, ContextUpkeep, AcceptorRecords {
 
     /** What is called unless a method is overridden. */
     protected final Versioning real;
@@ -153,5 +155,15 @@ public abstract class ForwardingVersioning implements Versioning, ContextUpkeep 
     @Override
     public final byte[] vectorOf(byte[] context) {
         return ((ContextUpkeep) real).vectorOf(context);
+    }
+
+    @Override
+    public byte[] encode(AcceptorState state) {
+        return ((AcceptorRecords) real).encode(state);
+    }
+
+    @Override
+    public AcceptorState decode(byte[] record) {
+        return ((AcceptorRecords) real).decode(record);
     }
 }

@@ -11,8 +11,12 @@ import java.util.Set;
 /** Keeps a cluster at the first feature level until it is upgraded. */
 final class OldVersion implements Seams {
 
-    private static final Set<Verb> NEW =
-            Set.of(Verb.DOUBT_REQUEST, Verb.HANDOVER_REQUEST, Verb.JOURNAL_OFFER, Verb.HINT_CHECK_REQUEST);
+    private static final Set<Verb> NEW = Set.of(
+            Verb.DOUBT_REQUEST,
+            Verb.HANDOVER_REQUEST,
+            Verb.JOURNAL_OFFER,
+            Verb.HINT_CHECK_REQUEST,
+            Verb.BALLOT_REQUEST);
 
     private boolean isUpgraded;
 

@@ -30,12 +30,17 @@ public final class KeyspaceKeys {
             "",
             "Name of the keyspace. If empty, the NAME in annulus.keyspace-NAME.cfg.");
 
-    public static final Setting<KeyspaceMode> MODE = FILE.declare(
+    public static final Setting<String> MODE = FILE.declare(
             "mode",
-            Types.choice(KeyspaceMode.values(), KeyspaceMode::text),
+            Types.choice(
+                    new String[] {
+                        KeyspaceMode.CAUSAL.text(), KeyspaceMode.LAST_WRITE_WINS.text(), KeyspaceSettings.LINEARIZABLE
+                    },
+                    text -> text),
             "causal",
             "How concurrent writes to a key are resolved. causal keeps them as siblings; last-write-wins "
-                    + "keeps the one with the later timestamp. It cannot change once the keyspace has data.");
+                    + "keeps the one with the later timestamp; linearizable orders all operations by consensus "
+                    + "and offers compare-and-set. It cannot change once the keyspace has data.");
 
     public static final Setting<Optional<String>> MERGE = FILE.declare(
             "merge",
@@ -131,8 +136,12 @@ public final class KeyspaceKeys {
                 throw values.invalid(setting, "is more than copies. Allowed: auto, or 1 to " + copies + ".");
             }
         }
-        if (values.get(MERGE).isPresent() && values.get(MODE) != KeyspaceMode.CAUSAL) {
-            throw values.invalid(MERGE, "needs mode = causal. Allowed with last-write-wins: empty.");
+        if (values.get(MERGE).isPresent() && !values.get(MODE).equals(KeyspaceMode.CAUSAL.text())) {
+            throw values.invalid(MERGE, "needs mode = causal. Allowed with " + values.get(MODE) + ": empty.");
+        }
+        if (values.get(MODE).equals(KeyspaceSettings.LINEARIZABLE) && values.get(DURABILITY) != Durability.SYNCED) {
+            throw values.invalid(
+                    DURABILITY, "would let a power failure undo a vote. Allowed with mode = linearizable: synced.");
         }
     }
 

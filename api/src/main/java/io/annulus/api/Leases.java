@@ -1,0 +1,28 @@
+package io.annulus.api;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * Leases with fencing tokens, stored in a linearizable keyspace under the keys {@code lease/NAME}. No wall clocks are compared: a contender
+ * takes a lease over once it has itself seen no renewal for 9/8 of the lease's duration. Any thread may call; no call blocks.
+ *
+ * <p>A lease is not a lock. A holder can be paused after it has checked {@link Lease#isValid}, so the guarded resource must refuse every
+ * {@linkplain Lease#token token} that is lower than one it has seen.
+ */
+@ProviderType
+public interface Leases {
+    /**
+     * Acquires a lease. While it waits, it reads the key eight times in each duration of the present holder, and at least once a second.
+     *
+     * @param name 1 to 200 characters
+     * @param holder names the caller for operators; up to 200 characters
+     * @param duration 100 ms to 1 day
+     * @param wait for how long to keep trying, up to 1 day; zero tries once, which takes over only a free lease
+     * @return empty if another holder still had it at the end of the wait; fails if the last try failed
+     * @throws IllegalArgumentException if an argument is out of range
+     */
+    CompletionStage<Optional<Lease>> acquire(String name, String holder, Duration duration, Duration wait);
+}

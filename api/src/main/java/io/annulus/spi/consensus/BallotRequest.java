@@ -1,0 +1,21 @@
+package io.annulus.spi.consensus;
+
+import io.annulus.api.message.ExtensionMessage;
+import io.annulus.api.message.TimeLeft;
+import io.annulus.api.message.Verb;
+
+/**
+ * Asks an owner of a key for one step of consensus. Sent from feature level 2 on.
+ *
+ * @param requestId number that the reply repeats
+ * @param ringEpoch epoch of the proposer's ring
+ * @param left what is left of the round's time
+ * @param record an {@link AcceptorState}: a promise to prepare, or a value to accept; empty only to read the owner's state
+ */
+public record BallotRequest(long requestId, long ringEpoch, TimeLeft left, String keyspace, byte[] key, byte[] record)
+        implements ExtensionMessage {
+    @Override
+    public Verb verb() {
+        return Verb.BALLOT_REQUEST;
+    }
+}

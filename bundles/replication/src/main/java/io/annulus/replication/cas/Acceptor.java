@@ -1,0 +1,196 @@
+package io.annulus.replication.cas;
+
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Sender;
+import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.StorageFencedException;
+import io.annulus.api.version.CorruptRecordException;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.replica.Answer;
+import io.annulus.replication.replica.BallotFloors;
+import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.consensus.AcceptorRecords;
+import io.annulus.spi.consensus.AcceptorState;
+import io.annulus.spi.consensus.BallotReply;
+import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.spi.consensus.KeyBallot;
+import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * An owner's part in consensus. It handles the requests of one key one after the other, reads included, and votes only once its state is
+ * synced. Owned by the event loop.
+ */
+final class Acceptor {
+    private static final byte[] NO_RECORD = new byte[0];
+
+    /** For one key; a proposer has one request in flight, so this is reached only behind a stalled disk. */
+    private static final int MOST_WAITING = 256;
+
+    private record Key(String keyspace, ByteBuffer key) {}
+
+    private final NodeContext node;
+    private final LocalReplica local;
+    private final AcceptorRecords records;
+    private final BallotFloors floors;
+    private final Map<Key, Deque<Step>> queues = new HashMap<>();
+
+    Acceptor(NodeContext node, LocalReplica local, AcceptorRecords records, BallotFloors floors) {
+        this.node = node;
+        this.local = local;
+        this.records = records;
+        this.floors = floors;
+    }
+
+    void onRequest(Sender from, BallotRequest request) {
+        long leftMillis = node.leftMillis(from, request.requestId(), request.left());
+        if (leftMillis <= 0) {
+            return;
+        }
+        if (request.ringEpoch() > node.ring().epoch()) {
+            node.ring().learnFrom(from.endpoint());
+        }
+        Optional<KeyspaceState> keyspace = node.keyspaces()
+                .find(request.keyspace())
+                .filter(found -> found.settings().linearizable());
+        if (keyspace.isEmpty()) {
+            reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, 0, NO_RECORD);
+            return;
+        }
+        Key key = new Key(request.keyspace(), ByteBuffer.wrap(request.key()));
+        Deque<Step> queue = queues.computeIfAbsent(key, any -> new ArrayDeque<>());
+        if (queue.size() >= MOST_WAITING) {
+            reply(from, request, ReplicaStatus.OVERLOADED, 0, NO_RECORD);
+            return;
+        }
+        queue.add(new Step(key, from, request, keyspace.get(), node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis)));
+        if (queue.size() == 1) {
+            queue.element().start();
+        }
+    }
+
+    private void reply(Sender to, BallotRequest request, ReplicaStatus status, long promised, byte[] record) {
+        node.send(
+                to.endpoint(),
+                new BallotReply(
+                        request.requestId(), status, node.membership().self().storeId(), promised, record));
+    }
+
+    /** One request. It ends exactly once, through {@link #end}. */
+    private final class Step {
+        private final Key key;
+        private final Sender from;
+        private final BallotRequest request;
+        private final KeyspaceState keyspace;
+        private final Token token;
+        private final long deadlineNanos;
+
+        Step(Key key, Sender from, BallotRequest request, KeyspaceState keyspace, long deadlineNanos) {
+            this.key = key;
+            this.from = from;
+            this.request = request;
+            this.keyspace = keyspace;
+            this.token = Token.of(request.key());
+            this.deadlineNanos = deadlineNanos;
+        }
+
+        void start() {
+            if (node.now() - deadlineNanos >= 0) {
+                refuse(ReplicaStatus.OVERLOADED);
+            } else if (!isOfACurrentRing()) {
+                refuse(ReplicaStatus.WRONG_EPOCH);
+            } else {
+                local.read(keyspace, token, request.key(), false, false, request.ringEpoch(), this::onState);
+            }
+        }
+
+        /** Also checked after the sync: a vote that is cast after this node has learnt of a movement may be missing from the new owners' copy. */
+        private boolean isOfACurrentRing() {
+            return node.ring().takes(keyspace, token, request.ringEpoch(), node.self());
+        }
+
+        private void onState(Answer answer) {
+            if (!answer.isDone()) {
+                refuse(answer.status());
+                return;
+            }
+            byte[] stored = answer.record().orElse(NO_RECORD);
+            // A joining node votes for the new owners, although it has not copied everything yet: the old owners'
+            // majority is asked as well.
+            boolean counts = answer.status() == ReplicaStatus.DONE
+                    || answer.status() == ReplicaStatus.NOT_ADMITTED
+                            && !local.isOutdated()
+                            && local.admitsWrite(keyspace, token, request.ringEpoch());
+            if (request.record().length == 0) {
+                ReplicaStatus status = counts ? ReplicaStatus.DONE : answer.status();
+                end(isOfACurrentRing() ? status : ReplicaStatus.WRONG_EPOCH, 0, stored);
+                return;
+            }
+            AcceptorState asked;
+            KeyBallot promised;
+            try {
+                asked = records.decode(request.record());
+                promised = answer.record()
+                        .map(records::decode)
+                        .orElse(AcceptorState.NONE)
+                        .promised();
+            } catch (CorruptRecordException e) {
+                refuse(ReplicaStatus.CORRUPT);
+                return;
+            }
+            long highest = Math.max(promised.number(), floors.of(keyspace.name()));
+            // Repair may bring a promise before its prepare. Granting that prepare would let two ballots win one
+            // number, and with it one version.
+            boolean isPrepare = asked.accepted().equals(KeyBallot.NONE);
+            if (asked.promised().number() <= highest
+                    && (isPrepare || !asked.promised().equals(promised))) {
+                end(answer.status(), highest, NO_RECORD);
+            } else if (isPrepare) {
+                local.appendCopy(keyspace, token, request.key(), request.record(), vote(counts, stored));
+            } else {
+                local.append(keyspace, token, request.key(), request.record(), vote(counts, NO_RECORD));
+            }
+        }
+
+        private Completion<Durability> vote(boolean counts, byte[] state) {
+            return Completion.of(
+                    synced -> local.beforeAcknowledging(() -> {
+                        if (isOfACurrentRing()) {
+                            boolean isAdmitted = local.admitsWrite(keyspace, token, request.ringEpoch()) && counts;
+                            end(isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED, 0, state);
+                        } else {
+                            refuse(ReplicaStatus.WRONG_EPOCH);
+                        }
+                    }),
+                    cause -> {
+                        if (cause instanceof StorageFencedException) {
+                            local.logFailed();
+                        }
+                        refuse(LocalReplica.statusOf(cause));
+                    });
+        }
+
+        private void refuse(ReplicaStatus status) {
+            end(status, 0, NO_RECORD);
+        }
+
+        private void end(ReplicaStatus status, long promised, byte[] record) {
+            reply(from, request, status, promised, record);
+            Deque<Step> queue = queues.get(key);
+            queue.remove();
+            if (queue.isEmpty()) {
+                queues.remove(key);
+            } else {
+                node.loop().execute(queue.element()::start);
+            }
+        }
+    }
+}

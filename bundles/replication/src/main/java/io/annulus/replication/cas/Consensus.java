@@ -1,0 +1,95 @@
+package io.annulus.replication.cas;
+
+import io.annulus.api.OutcomeUnknownException;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.replication.context.Routes;
+import io.annulus.replication.replica.BallotFloors;
+import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.consensus.AcceptorRecords;
+import io.annulus.spi.consensus.BallotReply;
+import io.annulus.spi.consensus.BallotRequest;
+import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
+
+/** Runs the operations of linearizable keyspaces. Any node proposes, and each owner is an acceptor. Owned by the event loop. */
+public final class Consensus {
+    private record Key(String keyspace, ByteBuffer key) {}
+
+    private final NodeContext node;
+    private final Versioning versioning;
+    private final LocalReplica local;
+    private final BallotFloors floors;
+    private final Retention retention;
+    private final Ballots ballots;
+    private final Map<Key, Proposer> proposers = new HashMap<>();
+
+    public Consensus(
+            NodeContext node, Versioning versioning, LocalReplica local, BallotFloors floors, Retention retention) {
+        this.node = node;
+        this.versioning = versioning;
+        this.local = local;
+        this.floors = floors;
+        this.retention = retention;
+        this.ballots = new Ballots(node.runtime().random());
+    }
+
+    public void register(Routes routes) {
+        if (versioning instanceof AcceptorRecords records) {
+            routes.on(Verb.BALLOT_REQUEST, BallotRequest.class, new Acceptor(node, local, records, floors)::onRequest);
+            routes.replies(Verb.BALLOT_REPLY, BallotReply.class, BallotReply::requestId);
+        }
+    }
+
+    /**
+     * Starts a command. The completion fails with an {@link AnnulusException}.
+     *
+     * @throws AnnulusException without effect, if the command cannot start
+     */
+    public void submit(
+            KeyspaceState keyspace, KeyCommand command, int timeoutMillis, Completion<KeyOutcome> completion) {
+        node.ring().place(keyspace, Token.of(command.key()));
+        if (node.ring().featureLevel() < FeatureLevel.SECOND) {
+            throw new UnavailableException(
+                    "Linearizable keyspaces need feature level 2. The operation was not applied. Upgrade every node, then run kv:upgrade --commit.",
+                    Receipt.none(0));
+        }
+        if (command.writes()
+                && command.writeId().filter(id -> id.timestamp() == 0).isPresent()) {
+            throw new UnavailableException(
+                    "Write id " + command.writeId().orElseThrow()
+                            + " was issued before its node had checked its clock, so a retry could not be recognized. The write was not applied. Use a new write id.",
+                    Receipt.none(0));
+        }
+        if (command.writes()
+                && command.writeId()
+                        .filter(id -> retention.isExpired(id, node.clock().millis()))
+                        .isPresent()) {
+            throw new OutcomeUnknownException(
+                    "Write id " + command.writeId().orElseThrow()
+                            + " has expired: its write may have been applied, deleted and purged. Read the key, and use a new write id.",
+                    Receipt.none(0));
+        }
+        Key key = new Key(keyspace.name(), ByteBuffer.wrap(command.key()));
+        proposers
+                .computeIfAbsent(
+                        key,
+                        any -> new Proposer(
+                                node,
+                                (AcceptorRecords) versioning,
+                                ballots,
+                                keyspace,
+                                command.key(),
+                                () -> proposers.remove(key)))
+                .add(new Pending(command, ballots, completion), timeoutMillis);
+    }
+}

@@ -1,0 +1,33 @@
+package io.annulus.replication.cas;
+
+import io.annulus.api.Expected;
+import io.annulus.api.WriteId;
+import java.util.Optional;
+
+/**
+ * One operation on a key of a linearizable keyspace.
+ *
+ * @param writes whether it may change the key; otherwise it only reads
+ * @param expected its condition, if any
+ * @param value the new value, empty for a delete or a read
+ * @param ttlMillis 0 for a value that does not expire
+ * @param writeId the client's id of the write; for a read, the id of a write to look for
+ */
+public record KeyCommand(
+        byte[] key,
+        boolean writes,
+        Optional<Expected> expected,
+        Optional<byte[]> value,
+        long ttlMillis,
+        Optional<WriteId> writeId) {
+    public static KeyCommand read(byte[] key, Optional<WriteId> sought) {
+        return new KeyCommand(key, false, Optional.empty(), Optional.empty(), 0, sought);
+    }
+
+    /** The memory that it holds. */
+    public long bytes() {
+        return (long) key.length
+                + expected.map(Expected::bytes).orElse(0)
+                + value.map(bytes -> bytes.length).orElse(0);
+    }
+}

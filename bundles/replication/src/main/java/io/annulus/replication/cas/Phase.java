@@ -1,0 +1,159 @@
+package io.annulus.replication.cas;
+
+import io.annulus.api.Guarantee;
+import io.annulus.api.Receipt;
+import io.annulus.api.ReplicaAnswer;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.message.TimeLeft;
+import io.annulus.api.ring.ReplicaSet;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
+import io.annulus.spi.consensus.BallotReply;
+import io.annulus.spi.consensus.BallotRequest;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * One request to all owners of a key, and their votes. It succeeds with a majority of each set of owners, where a vote counts only from the
+ * data directory that the ring names. Used once, on the event loop.
+ */
+final class Phase {
+    /** After one owner has refused, the others get this long to form a majority. */
+    private static final int PATIENCE_MILLIS = 10;
+
+    private final NodeContext node;
+    private final Placement placement;
+    private final Consumer<Phase> ended;
+    private final List<Long> requests = new ArrayList<>();
+    private final Map<NodeId, BallotReply> replies = new LinkedHashMap<>();
+    private final Set<NodeId> asked = new HashSet<>();
+    private long deadlineNanos;
+    private long highestRefusal;
+    private boolean isGranted;
+    private Cancellable timer = () -> {};
+
+    /** @param ended is called once and never before {@link #start} returns, unless the phase is closed */
+    Phase(NodeContext node, Placement placement, Consumer<Phase> ended) {
+        this.node = node;
+        this.placement = placement;
+        this.ended = ended;
+    }
+
+    /** Whether enough owners are not marked down. */
+    static boolean isPossible(NodeContext node, Placement placement) {
+        return isMajority(placement, node::isReachable);
+    }
+
+    void start(String keyspace, byte[] key, byte[] record, long timeoutMillis) {
+        deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        TimeLeft left = TimeLeft.until(deadlineNanos, node.now());
+        for (RingMember owner : placement.writers()) {
+            if (node.isReachable(owner)) {
+                long id = node.requests().register(owner.node(), reply -> onReply(owner, (BallotReply) reply));
+                requests.add(id);
+                if (node.send(owner, new BallotRequest(id, placement.epoch(), left, keyspace, key, record))) {
+                    asked.add(owner.node());
+                }
+            }
+        }
+        timer = node.after(isMajority(placement, this::mayStillVote) ? timeoutMillis : 0, this::end);
+    }
+
+    boolean isGranted() {
+        return isGranted;
+    }
+
+    /** The highest promise for which an owner refused, or 0. */
+    long highestRefusal() {
+        return highestRefusal;
+    }
+
+    /** The records in the votes that count; empty ones stand for no record. */
+    List<byte[]> states() {
+        return replies.values().stream()
+                .filter(Phase::isVote)
+                .map(BallotReply::record)
+                .toList();
+    }
+
+    Receipt receipt(Guarantee guarantee) {
+        List<ReplicaAnswer> answers =
+                placement.writers().stream().map(this::answerOf).toList();
+        ReplicaSet owners = placement.replicas().read();
+        int votes = (int) owners.list().owners().stream().filter(this::hasVoted).count();
+        return new Receipt(guarantee, placement.epoch(), owners.copies(), owners.majority(), votes, answers);
+    }
+
+    void close() {
+        timer.cancel();
+        requests.forEach(node.requests()::forget);
+    }
+
+    private ReplicaAnswer answerOf(RingMember owner) {
+        BallotReply reply = replies.get(owner.node());
+        ReplicaAnswer.Outcome outcome;
+        if (reply == null) {
+            outcome = asked.contains(owner.node()) ? ReplicaAnswer.Outcome.UNKNOWN : ReplicaAnswer.Outcome.NOT_ASKED;
+        } else if (reply.status().isDone() && reply.promised() == 0) {
+            outcome = hasVoted(owner) ? ReplicaAnswer.Outcome.ACKNOWLEDGED : ReplicaAnswer.Outcome.NOT_ADMITTED;
+        } else {
+            outcome = ReplicaAnswer.Outcome.REFUSED;
+        }
+        return new ReplicaAnswer(
+                owner.node().name(), ReplicaAnswer.Role.OWNER, outcome, "", owner.rack(), hasVoted(owner));
+    }
+
+    private void onReply(RingMember owner, BallotReply reply) {
+        // A late vote must not count even if the timer is later still: repair relies on the limit of a phase.
+        if (node.now() - deadlineNanos > 0) {
+            end();
+            return;
+        }
+        replies.put(owner.node(), reply);
+        if (reply.status() == ReplicaStatus.WRONG_EPOCH) {
+            node.ring().learnFrom(node.endpointOf(owner));
+        }
+        boolean isFirstRefusal = highestRefusal == 0 && reply.promised() != 0;
+        highestRefusal = Math.max(highestRefusal, reply.promised());
+        isGranted = isMajority(placement, this::hasVoted);
+        if (isGranted || !isMajority(placement, this::mayStillVote)) {
+            end();
+        } else if (isFirstRefusal) {
+            timer.cancel();
+            timer = node.after(PATIENCE_MILLIS, this::end);
+        }
+    }
+
+    private void end() {
+        close();
+        ended.accept(this);
+    }
+
+    private boolean hasVoted(RingMember owner) {
+        BallotReply reply = replies.get(owner.node());
+        return reply != null && isVote(reply) && reply.storeId() == owner.storeId();
+    }
+
+    private boolean mayStillVote(RingMember owner) {
+        return hasVoted(owner) || asked.contains(owner.node()) && !replies.containsKey(owner.node());
+    }
+
+    private static boolean isVote(BallotReply reply) {
+        return reply.status() == ReplicaStatus.DONE && reply.promised() == 0;
+    }
+
+    private static boolean isMajority(Placement placement, Predicate<RingMember> counts) {
+        return placement.replicas().write().stream()
+                .allMatch(set -> set.list().owners().stream().filter(counts).count() >= set.majority());
+    }
+}

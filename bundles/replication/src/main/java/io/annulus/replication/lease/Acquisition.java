@@ -1,0 +1,119 @@
+package io.annulus.replication.lease;
+
+import io.annulus.api.Lease;
+import io.annulus.api.Leases;
+import io.annulus.api.Receipt;
+import io.annulus.api.StoreClosedException;
+import io.annulus.api.WrongTypeException;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Underway;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** One call of {@link Leases#acquire}. Owned by the event loop. */
+final class Acquisition extends Underway {
+    private static final int LOOKS = 8;
+    private static final long MOST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
+
+    private final LeaseKey key;
+    private final NodeContext node;
+    private final Claim claim;
+    private final long deadlineNanos;
+    private final StoreStage<Optional<Lease>> stage;
+
+    /** The version of another holder that was seen last, and when it was first seen. */
+    private long watched;
+
+    private long watchedNanos;
+    private Cancellable timer = () -> {};
+
+    Acquisition(LeaseKey key, Claim claim, long deadlineNanos, StoreStage<Optional<Lease>> stage) {
+        this.key = key;
+        this.node = key.node();
+        this.claim = claim;
+        this.deadlineNanos = deadlineNanos;
+        this.stage = stage;
+    }
+
+    void start() {
+        node.begin(this);
+        look();
+    }
+
+    @Override
+    public void abandon() {
+        timer.cancel();
+        fail(new StoreClosedException("The node is stopping.", Receipt.none(0)));
+    }
+
+    private void look() {
+        if (stage.isDone()) {
+            node.ended(this);
+        } else {
+            key.read(Completion.of(this::saw, this::failed));
+        }
+    }
+
+    /** An own claim comes from a try with an unknown outcome. It is written again, because it is not known how old it is. */
+    private void saw(LeaseKey.Stored stored) {
+        if (stored.claim().isEmpty() || stored.isOf(claim)) {
+            take(stored.version());
+            return;
+        }
+        if (stored.version() != watched) {
+            watched = stored.version();
+            watchedNanos = node.now();
+        }
+        long eighth = stored.claim().get().durationNanos() / LOOKS;
+        long leftNanos = watchedNanos + (LOOKS + 1) * eighth - node.now();
+        if (leftNanos <= 0) {
+            take(stored.version());
+        } else if (!lookAgain(Math.min(eighth, leftNanos))) {
+            node.ended(this);
+            stage.deliver(Optional.empty());
+        }
+    }
+
+    private void take(long version) {
+        long askedNanos = node.now();
+        key.replace(
+                version,
+                Optional.of(claim),
+                Completion.of(
+                        stored -> {
+                            if (!stored.isWritten()) {
+                                saw(stored);
+                                return;
+                            }
+                            node.ended(this);
+                            HeldLease lease = new HeldLease(key, claim.storedAs(stored.version()), stored.version());
+                            lease.start(askedNanos);
+                            stage.deliver(Optional.of(lease));
+                        },
+                        this::failed));
+    }
+
+    private void failed(Throwable cause) {
+        if (cause instanceof WrongTypeException
+                || cause instanceof StoreClosedException
+                || !lookAgain(claim.durationNanos() / LOOKS)) {
+            fail(cause);
+        }
+    }
+
+    private boolean lookAgain(long pauseNanos) {
+        long leftNanos = deadlineNanos - node.now();
+        if (leftNanos > 0 && !node.isClosed()) {
+            timer = node.loop().schedule(Math.min(Math.min(pauseNanos, MOST_PAUSE_NANOS), leftNanos), this::look);
+        }
+        return leftNanos > 0;
+    }
+
+    private void fail(Throwable cause) {
+        node.ended(this);
+        stage.deliverFailure(cause);
+    }
+}

@@ -1,0 +1,63 @@
+package io.annulus.replication.lease;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.Lease;
+import io.annulus.api.Leases;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.health.Callbacks;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/** The leases of one consumer's handle of a linearizable keyspace. Any thread. */
+public final class KeyspaceLeases implements Leases {
+    private static final String PREFIX = "lease/";
+    private static final int MOST_CHARACTERS = 200;
+    private static final Duration LEAST_DURATION = Duration.ofMillis(100);
+    private static final Duration MOST_DURATION = Duration.ofDays(1);
+
+    private final NodeContext node;
+    private final Keyspace keyspace;
+    private final Callbacks callbacks;
+
+    public KeyspaceLeases(NodeContext node, Keyspace keyspace, Callbacks callbacks) {
+        this.node = node;
+        this.keyspace = keyspace;
+        this.callbacks = callbacks;
+    }
+
+    @Override
+    public CompletionStage<Optional<Lease>> acquire(String name, String holder, Duration duration, Duration wait) {
+        if (name.isEmpty() || name.length() > MOST_CHARACTERS || holder.length() > MOST_CHARACTERS) {
+            throw new IllegalArgumentException(
+                    "The lease's name has " + name.length() + " characters and its holder " + holder.length()
+                            + ". Use 1 to " + MOST_CHARACTERS + " for the name, and at most as many for the holder.");
+        }
+        check("duration", duration, LEAST_DURATION);
+        check("wait", wait, Duration.ZERO);
+        LeaseKey key = new LeaseKey(node, keyspace, callbacks, (PREFIX + name).getBytes(StandardCharsets.UTF_8));
+        long deadlineNanos = node.now() + wait.toNanos();
+        StoreStage<Optional<Lease>> stage = key.newStage();
+        Runnable start = () -> new Acquisition(
+                        key,
+                        new Claim(
+                                0, duration.toMillis(), node.runtime().random().nextLong(), holder),
+                        deadlineNanos,
+                        stage)
+                .start();
+        if (!node.loop().tryExecute(start)) {
+            stage.completeExceptionally(Failures.notQueued(node.loop(), 0));
+        }
+        return stage;
+    }
+
+    private static void check(String what, Duration time, Duration least) {
+        if (time.compareTo(least) < 0 || time.compareTo(MOST_DURATION) > 0) {
+            throw new IllegalArgumentException("The lease's " + what + " of " + time + " is out of range. Use "
+                    + least.toMillis() + " ms to 1 day.");
+        }
+    }
+}
