@@ -6,6 +6,7 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Topology;
+import io.annulus.benchmarks.harness.DelayRelay;
 import io.annulus.embedded.AnnulusNode;
 import java.io.IOException;
 import java.util.List;

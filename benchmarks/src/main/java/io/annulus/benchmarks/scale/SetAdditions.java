@@ -10,7 +10,7 @@ import java.util.stream.IntStream;
 
 /**
  * Measures the bytes that three nodes send and log for one addition to a set, at two sizes given as arguments. The additions are made
- * one after the other, and there are enough of them that the whole state is written again. The bytes sent are those of all messages.
+ * one after the other, from one write of the whole state to a later one, so that the average includes their exact share. The bytes sent are those of all messages.
  */
 public final class SetAdditions {
     private static final int NODES = 3;
@@ -54,17 +54,29 @@ public final class SetAdditions {
                     .toList()
                     .forEach(CompletableFuture::join);
         }
-        int additions = size / 5;
+        int first = addUntilRewrite(set, size, size);
         Cost before = total(nodes);
-        for (int i = size; i < size + additions; i++) {
-            set.add(LoopbackNodes.key(i)).toCompletableFuture().join();
-        }
+        int end = addUntilRewrite(set, first, first + size / 10);
+        int additions = end - first;
         Cost after = total(nodes);
         int elements = set.get().toCompletableFuture().join().size();
-        if (elements != size + additions) {
-            throw new IllegalStateException("The set has " + elements + " elements, not " + (size + additions) + ".");
+        if (elements != end) {
+            throw new IllegalStateException("The set has " + elements + " elements, not " + end + ".");
         }
         return new Cost((after.sent() - before.sent()) / additions, (after.logged() - before.logged()) / additions);
+    }
+
+    /** Adds the elements from {@code from} on, at least up to {@code least}, until the whole state is written. Returns the set's size. */
+    private static int addUntilRewrite(SetView set, int from, int least) {
+        int next = from;
+        int siblings;
+        do {
+            siblings = set.add(LoopbackNodes.key(next++))
+                    .toCompletableFuture()
+                    .join()
+                    .siblings();
+        } while (next < least || siblings > 1);
+        return next;
     }
 
     private static Cost total(LoopbackNodes nodes) {

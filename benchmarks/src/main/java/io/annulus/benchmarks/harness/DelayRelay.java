@@ -1,4 +1,4 @@
-package io.annulus.benchmarks.scale;
+package io.annulus.benchmarks.harness;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -19,7 +19,7 @@ import java.util.Map;
 import java.util.concurrent.TimeUnit;
 
 /** Forwards datagrams between ports on loopback after a delay, for machines without netem. One thread serves all ports. */
-final class DelayRelay implements AutoCloseable {
+public final class DelayRelay implements AutoCloseable {
 
     /** Further datagrams are dropped, as by a router. */
     private static final int MAX_QUEUED = 100_000;
@@ -34,6 +34,8 @@ final class DelayRelay implements AutoCloseable {
     /** Written by the owner and read by the relay's thread. */
     private volatile long delayNanos;
 
+    private volatile int cutPort;
+
     private volatile boolean isClosed;
 
     /** The socket from which a datagram leaves, and its destination. */
@@ -46,13 +48,13 @@ final class DelayRelay implements AutoCloseable {
         Route routeFrom(SocketAddress source) throws IOException;
     }
 
-    DelayRelay() throws IOException {
+    public DelayRelay() throws IOException {
         thread.setDaemon(true);
         thread.start();
     }
 
     /** Opens and returns a port that leads to another one. Each sender gets its own source port, as behind NAT. */
-    int portFor(int targetPort) throws IOException {
+    public int portFor(int targetPort) throws IOException {
         SocketAddress target = new InetSocketAddress(InetAddress.getLoopbackAddress(), targetPort);
         Map<SocketAddress, Route> routes = new HashMap<>();
         DatagramChannel front = open();
@@ -68,8 +70,13 @@ final class DelayRelay implements AutoCloseable {
     }
 
     /** Delays each direction by half of this time. */
-    void setRoundTrip(long millis) {
+    public void setRoundTrip(long millis) {
         delayNanos = TimeUnit.MILLISECONDS.toNanos(millis) / 2;
+    }
+
+    /** Drops everything that is sent to one of the relay's ports, or nothing for 0. */
+    public void cut(int port) {
+        cutPort = port;
     }
 
     private static DatagramChannel open() throws IOException {
@@ -109,7 +116,7 @@ final class DelayRelay implements AutoCloseable {
             if (source == null) {
                 return;
             }
-            if (queue.size() < MAX_QUEUED) {
+            if (queue.size() < MAX_QUEUED && channel.socket().getLocalPort() != cutPort) {
                 byte[] bytes = Arrays.copyOf(buffer.array(), buffer.position());
                 queue.add(new Datagram(router.routeFrom(source), bytes, System.nanoTime() + delayNanos));
             }
