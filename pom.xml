@@ -36,6 +36,7 @@
     <module>simulator</module>
     <module>testkit</module>
     <module>examples/page-views</module>
+    <module>examples/single-job</module>
     <module>examples/shopping-cart</module>
     <module>examples/sessions</module>
     <module>examples/features</module>

@@ -39,6 +39,11 @@
       <artifactId>sessions</artifactId>
       <version>${project.version}</version>
     </dependency>
+    <dependency>
+      <groupId>io.annulus.examples</groupId>
+      <artifactId>single-job</artifactId>
+      <version>${project.version}</version>
+    </dependency>
   </dependencies>
 
   <build>

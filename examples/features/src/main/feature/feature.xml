@@ -16,4 +16,9 @@
     <feature>annulus</feature>
     <bundle>mvn:io.annulus.examples/sessions/${project.version}</bundle>
   </feature>
+  <feature name="example-single-job" version="${project.version}" description="Example: a job that runs on one node of the cluster">
+    <details>Try it: job:where</details>
+    <feature>annulus</feature>
+    <bundle>mvn:io.annulus.examples/single-job/${project.version}</bundle>
+  </feature>
 </features>

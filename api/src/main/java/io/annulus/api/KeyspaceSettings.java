@@ -19,8 +19,6 @@ import java.util.Objects;
  * @param maxValueBytes largest value, 0 to 4 MiB
  * @param maxSiblings most live values of one key; a put beyond it is refused
  * @param storage how replicas keep the records
- * @param linearizable whether every operation is decided by consensus among the key's owners. Such a keyspace has one value for a key, so its
- *     mode is {@link KeyspaceMode#LAST_WRITE_WINS}, although no clock orders its writes
  */
 public record KeyspaceSettings(
         String name,
@@ -32,8 +30,7 @@ public record KeyspaceSettings(
         int timeoutMillis,
         int maxValueBytes,
         int maxSiblings,
-        KeyspaceStorage storage,
-        boolean linearizable) {
+        KeyspaceStorage storage) {
     /** The {@code mode} of a linearizable keyspace, as configurations write it. */
     public static final String LINEARIZABLE = "linearizable";
 
@@ -68,49 +65,30 @@ public record KeyspaceSettings(
         check(name, "maxSiblings", maxSiblings, 1, 10_000);
         check(name, "filterBits", storage.filterBits(), 1, TableOptions.MOST_FILTER_BITS);
         check(name, "tuning", storage.tuning(), TableOptions.LEAST_TUNING, TableOptions.GREATEST_TUNING);
-        if (linearizable && (mode != KeyspaceMode.LAST_WRITE_WINS || storage.durability() != Durability.SYNCED)) {
+        if (storage.linearizable()
+                && (mode != KeyspaceMode.LAST_WRITE_WINS || storage.durability() != Durability.SYNCED)) {
             throw new IllegalArgumentException("Keyspace '" + name + "' is linearizable, so it cannot have mode "
                     + mode.text() + " with durability " + storage.durability()
                     + ". Use KeyspaceSettings.ofLinearizable, and durability synced.");
         }
     }
 
-    /** The settings of a keyspace that is not linearizable. */
-    @SuppressWarnings("checkstyle:ParameterNumber")
-    public KeyspaceSettings(
-            String name,
-            KeyspaceMode mode,
-            int copies,
-            int reads,
-            int writes,
-            boolean sloppy,
-            int timeoutMillis,
-            int maxValueBytes,
-            int maxSiblings,
-            KeyspaceStorage storage) {
-        this(name, mode, copies, reads, writes, sloppy, timeoutMillis, maxValueBytes, maxSiblings, storage, false);
-    }
-
     /** A linearizable keyspace of the given N, with the default limits. */
     public static KeyspaceSettings ofLinearizable(String name, int copies) {
-        KeyspaceSettings usual = of(name, KeyspaceMode.LAST_WRITE_WINS, copies);
-        return new KeyspaceSettings(
-                name,
-                usual.mode,
-                copies,
-                usual.reads,
-                usual.writes,
-                usual.sloppy,
-                usual.timeoutMillis,
-                usual.maxValueBytes,
-                usual.maxSiblings,
-                usual.storage,
-                true);
+        return of(name, KeyspaceMode.LAST_WRITE_WINS, copies).with(KeyspaceStorage.DEFAULT.asLinearizable());
+    }
+
+    /**
+     * Whether every operation is decided by consensus among the key's owners. Such a keyspace has one value for a key, so its mode is
+     * {@link KeyspaceMode#LAST_WRITE_WINS}, although no clock orders its writes.
+     */
+    public boolean linearizable() {
+        return storage.linearizable();
     }
 
     /** The {@code mode} as configurations write it. */
     public String modeText() {
-        return linearizable ? LINEARIZABLE : mode.text();
+        return linearizable() ? LINEARIZABLE : mode.text();
     }
 
     /** A keyspace of the given mode and N, with a majority for R and W and the default limits, synced. */
@@ -134,7 +112,7 @@ public record KeyspaceSettings(
         return with(storage.with(other));
     }
 
-    /** These, kept otherwise. */
+    /** These, kept otherwise. A linearizable keyspace stays so. */
     public KeyspaceSettings with(KeyspaceStorage other) {
         return new KeyspaceSettings(
                 name,
@@ -146,13 +124,14 @@ public record KeyspaceSettings(
                 timeoutMillis,
                 maxValueBytes,
                 maxSiblings,
-                other,
-                linearizable);
+                linearizable() ? other.asLinearizable() : other);
     }
 
     /** Whether others differ in nothing but compression, filters and tuning, which concern the storage engine alone. */
     public boolean servesAs(KeyspaceSettings other) {
-        return durability() == other.durability() && with(other.storage).equals(other);
+        return durability() == other.durability()
+                && linearizable() == other.linearizable()
+                && with(other.storage).equals(other);
     }
 
     /** What must have become of a write on a replica before that acknowledges it; receipts name it. */

@@ -25,4 +25,11 @@ public interface Leases {
      * @throws IllegalArgumentException if an argument is out of range
      */
     CompletionStage<Optional<Lease>> acquire(String name, String holder, Duration duration, Duration wait);
+
+    /**
+     * Runs a singleton whenever this node holds the lease, and competes for it again after each loss. The arguments are those of {@link #acquire}.
+     *
+     * @throws IllegalArgumentException if an argument is out of range
+     */
+    Candidacy run(String name, String holder, Duration duration, Singleton singleton);
 }

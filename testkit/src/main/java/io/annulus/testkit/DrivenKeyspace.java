@@ -1,5 +1,6 @@
 package io.annulus.testkit;
 
+import io.annulus.api.Candidacy;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.FirstOwners;
@@ -11,6 +12,7 @@ import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
+import io.annulus.api.Singleton;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
@@ -88,10 +90,28 @@ final class DrivenKeyspace implements Keyspace {
     @Override
     public Leases leases() {
         driven.ask(world -> node.keyspace(settings.name())).ifPresent(Keyspace::leases);
-        return (name, holder, duration, wait) ->
-                begin(true, Optional.empty(), 0, faults.ofWrite(), real -> real.leases()
+        return new Leases() {
+            @Override
+            public CompletionStage<Optional<Lease>> acquire(
+                    String name, String holder, Duration duration, Duration wait) {
+                return begin(true, Optional.empty(), 0, faults.ofWrite(), real -> real.leases()
                         .acquire(name, holder, duration, wait)
                         .thenApply(lease -> lease.map(DrivenLease::new)));
+            }
+
+            @Override
+            public Candidacy run(String name, String holder, Duration duration, Singleton singleton) {
+                Candidacy real = driven.ask(world -> node.keyspace(settings.name())
+                        .orElseThrow(() -> new IllegalStateException(
+                                "The node is down, so it cannot run '" + name + "'. Restart it first."))
+                        .leases()
+                        .run(name, holder, duration, singleton));
+                return () -> {
+                    CompletionStage<Boolean> released = driven.ask(world -> real.withdraw());
+                    return begin(true, Optional.empty(), 0, Optional.empty(), keyspace -> released);
+                };
+            }
+        };
     }
 
     /** A lease whose stages run the cluster while a test waits for them. */

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.Candidacy;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
@@ -17,12 +18,14 @@ import io.annulus.api.Lease;
 import io.annulus.api.Merge;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
+import io.annulus.api.Singleton;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
@@ -161,6 +164,57 @@ class LinearizableKeyspaceTest {
         assertTrue(acquire(second, Duration.ZERO).orElseThrow().token() > held.token());
         cluster.advance(LEASE.multipliedBy(2));
         assertFalse(held.isValid() || held.lost().toCompletableFuture().isDone());
+    }
+
+    @Test
+    void aSingletonMovesWhenItsNodeIsCutOffOrWithdrawsAndNeverRunsTwice() {
+        List<String> calls = new ArrayList<>();
+        Candidacy one = first.leases().run("job", "test", LEASE, recording("1", calls));
+        cluster.advance(LEASE);
+        Candidacy two = second.leases().run("job", "test", LEASE, recording("2", calls));
+        cluster.advance(LEASE.multipliedBy(3));
+        assertEquals(List.of("start 1"), calls);
+
+        cluster.isolate(1);
+        cluster.advance(LEASE.multipliedBy(2));
+        cluster.heal();
+        cluster.advance(LEASE.multipliedBy(3));
+        assertEquals(List.of("start 1", "stop 1", "start 2"), calls);
+
+        assertTrue(await(two.withdraw()));
+        cluster.advance(LEASE.dividedBy(2));
+        assertTrue(await(one.withdraw()));
+        cluster.advance(LEASE.multipliedBy(3));
+        assertEquals(List.of("start 1", "stop 1", "start 2", "stop 2", "start 1", "stop 1"), calls);
+    }
+
+    @Test
+    void aSingletonThatFailsToStartLeavesTheLeaseToAnotherNode() {
+        List<String> calls = new ArrayList<>();
+        first.leases().run("job", "test", LEASE, recording("broken", calls));
+        cluster.advance(LEASE.dividedBy(2));
+        second.leases().run("job", "test", LEASE, recording("2", calls));
+
+        cluster.advance(LEASE.multipliedBy(4));
+
+        assertEquals(List.of("start broken", "start 2"), calls);
+    }
+
+    private static Singleton recording(String name, List<String> calls) {
+        return new Singleton() {
+            @Override
+            public void start(long token) {
+                calls.add("start " + name);
+                if (name.equals("broken")) {
+                    throw new IllegalStateException("This singleton fails on purpose.");
+                }
+            }
+
+            @Override
+            public void stop() {
+                calls.add("stop " + name);
+            }
+        };
     }
 
     private static Optional<Lease> acquire(Keyspace keyspace, Duration wait) {

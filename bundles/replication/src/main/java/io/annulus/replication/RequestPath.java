@@ -101,8 +101,7 @@ final class RequestPath {
         admission = new Admission(load.maxInFlight(), load.maxInFlightBytes());
         clients = new Clients(runtime, admission);
 
-        Table hintTable = storage.openTable(new TableSpec(HintStore.TABLE, versioning));
-        hints = new HintStore(hintTable, config.maxHintBytes(), config.maxHintHours() * 3_600_000L, runtime.time());
+        hints = openHints(HintStore.TABLE, config.maxHintHours() * 3_600_000L);
         keeper = new HintKeeper(node, hints, versioning);
         age = new DirectoryAge(node, storage.system(), versioning, retention);
         intake = new Intake(versioning, storage.system(), runtime.time(), this::resolve);
@@ -137,8 +136,7 @@ final class RequestPath {
         horizon = new PurgeHorizon(node, storage.system(), retention);
         Forgetter.Records records = new Forgetter.Records(
                 storage, versioning, intake, floors, new Retirer(node, versioning, reads, writes));
-        Table heldTable = storage.openTable(new TableSpec(HeldHints.TABLE, versioning));
-        HintStore held = new HintStore(heldTable, config.maxHintBytes(), 0, runtime.time());
+        HintStore held = openHints(HeldHints.TABLE, 0);
         BooleanSupplier mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = new HintedHandoff(
@@ -150,13 +148,26 @@ final class RequestPath {
                 reads,
                 config.hintBytesPerSecond());
         annulus.connect(forgetter::status, handoff.held());
-        catchUp = new CatchUp(
+        catchUp = newCatchUp(journal);
+    }
+
+    private HintStore openHints(String name, long keepMillis) {
+        Table table = environment.storage().openTable(new TableSpec(name, environment.versioning()));
+        return new HintStore(
+                table,
+                environment.config().maxHintBytes(),
+                keepMillis,
+                environment.runtime().time());
+    }
+
+    private CatchUp newCatchUp(Journal journal) {
+        return new CatchUp(
                 node,
-                versioning,
+                environment.versioning(),
                 journal,
                 local,
                 handoff.intake(),
-                new MissedWrites(storage.system()),
+                new MissedWrites(environment.storage().system()),
                 this::announceCatchingUp);
     }
 

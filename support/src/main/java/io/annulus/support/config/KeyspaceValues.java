@@ -38,8 +38,8 @@ public final class KeyspaceValues {
                         values.get(KeyspaceKeys.DURABILITY),
                         values.get(KeyspaceKeys.COMPRESSION),
                         values.get(KeyspaceKeys.FILTER_BITS),
-                        values.get(KeyspaceKeys.TUNING)),
-                mode.equals(KeyspaceSettings.LINEARIZABLE));
+                        values.get(KeyspaceKeys.TUNING),
+                        mode.equals(KeyspaceSettings.LINEARIZABLE)));
     }
 
     /** The configured name, or else the one in the file's name. */

@@ -1,14 +1,17 @@
 package io.annulus.replication.lease;
 
+import io.annulus.api.Candidacy;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Lease;
 import io.annulus.api.Leases;
+import io.annulus.api.Singleton;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.health.Callbacks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -52,6 +55,18 @@ public final class KeyspaceLeases implements Leases {
             stage.completeExceptionally(Failures.notQueued(node.loop(), 0));
         }
         return stage;
+    }
+
+    @Override
+    public Candidacy run(String name, String holder, Duration duration, Singleton singleton) {
+        SingletonRunner runner = new SingletonRunner(
+                node,
+                callbacks,
+                name,
+                Objects.requireNonNull(singleton, "singleton"),
+                () -> acquire(name, holder, duration, MOST_DURATION));
+        runner.compete();
+        return runner;
     }
 
     private static void check(String what, Duration time, Duration least) {

@@ -57,6 +57,8 @@ final class OfferedKeyspace {
 
     private ServiceRegistration<Keyspace> registration;
 
+    private Optional<OfferedLeases> leases = Optional.empty();
+
     /** Set by close, read by the offering thread. */
     private volatile boolean closed;
 
@@ -176,7 +178,16 @@ final class OfferedKeyspace {
                     keyspace.settings().linearizable()
                             ? "LINEARIZABLE"
                             : keyspace.settings().mode().name());
-            registration = context.registerService(Keyspace.class, new Handles(), properties);
+            Handles handles = new Handles();
+            registration = context.registerService(Keyspace.class, handles, properties);
+            if (keyspace.settings().linearizable()) {
+                leases = Optional.of(new OfferedLeases(
+                        context,
+                        loop,
+                        handles,
+                        properties,
+                        replication.annulus().status().self().node().name()));
+            }
         }
     }
 
@@ -184,11 +195,16 @@ final class OfferedKeyspace {
      * Gives each bundle a handle of its own, so that a greedy one does not keep others from the store, and what a stopped one has under way
      * ends with it.
      */
-    private final class Handles implements ServiceFactory<Keyspace> {
+    private final class Handles implements ServiceFactory<Keyspace>, OfferedLeases.Handles {
+
+        @Override
+        public Keyspace getService(Bundle bundle, ServiceRegistration<Keyspace> service) {
+            return open(bundle).orElse(null);
+        }
 
         /** None for a bundle that was written for the other mode: it would misread what it finds. */
         @Override
-        public Keyspace getService(Bundle bundle, ServiceRegistration<Keyspace> service) {
+        public Optional<Keyspace> open(Bundle bundle) {
             String mode = keyspace.settings().modeText();
             Optional<BundledKeyspace> other = BundledKeyspace.of(bundle).stream()
                     .filter(brought -> brought.name().equals(keyspace.settings().name()))
@@ -204,21 +220,28 @@ final class OfferedKeyspace {
                         other.get().mode(),
                         definition.source(),
                         mode);
-                return null;
+                return Optional.empty();
             }
             Client client =
                     new Client(bundle.getSymbolicName(), bundle.getVersion().toString(), bundle.getBundleId());
-            return replication.newHandle(keyspace, client);
+            return Optional.of(replication.newHandle(keyspace, client));
         }
 
         @Override
         public void ungetService(Bundle bundle, ServiceRegistration<Keyspace> service, Keyspace handle) {
+            close(bundle, handle);
+        }
+
+        @Override
+        public void close(Bundle bundle, Keyspace handle) {
             LoopCalls.awaitBriefly(
                     loop, replication.closeHandle(handle), 2, "Finishing the operations of bundle " + bundle);
         }
     }
 
     private void withdraw() {
+        leases.ifPresent(OfferedLeases::close);
+        leases = Optional.empty();
         if (registration != null) {
             registration.unregister();
             registration = null;

@@ -14,6 +14,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Leases;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.TableFigures;
 import java.io.ByteArrayInputStream;
@@ -21,6 +22,8 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
@@ -76,7 +79,8 @@ public class ConsumerIT {
                                 .type("xml"),
                         "example-page-views",
                         "example-shopping-cart",
-                        "example-sessions"));
+                        "example-sessions",
+                        "example-single-job"));
     }
 
     @Test
@@ -90,6 +94,33 @@ public class ConsumerIT {
     public void cartIsFilled() throws Exception {
         assertEquals("2 milk\n", run("cart:set ada milk 2"));
         assertEquals("1 bread\n2 milk\n", run("cart:set ada bread 1"));
+    }
+
+    @Test
+    public void singleJobRunsAndGetsAGreaterTokenAfterARestartOfItsBundle() throws Exception {
+        Bundle job = Arrays.stream(bundles.getBundles())
+                .filter(bundle -> "org.example.job".equals(bundle.getSymbolicName()))
+                .findAny()
+                .orElseThrow();
+        long first = awaitJobToken();
+        job.stop();
+        job.start();
+
+        assertTrue(awaitJobToken() > first);
+        ServiceReference<Leases> service = bundles.getServiceReferences(Leases.class, "(kv.keyspace=jobs)")
+                .iterator()
+                .next();
+        assertTrue(bundles.getService(service)
+                .acquire("report", "test", Duration.ofSeconds(1), Duration.ZERO)
+                .toCompletableFuture()
+                .get(30, TimeUnit.SECONDS)
+                .isEmpty());
+        bundles.ungetService(service);
+    }
+
+    private long awaitJobToken() throws Exception {
+        await(() -> run("job:where ").startsWith("runs here"));
+        return Long.parseLong(run("job:where ").replaceAll("\\D", ""));
     }
 
     @Test
