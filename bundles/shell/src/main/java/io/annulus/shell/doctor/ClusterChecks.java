@@ -84,7 +84,7 @@ final class ClusterChecks {
                 .flatMap(
                         view -> Fault.warning(
                                 view.member().node() + " has been silent for " + view.silentMillis() / 1_000 + " s",
-                                "Its replicas are unavailable, and tombstones cannot be purged until it returns.",
+                                "Its replicas are unavailable, and the tombstones of its arcs cannot be purged until it returns.",
                                 "Start the node or fix the network. If the node is lost for good, run kv:replace or kv:remove."));
     }
 
