@@ -145,7 +145,7 @@ class ValuesTest {
             annulus.transport  | peer.queue.bytes = 1MB | is below max.message.bytes
             annulus.transport  | total.bytes = 1MB      | Allowed: 20971520 or more.
             annulus.membership | down.millis = 1s       | Allowed with them: 1500 to 50000.
-            annulus.keyspace-a | mode = newest          | mode = 'newest' is invalid. Allowed: causal or last-write-wins.
+            annulus.keyspace-a | mode = newest          | mode = 'newest' is invalid. Allowed: causal, last-write-wins or linearizable.
             annulus.keyspace-a | copies = 1~reads = 2   | reads = '2' is more than copies
             annulus.keyspace-a | mode = last_write_wins~merge = f | merge = 'f' needs mode = causal
             """)
