@@ -112,9 +112,13 @@ final class Acceptor {
             }
         }
 
-        /** Also checked after the sync: a vote that is cast after this node has learnt of a movement may be missing from the new owners' copy. */
+        /**
+         * A proposer with an older ring may miss new owners, or may take a value from a former owner although its tombstone has been purged. Also
+         * checked after the sync: a vote that is cast after this node has learnt of a movement may be missing from the new owners' copy.
+         */
         private boolean isOfACurrentRing() {
-            return node.ring().takes(keyspace, token, request.ringEpoch(), node.self());
+            return request.ringEpoch() >= node.ring().epoch()
+                    && node.ring().takes(keyspace, token, request.ringEpoch(), node.self());
         }
 
         private void onState(Answer answer) {
