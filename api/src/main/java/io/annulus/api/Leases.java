@@ -19,8 +19,9 @@ public interface Leases {
      *
      * @param name 1 to 200 characters
      * @param holder names the caller for operators; up to 200 characters
-     * @param duration 100 ms to 1 day
-     * @param wait for how long to keep trying, up to 1 day; zero tries once, which takes over only a free lease
+     * @param duration 100 ms to 12 hours
+     * @param wait for how long to keep trying, up to 1 day; to take over from a dead holder, one call must wait for more than 9/8 of that
+     *     holder's duration
      * @return empty if another holder still had it at the end of the wait; fails if the last try failed
      * @throws IllegalArgumentException if an argument is out of range
      */

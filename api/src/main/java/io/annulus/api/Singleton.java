@@ -6,7 +6,7 @@ import org.osgi.annotation.versioning.ConsumerType;
  * Work that runs on one node of the cluster at a time. In OSGi, register it on each node as a service with the properties {@code kv.keyspace}
  * and {@value #NAME}; in plain Java, pass it to {@link Leases#run}.
  *
- * <p>The two methods are called in turns, never at the same time, and must return promptly.
+ * <p>The two methods are called in turns, never at the same time, and must return promptly: a withdrawal waits for them.
  */
 @ConsumerType
 public interface Singleton {

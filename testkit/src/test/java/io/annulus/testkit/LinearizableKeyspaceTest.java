@@ -200,13 +200,35 @@ class LinearizableKeyspaceTest {
         assertEquals(List.of("start broken", "start 2"), calls);
     }
 
+    @Test
+    void aSingletonThatWithdrawsWhileItStartsIsStoppedAndReleasesItsLease() {
+        List<String> calls = new ArrayList<>();
+        List<Candidacy> own = new ArrayList<>();
+        own.add(first.leases().run("job", "test", LEASE, new Singleton() {
+            @Override
+            public void start(long token) {
+                own.get(0).withdraw();
+            }
+
+            @Override
+            public void stop() {
+                calls.add("stop");
+            }
+        }));
+
+        cluster.advance(LEASE.dividedBy(2));
+
+        assertEquals(List.of("stop"), calls);
+        assertTrue(acquire(second, Duration.ZERO).isPresent());
+    }
+
     private static Singleton recording(String name, List<String> calls) {
         return new Singleton() {
             @Override
             public void start(long token) {
                 calls.add("start " + name);
                 if (name.equals("broken")) {
-                    throw new IllegalStateException("This singleton fails on purpose.");
+                    throw new NoClassDefFoundError("This singleton fails on purpose.");
                 }
             }
 

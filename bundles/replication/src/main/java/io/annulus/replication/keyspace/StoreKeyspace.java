@@ -142,7 +142,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     @Override
     public Leases leases() {
         requireLinearizable("leases");
-        return new KeyspaceLeases(node, this, callbacks);
+        return new KeyspaceLeases(node, this, callbacks, access::isClosed);
     }
 
     private void requireLinearizable(String what) {

@@ -10,11 +10,15 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
+import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** One call of {@link Leases#acquire}. Owned by the event loop. */
 final class Acquisition extends Underway {
+    private static final Logger LOG = LoggerFactory.getLogger(Acquisition.class);
     private static final int LOOKS = 8;
     private static final long MOST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
@@ -28,7 +32,9 @@ final class Acquisition extends Underway {
     private long watched;
 
     private long watchedNanos;
+    private boolean isFailing;
     private Cancellable timer = () -> {};
+    private Cancellable faults = () -> {};
 
     Acquisition(LeaseKey key, Claim claim, long deadlineNanos, StoreStage<Optional<Lease>> stage) {
         this.key = key;
@@ -40,6 +46,9 @@ final class Acquisition extends Underway {
 
     void start() {
         node.begin(this);
+        faults = node.loop()
+                .onFault(fault -> stage.deliverFailure(new StoreClosedException(
+                        "The node's event loop has stopped or is stuck. Use another node.", Receipt.none(0))));
         look();
     }
 
@@ -51,7 +60,7 @@ final class Acquisition extends Underway {
 
     private void look() {
         if (stage.isDone()) {
-            node.ended(this);
+            end();
         } else {
             key.read(Completion.of(this::saw, this::failed));
         }
@@ -59,6 +68,11 @@ final class Acquisition extends Underway {
 
     /** An own claim comes from a try with an unknown outcome. It is written again, because it is not known how old it is. */
     private void saw(LeaseKey.Stored stored) {
+        isFailing = false;
+        if (stage.isDone()) {
+            end();
+            return;
+        }
         if (stored.claim().isEmpty() || stored.isOf(claim)) {
             take(stored.version());
             return;
@@ -72,7 +86,7 @@ final class Acquisition extends Underway {
         if (leftNanos <= 0) {
             take(stored.version());
         } else if (!lookAgain(Math.min(eighth, leftNanos))) {
-            node.ended(this);
+            end();
             stage.deliver(Optional.empty());
         }
     }
@@ -88,9 +102,14 @@ final class Acquisition extends Underway {
                                 saw(stored);
                                 return;
                             }
-                            node.ended(this);
+                            end();
                             HeldLease lease = new HeldLease(key, claim.storedAs(stored.version()), stored.version());
                             lease.start(askedNanos);
+                            stage.whenComplete((delivered, cancelled) -> {
+                                if (cancelled != null) {
+                                    lease.release();
+                                }
+                            });
                             stage.deliver(Optional.of(lease));
                         },
                         this::failed));
@@ -101,6 +120,12 @@ final class Acquisition extends Underway {
                 || cause instanceof StoreClosedException
                 || !lookAgain(claim.durationNanos() / LOOKS)) {
             fail(cause);
+        } else if (!isFailing) {
+            isFailing = true;
+            LOG.warn(
+                    "Acquiring '{}' failed, and is tried again: {}",
+                    new String(key.key(), StandardCharsets.UTF_8),
+                    cause.getMessage());
         }
     }
 
@@ -113,7 +138,12 @@ final class Acquisition extends Underway {
     }
 
     private void fail(Throwable cause) {
-        node.ended(this);
+        end();
         stage.deliverFailure(cause);
+    }
+
+    private void end() {
+        faults.cancel();
+        node.ended(this);
     }
 }

@@ -29,6 +29,8 @@ final class HeldLease extends Underway implements Lease {
     private long version;
     private boolean isKeptAlive;
     private Cancellable expiry = () -> {};
+    private Cancellable renewal = () -> {};
+    private Cancellable faults = () -> {};
 
     HeldLease(LeaseKey key, Claim claim, long version) {
         this.key = key;
@@ -42,6 +44,8 @@ final class HeldLease extends Underway implements Lease {
     void start(long askedNanos) {
         validUntilNanos = askedNanos + claim.durationNanos();
         node.begin(this);
+        // A dead or stuck loop neither renews the lease nor notices its expiry.
+        faults = node.loop().onFault(fault -> reportLoss());
         watchExpiry();
     }
 
@@ -91,7 +95,7 @@ final class HeldLease extends Underway implements Lease {
 
     private void renewInTime() {
         long dueNanos = validUntilNanos - claim.durationNanos() + claim.durationNanos() / RENEWALS;
-        node.at(
+        renewal = node.at(
                 dueNanos,
                 () -> extend(Completion.of(
                         isHeld -> {
@@ -157,6 +161,11 @@ final class HeldLease extends Underway implements Lease {
 
     private void lose() {
         end();
+        reportLoss();
+    }
+
+    /** Any thread. */
+    private void reportLoss() {
         if (!isOver.getAndSet(true)) {
             lost.deliver(this);
         }
@@ -164,6 +173,8 @@ final class HeldLease extends Underway implements Lease {
 
     private void end() {
         expiry.cancel();
+        renewal.cancel();
+        faults.cancel();
         node.ended(this);
     }
 

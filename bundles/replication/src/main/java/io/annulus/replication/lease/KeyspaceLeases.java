@@ -14,19 +14,24 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 
 /** The leases of one consumer's handle of a linearizable keyspace. Any thread. */
 public final class KeyspaceLeases implements Leases {
     private static final String PREFIX = "lease/";
     private static final int MOST_CHARACTERS = 200;
     private static final Duration LEAST_DURATION = Duration.ofMillis(100);
-    private static final Duration MOST_DURATION = Duration.ofDays(1);
+    private static final Duration MOST_DURATION = Duration.ofHours(12);
+    private static final Duration MOST_WAIT = Duration.ofDays(1);
 
     private final NodeContext node;
     private final Keyspace keyspace;
     private final Callbacks callbacks;
+    private final BooleanSupplier isClosed;
 
-    public KeyspaceLeases(NodeContext node, Keyspace keyspace, Callbacks callbacks) {
+    /** @param isClosed whether the handle is closed for good */
+    public KeyspaceLeases(NodeContext node, Keyspace keyspace, Callbacks callbacks, BooleanSupplier isClosed) {
+        this.isClosed = isClosed;
         this.node = node;
         this.keyspace = keyspace;
         this.callbacks = callbacks;
@@ -39,8 +44,8 @@ public final class KeyspaceLeases implements Leases {
                     "The lease's name has " + name.length() + " characters and its holder " + holder.length()
                             + ". Use 1 to " + MOST_CHARACTERS + " for the name, and at most as many for the holder.");
         }
-        check("duration", duration, LEAST_DURATION);
-        check("wait", wait, Duration.ZERO);
+        check("duration", duration, LEAST_DURATION, MOST_DURATION);
+        check("wait", wait, Duration.ZERO, MOST_WAIT);
         LeaseKey key = new LeaseKey(node, keyspace, callbacks, (PREFIX + name).getBytes(StandardCharsets.UTF_8));
         long deadlineNanos = node.now() + wait.toNanos();
         StoreStage<Optional<Lease>> stage = key.newStage();
@@ -64,15 +69,16 @@ public final class KeyspaceLeases implements Leases {
                 callbacks,
                 name,
                 Objects.requireNonNull(singleton, "singleton"),
-                () -> acquire(name, holder, duration, MOST_DURATION));
+                () -> acquire(name, holder, duration, MOST_WAIT),
+                isClosed);
         runner.compete();
         return runner;
     }
 
-    private static void check(String what, Duration time, Duration least) {
-        if (time.compareTo(least) < 0 || time.compareTo(MOST_DURATION) > 0) {
+    private static void check(String what, Duration time, Duration least, Duration most) {
+        if (time.compareTo(least) < 0 || time.compareTo(most) > 0) {
             throw new IllegalArgumentException("The lease's " + what + " of " + time + " is out of range. Use "
-                    + least.toMillis() + " ms to 1 day.");
+                    + least.toMillis() + " ms to " + most.toHours() + " hours.");
         }
     }
 }

@@ -3,13 +3,13 @@ package io.annulus.replication.lease;
 import io.annulus.api.Candidacy;
 import io.annulus.api.Lease;
 import io.annulus.api.Singleton;
-import io.annulus.api.StoreClosedException;
 import io.annulus.api.WrongTypeException;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.health.Callbacks;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -24,6 +24,7 @@ final class SingletonRunner implements Candidacy {
     private final String name;
     private final Singleton singleton;
     private final Supplier<CompletionStage<Optional<Lease>>> acquire;
+    private final BooleanSupplier isClosed;
 
     private CompletableFuture<Optional<Lease>> waiting = CompletableFuture.completedFuture(Optional.empty());
 
@@ -32,12 +33,17 @@ final class SingletonRunner implements Candidacy {
 
     private boolean isWithdrawn;
 
+    /** Owned by the event loop. */
+    private String lastFailure = "";
+
     SingletonRunner(
             NodeContext node,
             Callbacks callbacks,
             String name,
             Singleton singleton,
-            Supplier<CompletionStage<Optional<Lease>>> acquire) {
+            Supplier<CompletionStage<Optional<Lease>>> acquire,
+            BooleanSupplier isClosed) {
+        this.isClosed = isClosed;
         this.node = node;
         this.callbacks = callbacks;
         this.name = name;
@@ -78,8 +84,12 @@ final class SingletonRunner implements Candidacy {
                 held = Optional.of(lease);
                 lease.keepAlive();
             }
-        } catch (RuntimeException e) {
+        } catch (RuntimeException | Error e) {
             LOG.error("Singleton '{}' failed to start. Its lease expires, and then any node may try again.", name, e);
+        }
+        if (isWithdrawn) {
+            // By the singleton itself, while it started.
+            withdraw();
         }
         lease.lost().thenRun(() -> {
             stop();
@@ -92,21 +102,32 @@ final class SingletonRunner implements Candidacy {
             held = Optional.empty();
             try {
                 singleton.stop();
-            } catch (RuntimeException e) {
+            } catch (RuntimeException | Error e) {
                 LOG.error("Singleton '{}' failed to stop. Another node may start it all the same.", name, e);
             }
         }
     }
 
     private synchronized void failed(Throwable cause) {
-        if (isWithdrawn || cause instanceof StoreClosedException) {
+        if (isWithdrawn || isClosed.getAsBoolean()) {
             return;
         }
         if (cause instanceof WrongTypeException) {
             LOG.error("Singleton '{}' will not run on this node: {}", name, cause.getMessage());
             return;
         }
-        LOG.warn("Singleton '{}' could not get its lease, and tries again: {}", name, cause.getMessage());
-        node.loop().execute(() -> node.after(RETRY_MILLIS, () -> callbacks.execute(this::compete)));
+        node.loop().execute(() -> retry(cause));
+    }
+
+    /** On the event loop. A drain or a missing ring may pass, so only a stopped node gives up. */
+    private void retry(Throwable cause) {
+        if (node.isClosed()) {
+            return;
+        }
+        if (!lastFailure.equals(cause.toString())) {
+            lastFailure = cause.toString();
+            LOG.warn("Singleton '{}' could not get its lease, and tries again: {}", name, cause.getMessage());
+        }
+        node.after(RETRY_MILLIS, () -> callbacks.execute(this::compete));
     }
 }

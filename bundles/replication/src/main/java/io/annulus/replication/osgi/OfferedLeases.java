@@ -7,6 +7,7 @@ import io.annulus.api.Singleton;
 import io.annulus.api.runtime.EventLoop;
 import java.time.Duration;
 import java.util.Dictionary;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,9 +24,9 @@ import org.slf4j.LoggerFactory;
 
 /** Offers the {@link Leases} of a linearizable keyspace as a service, and runs the {@link Singleton} services that name it. Framework threads. */
 final class OfferedLeases
-        implements ServiceFactory<Leases>, ServiceTrackerCustomizer<Singleton, OfferedLeases.Candidate> {
+        implements ServiceFactory<Leases>, ServiceTrackerCustomizer<Singleton, OfferedLeases.Tracked> {
     private static final Logger LOG = LoggerFactory.getLogger(OfferedLeases.class);
-    private static final long DEFAULT_LEASE_MILLIS = 10_000;
+    private static final String DEFAULT_LEASE_MILLIS = "10000";
     private static final long RELEASE_SECONDS = 2;
 
     /** Opens and closes a bundle's handle of the keyspace. */
@@ -36,7 +37,24 @@ final class OfferedLeases
         void close(Bundle bundle, Keyspace handle);
     }
 
-    record Candidate(Bundle bundle, Keyspace handle, Candidacy candidacy) {}
+    private record Candidate(Bundle bundle, Keyspace handle, Candidacy candidacy) {}
+
+    /** A service of any keyspace, because its properties may change. */
+    final class Tracked {
+        private List<String> declared = List.of();
+        private Optional<Candidate> candidate = Optional.empty();
+
+        /** Competes as the properties say; an empty list ends that. */
+        private synchronized void follow(ServiceReference<Singleton> reference, List<String> properties) {
+            if (!declared.equals(properties)) {
+                declared = properties;
+                candidate.ifPresent(last -> withdraw(reference, last));
+                candidate = properties.isEmpty()
+                        ? Optional.empty()
+                        : compete(reference, properties.get(0), properties.get(1));
+            }
+        }
+    }
 
     private final BundleContext context;
     private final EventLoop loop;
@@ -44,7 +62,7 @@ final class OfferedLeases
     private final String keyspace;
     private final String holder;
     private final Map<Leases, Keyspace> lent = new ConcurrentHashMap<>();
-    private final ServiceTracker<Singleton, Candidate> singletons;
+    private final ServiceTracker<Singleton, Tracked> singletons;
     private final ServiceRegistration<Leases> registration;
 
     /** @param properties those of the keyspace's service */
@@ -86,23 +104,40 @@ final class OfferedLeases
     }
 
     @Override
-    public Candidate addingService(ServiceReference<Singleton> reference) {
+    public Tracked addingService(ServiceReference<Singleton> reference) {
+        Tracked tracked = new Tracked();
+        modifiedService(reference, tracked);
+        return tracked;
+    }
+
+    @Override
+    public void modifiedService(ServiceReference<Singleton> reference, Tracked tracked) {
+        tracked.follow(
+                reference,
+                keyspace.equals(reference.getProperty("kv.keyspace"))
+                        ? List.of(
+                                Objects.toString(reference.getProperty(Singleton.NAME), ""),
+                                Objects.toString(reference.getProperty(Singleton.LEASE_MILLIS), DEFAULT_LEASE_MILLIS))
+                        : List.of());
+    }
+
+    @Override
+    public void removedService(ServiceReference<Singleton> reference, Tracked tracked) {
+        tracked.follow(reference, List.of());
+    }
+
+    private Optional<Candidate> compete(ServiceReference<Singleton> reference, String name, String millis) {
         Bundle bundle = reference.getBundle();
-        Singleton singleton =
-                keyspace.equals(reference.getProperty("kv.keyspace")) ? context.getService(reference) : null;
+        Singleton singleton = context.getService(reference);
         if (singleton == null) {
-            return null;
+            return Optional.empty();
         }
         Optional<Keyspace> handle = handles.open(bundle);
         try {
             if (handle.isPresent()) {
-                String name = Objects.toString(reference.getProperty(Singleton.NAME), "");
-                long millis = Long.parseLong(
-                        Objects.toString(reference.getProperty(Singleton.LEASE_MILLIS), "" + DEFAULT_LEASE_MILLIS));
-                return new Candidate(
-                        bundle,
-                        handle.get(),
-                        handle.get().leases().run(name, holder, Duration.ofMillis(millis), singleton));
+                Duration duration = Duration.ofMillis(Long.parseLong(millis));
+                return Optional.of(new Candidate(
+                        bundle, handle.get(), handle.get().leases().run(name, holder, duration, singleton)));
             }
         } catch (IllegalArgumentException e) {
             LOG.error(
@@ -114,16 +149,10 @@ final class OfferedLeases
             handles.close(bundle, handle.get());
         }
         context.ungetService(reference);
-        return null;
+        return Optional.empty();
     }
 
-    @Override
-    public void modifiedService(ServiceReference<Singleton> reference, Candidate candidate) {
-        // The lease keeps its name and duration until the service is registered again.
-    }
-
-    @Override
-    public void removedService(ServiceReference<Singleton> reference, Candidate candidate) {
+    private void withdraw(ServiceReference<Singleton> reference, Candidate candidate) {
         LoopCalls.awaitBriefly(
                 loop,
                 candidate.candidacy().withdraw().toCompletableFuture(),

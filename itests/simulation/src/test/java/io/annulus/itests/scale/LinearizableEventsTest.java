@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Expected;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Singleton;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
@@ -17,6 +18,7 @@ import io.annulus.itests.simulation.StoreKind;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.Test;
@@ -73,6 +75,31 @@ class LinearizableEventsTest {
                                 failure instanceof CompletionException ? failure.getCause() : failure)
                         .effect());
         assertFalse(store.await(store.keyspace(0).putIfAbsent(key, VALUE)).applied());
+    }
+
+    @Test
+    void aSingletonStartsAfterADrainIsUndone() {
+        ScaleWorld store = start(3);
+        List<Long> tokens = new ArrayList<>();
+        store.await(store.annulus(0).drain(5_000));
+        store.keyspace(0).leases().run("job", "test", Duration.ofSeconds(10), new Singleton() {
+            @Override
+            public void start(long token) {
+                tokens.add(token);
+            }
+
+            @Override
+            public void stop() {
+                tokens.clear();
+            }
+        });
+        store.world.runFor(Duration.ofSeconds(3));
+        assertEquals(List.of(), tokens);
+
+        store.annulus(0).undoDrain();
+        store.world.runFor(Duration.ofSeconds(3));
+
+        assertEquals(1, tokens.size());
     }
 
     private static ScaleWorld start(int copies) {
