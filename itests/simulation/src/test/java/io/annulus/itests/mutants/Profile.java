@@ -38,7 +38,7 @@ enum Profile {
     /** Three nodes with disks that are full or fail to sync. */
     BAD_DISK(3, SIBLINGS, Load.HOT, brief(1, 0, FULL_DISK, FAILED_SYNC, CUT)),
     /** Three nodes of which one has damaged bytes. */
-    ROTTEN_DISK(3, SIBLINGS, Load.HOT, brief(1, 1, FLIPPED_BIT, ISOLATE)),
+    ROTTEN_DISK(3, SIBLINGS, Load.WIDE, brief(1, 1, FLIPPED_BIT, ISOLATE)),
     /** Three nodes with disks and links that are slow. */
     SLOW(3, SIBLINGS, Load.HOT, brief(0, 0, SLOW_DISK, SLOW_LINK)),
     /** Three nodes on a bad network. */
