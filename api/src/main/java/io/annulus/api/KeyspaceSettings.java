@@ -17,7 +17,7 @@ import java.util.Objects;
  * @param sloppy whether stand-ins may acknowledge a write that does not say
  * @param timeoutMillis deadline of an operation that names none, 1 to 600000
  * @param maxValueBytes largest value, 0 to 4 MiB
- * @param maxSiblings most live values of one key; a put beyond it is refused
+ * @param maxSiblings most live values of one key; a put beyond it is refused. {@link #BY_CONSENSUS} in a linearizable keyspace
  * @param storage how replicas keep the records
  */
 public record KeyspaceSettings(
@@ -31,8 +31,12 @@ public record KeyspaceSettings(
         int maxValueBytes,
         int maxSiblings,
         KeyspaceStorage storage) {
+
     /** The {@code mode} of a linearizable keyspace, as configurations write it. */
     public static final String LINEARIZABLE = "linearizable";
+
+    /** As {@code maxSiblings}, makes a keyspace {@linkplain #linearizable linearizable}: consensus leaves no siblings. */
+    public static final int BY_CONSENSUS = -1;
 
     /** Largest key in bytes; the smallest is 1. */
     public static final int MAX_KEY_BYTES = 1024;
@@ -62,20 +66,30 @@ public record KeyspaceSettings(
         check(name, "writes", writes, 1, copies);
         check(name, "timeoutMillis", timeoutMillis, 1, 600_000);
         check(name, "maxValueBytes", maxValueBytes, 0, MAX_VALUE_BYTES);
-        check(name, "maxSiblings", maxSiblings, 1, 10_000);
+        if (maxSiblings != BY_CONSENSUS || mode != KeyspaceMode.LAST_WRITE_WINS) {
+            check(name, "maxSiblings", maxSiblings, 1, 10_000);
+        } else if (storage.durability() != Durability.SYNCED) {
+            throw new IllegalArgumentException("Keyspace '" + name + "' is linearizable, so it cannot have durability "
+                    + storage.durability() + ". Use durability synced.");
+        }
         check(name, "filterBits", storage.filterBits(), 1, TableOptions.MOST_FILTER_BITS);
         check(name, "tuning", storage.tuning(), TableOptions.LEAST_TUNING, TableOptions.GREATEST_TUNING);
-        if (storage.linearizable()
-                && (mode != KeyspaceMode.LAST_WRITE_WINS || storage.durability() != Durability.SYNCED)) {
-            throw new IllegalArgumentException("Keyspace '" + name + "' is linearizable, so it cannot have mode "
-                    + mode.text() + " with durability " + storage.durability()
-                    + ". Use KeyspaceSettings.ofLinearizable, and durability synced.");
-        }
     }
 
     /** A linearizable keyspace of the given N, with the default limits. */
     public static KeyspaceSettings ofLinearizable(String name, int copies) {
-        return of(name, KeyspaceMode.LAST_WRITE_WINS, copies).with(KeyspaceStorage.DEFAULT.asLinearizable());
+        KeyspaceSettings usual = of(name, KeyspaceMode.LAST_WRITE_WINS, copies);
+        return new KeyspaceSettings(
+                name,
+                usual.mode,
+                copies,
+                usual.reads,
+                usual.writes,
+                usual.sloppy,
+                usual.timeoutMillis,
+                usual.maxValueBytes,
+                BY_CONSENSUS,
+                usual.storage);
     }
 
     /**
@@ -83,7 +97,7 @@ public record KeyspaceSettings(
      * {@link KeyspaceMode#LAST_WRITE_WINS}, although no clock orders its writes.
      */
     public boolean linearizable() {
-        return storage.linearizable();
+        return maxSiblings == BY_CONSENSUS;
     }
 
     /** The {@code mode} as configurations write it. */
@@ -112,26 +126,15 @@ public record KeyspaceSettings(
         return with(storage.with(other));
     }
 
-    /** These, kept otherwise. A linearizable keyspace stays so. */
+    /** These, kept otherwise. */
     public KeyspaceSettings with(KeyspaceStorage other) {
         return new KeyspaceSettings(
-                name,
-                mode,
-                copies,
-                reads,
-                writes,
-                sloppy,
-                timeoutMillis,
-                maxValueBytes,
-                maxSiblings,
-                linearizable() ? other.asLinearizable() : other);
+                name, mode, copies, reads, writes, sloppy, timeoutMillis, maxValueBytes, maxSiblings, other);
     }
 
     /** Whether others differ in nothing but compression, filters and tuning, which concern the storage engine alone. */
     public boolean servesAs(KeyspaceSettings other) {
-        return durability() == other.durability()
-                && linearizable() == other.linearizable()
-                && with(other.storage).equals(other);
+        return durability() == other.durability() && with(other.storage).equals(other);
     }
 
     /** What must have become of a write on a replica before that acknowledges it; receipts name it. */

@@ -33,13 +33,14 @@ public final class KeyspaceValues {
                 values.get(KeyspaceKeys.SLOPPY),
                 values.get(KeyspaceKeys.TIMEOUT_MILLIS),
                 values.get(KeyspaceKeys.MAX_VALUE_BYTES),
-                values.get(KeyspaceKeys.MAX_SIBLINGS),
+                mode.equals(KeyspaceSettings.LINEARIZABLE)
+                        ? KeyspaceSettings.BY_CONSENSUS
+                        : values.get(KeyspaceKeys.MAX_SIBLINGS),
                 new KeyspaceStorage(
                         values.get(KeyspaceKeys.DURABILITY),
                         values.get(KeyspaceKeys.COMPRESSION),
                         values.get(KeyspaceKeys.FILTER_BITS),
-                        values.get(KeyspaceKeys.TUNING),
-                        mode.equals(KeyspaceSettings.LINEARIZABLE)));
+                        values.get(KeyspaceKeys.TUNING)));
     }
 
     /** The configured name, or else the one in the file's name. */
@@ -60,7 +61,9 @@ public final class KeyspaceValues {
         all.put(KeyspaceKeys.SLOPPY, settings.sloppy());
         all.put(KeyspaceKeys.TIMEOUT_MILLIS, settings.timeoutMillis());
         all.put(KeyspaceKeys.MAX_VALUE_BYTES, settings.maxValueBytes());
-        all.put(KeyspaceKeys.MAX_SIBLINGS, settings.maxSiblings());
+        if (!settings.linearizable()) {
+            all.put(KeyspaceKeys.MAX_SIBLINGS, settings.maxSiblings());
+        }
         all.put(KeyspaceKeys.DURABILITY, settings.durability());
         all.put(KeyspaceKeys.COMPRESSION, settings.storage().compression());
         all.put(KeyspaceKeys.FILTER_BITS, settings.storage().filterBits());

@@ -68,7 +68,7 @@ public final class KeyspacesCommand extends ListAction {
                 settings.sloppy(),
                 settings.timeoutMillis() + " ms",
                 settings.maxValueBytes() + " bytes",
-                settings.maxSiblings(),
+                mostValues(settings),
                 lowerCase(settings.durability()),
                 lowerCase(settings.storage().compression()),
                 source);
@@ -85,7 +85,7 @@ public final class KeyspacesCommand extends ListAction {
         fields.put("sloppy", settings.sloppy());
         fields.put("timeoutMillis", settings.timeoutMillis());
         fields.put("maxValueBytes", settings.maxValueBytes());
-        fields.put("maxSiblings", settings.maxSiblings());
+        fields.put("maxSiblings", mostValues(settings));
         fields.put("durability", lowerCase(settings.durability()));
         fields.put("compression", lowerCase(settings.storage().compression()));
         fields.put("filterBits", settings.storage().filterBits());
@@ -95,5 +95,9 @@ public final class KeyspacesCommand extends ListAction {
 
     private static String lowerCase(Enum<?> value) {
         return value.name().toLowerCase(Locale.ROOT);
+    }
+
+    private static int mostValues(KeyspaceSettings settings) {
+        return settings.linearizable() ? 1 : settings.maxSiblings();
     }
 }
