@@ -154,11 +154,7 @@ final class TableLeaves implements MerkleLeaves {
             return new PartSums(List.of(), hashing.bytesRead());
         }
         long[] sums = new long[1 << PART_BITS];
-        long first = kept.leafOf(prefix.first());
-        int finerBits = kept.bits() - prefix.bits() - PART_BITS;
-        for (long i = 0; i < (long) sums.length << finerBits; i++) {
-            sums[(int) (i >>> finerBits)] += kept.sum(first + i);
-        }
+        kept.addTo(sums, kept.leafOf(prefix.first()), kept.bits() - prefix.bits() - PART_BITS);
         MergeCursor unflushed = new MergeCursor(
                 LsmTable.runs(view, List.of(), EntryKey.first(prefix.first()), prefix.last()), versioning);
         while (unflushed.next() && unflushed.place().token().compareTo(prefix.last()) <= 0) {
@@ -172,16 +168,14 @@ final class TableLeaves implements MerkleLeaves {
     /** Returns whether all leaves of the prefix are current. */
     private boolean rebuild(Leaves kept, TokenPrefix prefix, RecordHashing hashing, int maxBytes) throws IOException {
         long last = kept.leafOf(prefix.last());
-        long leaf = kept.leafOf(prefix.first());
-        while (leaf <= last && (!kept.isStale(leaf) || hashing.bytesRead() < maxBytes)) {
-            if (kept.isStale(leaf)) {
-                long end = leaf;
-                while (end < last && kept.isStale(end + 1)) {
-                    end++;
-                }
-                hashing.rebuild(kept, leaf, end, maxBytes);
+        long leaf = kept.firstStale(kept.leafOf(prefix.first()), last);
+        while (leaf <= last && hashing.bytesRead() < maxBytes) {
+            long end = leaf;
+            while (end < last && kept.isStale(end + 1)) {
+                end++;
             }
-            leaf++;
+            hashing.rebuild(kept, leaf, end, maxBytes);
+            leaf = kept.firstStale(leaf, last);
         }
         unsavedBytes += hashing.bytesRead();
         if (unsavedBytes >= SAVE_AFTER_BYTES) {

@@ -1,5 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
+import io.annulus.api.Expected;
+import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.storage.Durability;
@@ -26,7 +28,13 @@ public final class AnnulusBackend implements Backend {
 
     @Override
     public Store connect(ClusterSpec cluster) {
-        return new AnnulusStore(joinAsFirstNode(cluster).keyspace(KEYSPACE), cluster.contender());
+        Keyspace keyspace = joinAsFirstNode(cluster).keyspace(KEYSPACE);
+        if (cluster.contender() != Contender.ANNULUS_CAS) {
+            return new AnnulusStore(keyspace, cluster.contender());
+        }
+        return new ConditionalStore(
+                (key, version, value) -> keyspace.compareAndSet(key, Expected.version(version), value)
+                        .thenApply(result -> new ConditionalStore.Outcome(result.applied(), result.version())));
     }
 
     /** Starts node 1 in this JVM, and waits until it serves and sees all nodes. */
@@ -47,14 +55,18 @@ public final class AnnulusBackend implements Backend {
     }
 
     private static AnnulusNode start(ClusterSpec cluster, int number) {
-        KeyspaceMode mode =
-                cluster.contender() == Contender.ANNULUS_CAUSAL ? KeyspaceMode.CAUSAL : KeyspaceMode.LAST_WRITE_WINS;
+        KeyspaceSettings keyspace =
+                switch (cluster.contender()) {
+                    case ANNULUS_CAUSAL -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, REPLICAS);
+                    case ANNULUS_CAS -> KeyspaceSettings.ofLinearizable(KEYSPACE, REPLICAS);
+                    default -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS);
+                };
         return AnnulusConfig.in(cluster.directory(number).resolve("data"))
                 .withAddress(cluster.host(number), PORT)
                 .withRack(cluster.rack(number))
                 .withSeeds(cluster.endpoints(PORT).toArray(String[]::new))
                 .withClusterKey(clusterKey(cluster))
-                .withKeyspaces(KeyspaceSettings.of(KEYSPACE, mode, REPLICAS).with(Durability.SYNCED))
+                .withKeyspaces(keyspace.with(Durability.SYNCED))
                 .start();
     }
 }

@@ -24,7 +24,7 @@ record ClusterOptions(
             usage: benchmarks/cluster [OPTION]...
 
             Measures three-node clusters of Annulus and other stores on this machine, one after another, and prints the results with
-            their ratios to Hazelcast. Takes about 40 minutes with the defaults. docs/performance.md describes the method.
+            their ratios to Hazelcast. Takes about 50 minutes with the defaults. docs/performance.md describes the method.
 
               --short            only Annulus and Hazelcast, only the part 'rates', no step 'mix-serial', and half
                                  the warm-up: about 8 minutes
@@ -38,8 +38,9 @@ record ClusterOptions(
                                  quorum   quorum reads and writes, last-write-wins; also for 'kill' and 'scaling'
                                  one      the step 'reads' at R = 1
                                  causal   the step 'writes' with update() on a causal keyspace
-              --steps A,B        mix, writes, reads, mix-serial, mix-1000; the part 'scaling' has only mix and
-                                 mix-1000 (default: all)
+                                 cas      the step 'uncontended' with compare-and-set on a linearizable keyspace
+              --steps A,B        mix, writes, reads, mix-serial, mix-1000, uncontended; Cassandra runs the last with
+                                 lightweight transactions, and the part 'scaling' has only mix and mix-1000 (default: all)
               --nodes A,B        cluster sizes of the part 'scaling', 3 to 9 (default: 3,5,7,9)
               --value BYTES      value size, for example 100 or 100000 (default: 1024)
               --keys N           number of keys (default: 100000, or fewer to stay within 100 MiB)
@@ -79,7 +80,9 @@ record ClusterOptions(
         /** Reads at R = 1. */
         ONE(Contender.ANNULUS_ONE),
         /** Updates in a causal keyspace. */
-        CAUSAL(Contender.ANNULUS_CAUSAL);
+        CAUSAL(Contender.ANNULUS_CAUSAL),
+        /** Compare-and-set in a linearizable keyspace. */
+        CAS(Contender.ANNULUS_CAS);
 
         private final Contender contender;
 

@@ -50,6 +50,13 @@ final class ClusterReport {
         double updates = median(Contender.ANNULUS_CAUSAL, Step.WRITES, RATE);
         addWithoutPeers(
                 table, "Causal update(), ops/s", updates, updates / median(Contender.ANNULUS, Step.WRITES, RATE));
+        double sets = median(Contender.ANNULUS_CAS, Step.UNCONTENDED, RATE);
+        addWithoutPeers(
+                table, "Compare-and-set, ops/s", sets, sets / median(Contender.ANNULUS, Step.UNCONTENDED, RATE));
+        double transactions = median(Contender.CASSANDRA_LWT, Step.UNCONTENDED, RATE);
+        if (Double.isFinite(transactions)) {
+            addWithoutPeers(table, "The same, to Cassandra's lightweight transactions", sets, sets / transactions);
+        }
         compare(table, "At 1,000 ops/s: CPU, us/op", Contender.ANNULUS, Step.MIX_1000, CPU);
         compare(table, "At 1,000 ops/s: read p99, us", Contender.ANNULUS, Step.MIX_1000, "read_p99_us");
         compare(table, "At 1,000 ops/s: write p99, us", Contender.ANNULUS, Step.MIX_1000, "write_p99_us");
@@ -64,7 +71,7 @@ final class ClusterReport {
                 part(ClusterOptions.Part.IDLE).median("jit_percent_of_core"),
                 Double.NaN);
         return table.render(
-                "Summary. The ratio is Annulus to Hazelcast, or for update(), to the synced writes of Annulus.");
+                "Summary. The ratio is Annulus to Hazelcast, or for its other kinds of writes, to the synced writes of Annulus.");
     }
 
     private void compare(TextTable table, String title, Contender annulus, Step step, String field) {

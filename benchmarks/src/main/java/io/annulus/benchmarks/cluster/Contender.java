@@ -8,10 +8,14 @@ public enum Contender {
     ANNULUS_ONE(Product.ANNULUS),
     /** Annulus with a causal keyspace, where every write is an {@code update()}. */
     ANNULUS_CAUSAL(Product.ANNULUS),
+    /** Annulus with a linearizable keyspace, where every write is a compare-and-set by version. */
+    ANNULUS_CAS(Product.ANNULUS),
     /** Hazelcast with one synchronous and one asynchronous backup. */
     HAZELCAST(Product.HAZELCAST),
     /** Cassandra at QUORUM with a commit log that syncs before each acknowledgment. */
     CASSANDRA(Product.CASSANDRA),
+    /** Cassandra, where every write is a lightweight transaction on a version column, with Paxos v2. */
+    CASSANDRA_LWT(Product.CASSANDRA),
     /** Ignite with two synchronous backups and a synced write-ahead log. */
     IGNITE(Product.IGNITE);
 

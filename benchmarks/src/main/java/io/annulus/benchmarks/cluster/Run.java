@@ -2,6 +2,7 @@ package io.annulus.benchmarks.cluster;
 
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -45,7 +46,10 @@ record Run(
                 switch (contender) {
                     case ANNULUS_ONE -> options.chosenOf(Step.READS);
                     case ANNULUS_CAUSAL -> options.chosenOf(Step.WRITES);
-                    case ANNULUS, HAZELCAST, CASSANDRA, IGNITE -> options.chosenOf(Step.values());
+                    case ANNULUS_CAS, CASSANDRA_LWT -> options.chosenOf(Step.UNCONTENDED);
+                    case ANNULUS -> options.chosenOf(Step.values());
+                    case HAZELCAST, CASSANDRA, IGNITE ->
+                        options.chosenOf(Step.MIX, Step.WRITES, Step.READS, Step.MIX_SERIAL, Step.MIX_1000);
                 };
         return new Run(
                 ClusterOptions.Part.RATES,
@@ -70,7 +74,9 @@ record Run(
     private static List<Step> warmUp(Contender contender) {
         return switch (contender) {
             case ANNULUS_ONE -> List.of(Step.READS, Step.READS);
+            case ANNULUS_CAS -> Collections.nCopies(WARM_UP.size(), Step.UNCONTENDED);
             // The JIT compiler needs twice as long for Cassandra.
+            case CASSANDRA_LWT -> Collections.nCopies(2 * WARM_UP.size(), Step.UNCONTENDED);
             case CASSANDRA -> Stream.concat(WARM_UP.stream(), WARM_UP.stream()).toList();
             case ANNULUS, ANNULUS_CAUSAL, HAZELCAST, IGNITE -> WARM_UP;
         };
@@ -82,6 +88,7 @@ record Run(
     }
 
     private static boolean isVariant(Contender contender) {
-        return contender == Contender.ANNULUS_ONE || contender == Contender.ANNULUS_CAUSAL;
+        return !EnumSet.of(Contender.ANNULUS, Contender.HAZELCAST, Contender.CASSANDRA, Contender.IGNITE)
+                .contains(contender);
     }
 }

@@ -8,8 +8,6 @@ import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.RecentWrites;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 
@@ -65,12 +63,12 @@ final class AcceptorCodec {
         KeyBallot accepted = new KeyBallot(in.getLong(), in.getLong());
         long forgotten = in.getLong();
         long forgottenNamed = in.getLong();
-        List<RecentWrites.Write> writes = new ArrayList<>();
-        while (in.hasRemaining()) {
+        RecentWrites.Write[] writes = new RecentWrites.Write[in.remaining() / WRITE_BYTES];
+        for (int i = 0; i < writes.length; i++) {
             long id = in.getLong();
             long timestamp = in.getLong();
             long version = in.getLong();
-            writes.add(new RecentWrites.Write(id, timestamp, in.get() != 0, version));
+            writes[i] = new RecentWrites.Write(id, timestamp, in.get() != 0, version);
         }
         Optional<byte[]> value = register.tombstone()
                 ? Optional.empty()
@@ -83,15 +81,17 @@ final class AcceptorCodec {
                         cell.dot().sequence(),
                         cell.timestamp(),
                         cell.expiryMillis(),
-                        new RecentWrites(writes, forgotten, forgottenNamed)));
+                        new RecentWrites(List.of(writes), forgotten, forgottenNamed)));
     }
 
     static byte[] join(byte[] left, byte[] right) {
-        byte[] joined = encode(decode(left).join(decode(right)));
-        if (Arrays.equals(joined, left)) {
+        AcceptorState one = decode(left);
+        AcceptorState other = decode(right);
+        AcceptorState joined = one.join(other);
+        if (joined.value() == one.value() && joined.promised().equals(one.promised())) {
             return left;
         }
-        return Arrays.equals(joined, right) ? right : joined;
+        return joined.value() == other.value() && joined.promised().equals(other.promised()) ? right : encode(joined);
     }
 
     static byte[] withoutExpired(byte[] record, long nowMillis) {

@@ -155,4 +155,33 @@ public final class Leaves {
     private static int offset(long leaf) {
         return (int) leaf & PAGE_LEAVES - 1;
     }
+
+    /** The first stale leaf from one to another, or {@code last + 1} if all of them are current. */
+    public long firstStale(long first, long last) {
+        for (long leaf = first; leaf <= last; leaf = endOfPage(leaf)) {
+            Page page = pages.get(leaf >>> PAGE_BITS);
+            int stale = page == null
+                    ? areMissingStale ? offset(leaf) : -1
+                    : page.stale().nextSetBit(offset(leaf));
+            if (stale >= 0) {
+                return Math.min(leaf - offset(leaf) + stale, last + 1);
+            }
+        }
+        return last + 1;
+    }
+
+    /** Adds the hashes of consecutive current leaves to sums, {@code 2^groupBits} leaves to each. */
+    public void addTo(long[] sums, long first, int groupBits) {
+        long last = first + ((long) sums.length << groupBits) - 1;
+        pages.subMap(first >>> PAGE_BITS, true, last >>> PAGE_BITS, true).forEach((number, page) -> {
+            long end = Math.min(last + 1, number + 1 << PAGE_BITS);
+            for (long leaf = Math.max(first, number << PAGE_BITS); leaf < end; leaf++) {
+                sums[(int) (leaf - first >>> groupBits)] += page.sums()[offset(leaf)];
+            }
+        });
+    }
+
+    private static long endOfPage(long leaf) {
+        return leaf - offset(leaf) + PAGE_LEAVES;
+    }
 }

@@ -21,6 +21,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -35,13 +36,22 @@ final class Acceptor {
     /** For one key; a proposer has one request in flight, so this is reached only behind a stalled disk. */
     private static final int MOST_WAITING = 256;
 
+    private static final int MOST_GRANTS = 4_096;
+
+    /** Far below {@link Votes#REPAIR_DELAY_MILLIS}, so a vote that relies on a grant is not cast long after its range was found corrupt. */
+    private static final long GRANT_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
+
     private record Key(String keyspace, ByteBuffer key) {}
+
+    /** A promise that was the last request of its key. The accept that follows needs no second read. */
+    private record Grant(KeyBallot ballot, long readNanos) {}
 
     private final NodeContext node;
     private final LocalReplica local;
     private final AcceptorRecords records;
     private final BallotFloors floors;
     private final Map<Key, Deque<Step>> queues = new HashMap<>();
+    private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
     Acceptor(NodeContext node, LocalReplica local, AcceptorRecords records, BallotFloors floors) {
         this.node = node;
@@ -66,7 +76,7 @@ final class Acceptor {
             return;
         }
         Key key = new Key(request.keyspace(), ByteBuffer.wrap(request.key()));
-        Deque<Step> queue = queues.computeIfAbsent(key, any -> new ArrayDeque<>());
+        Deque<Step> queue = queues.computeIfAbsent(key, any -> new ArrayDeque<>(2));
         if (queue.size() >= MOST_WAITING) {
             reply(from, request, ReplicaStatus.OVERLOADED, 0, NO_RECORD);
             return;
@@ -92,6 +102,8 @@ final class Acceptor {
         private final KeyspaceState keyspace;
         private final Token token;
         private final long deadlineNanos;
+        private AcceptorState asked;
+        private long startNanos;
 
         Step(Key key, Sender from, BallotRequest request, KeyspaceState keyspace, long deadlineNanos) {
             this.key = key;
@@ -103,12 +115,41 @@ final class Acceptor {
         }
 
         void start() {
-            if (node.now() - deadlineNanos >= 0) {
+            startNanos = node.now();
+            Grant grant = grants.remove(key);
+            if (startNanos - deadlineNanos >= 0) {
                 refuse(ReplicaStatus.OVERLOADED);
             } else if (!isOfACurrentRing()) {
                 refuse(ReplicaStatus.WRONG_EPOCH);
+            } else if (!decodeRequest()) {
+                refuse(ReplicaStatus.CORRUPT);
+            } else if (grant != null && isAcceptOf(grant)) {
+                local.append(keyspace, token, request.key(), request.record(), vote(true, NO_RECORD));
             } else {
                 local.read(keyspace, token, request.key(), false, false, request.ringEpoch(), this::onState);
+            }
+        }
+
+        private boolean decodeRequest() {
+            try {
+                asked = request.record().length == 0 ? AcceptorState.NONE : records.decode(request.record());
+                return true;
+            } catch (CorruptRecordException e) {
+                return false;
+            }
+        }
+
+        /** Repair may have brought a higher promise meanwhile. It is as if that had arrived just after this accept. */
+        private boolean isAcceptOf(Grant grant) {
+            return asked.accepted().equals(grant.ballot())
+                    && startNanos - grant.readNanos() < GRANT_NANOS
+                    && floors.of(keyspace.name()) < grant.ballot().number();
+        }
+
+        private void noteGrant() {
+            grants.put(key, new Grant(asked.promised(), startNanos));
+            if (grants.size() > MOST_GRANTS) {
+                grants.remove(grants.keySet().iterator().next());
             }
         }
 
@@ -138,10 +179,8 @@ final class Acceptor {
                 end(isOfACurrentRing() ? status : ReplicaStatus.WRONG_EPOCH, 0, stored);
                 return;
             }
-            AcceptorState asked;
             KeyBallot promised;
             try {
-                asked = records.decode(request.record());
                 promised = answer.record()
                         .map(records::decode)
                         .orElse(AcceptorState.NONE)
@@ -169,6 +208,9 @@ final class Acceptor {
                     synced -> local.beforeAcknowledging(() -> {
                         if (isOfACurrentRing()) {
                             boolean isAdmitted = local.admitsWrite(keyspace, token, request.ringEpoch()) && counts;
+                            if (isAdmitted && asked.accepted().equals(KeyBallot.NONE)) {
+                                noteGrant();
+                            }
                             end(isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED, 0, state);
                         } else {
                             refuse(ReplicaStatus.WRONG_EPOCH);

@@ -153,7 +153,15 @@ final class Phase {
     }
 
     private static boolean isMajority(Placement placement, Predicate<RingMember> counts) {
-        return placement.replicas().write().stream()
-                .allMatch(set -> set.list().owners().stream().filter(counts).count() >= set.majority());
+        for (ReplicaSet set : placement.replicas().write()) {
+            int votes = 0;
+            for (RingMember owner : set.list().owners()) {
+                votes += counts.test(owner) ? 1 : 0;
+            }
+            if (votes < set.majority()) {
+                return false;
+            }
+        }
+        return true;
     }
 }

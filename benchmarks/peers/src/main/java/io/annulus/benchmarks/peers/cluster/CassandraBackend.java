@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.peers.cluster;
 
+import io.annulus.benchmarks.cluster.Contender;
 import io.annulus.benchmarks.cluster.Backend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.Store;
@@ -110,7 +111,8 @@ public final class CassandraBackend implements Backend {
 
     @Override
     public Store connect(ClusterSpec cluster) {
-        return CassandraStore.connect(cluster);
+        CassandraStore store = CassandraStore.connect(cluster);
+return cluster.contender() == Contender.CASSANDRA_LWT ? store.conditional() : store;
     }
 
     /** Spaces the nodes evenly over the range of the Murmur3 partitioner. The arithmetic wraps around on purpose. */

@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.peers.cluster;
 
+import io.annulus.benchmarks.cluster.ConditionalStore;
 import com.datastax.dse.driver.api.core.config.DseDriverOption;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
@@ -47,7 +48,19 @@ record CassandraStore(CqlSession session, PreparedStatement insert, PreparedStat
                 .whenComplete((rows, failure) -> callback.onDone(failure == null ? value(rows) : null, failure));
     }
 
-    private static byte[] value(AsyncResultSet rows) {
+    /** Another table, with a version column on which every write has a condition. */
+Store conditional() {
+    session.execute(SimpleStatement.newInstance("CREATE TABLE bench.versioned (key blob PRIMARY KEY, version bigint, value blob)").setTimeout(SETUP_TIMEOUT));
+    PreparedStatement update = session.prepare("UPDATE bench.versioned SET version = ?, value = ? WHERE key = ? IF version = ?");
+    return new ConditionalStore((key, version, value) -> session.executeAsync(update.bind(version + 1, ByteBuffer.wrap(value), ByteBuffer.wrap(key), version == 0 ? null : version).setIdempotent(false))
+        .thenApply(rows -> rows.wasApplied() ? new ConditionalStore.Outcome(true, version + 1) : new ConditionalStore.Outcome(false, versionOf(rows.one()))));
+}
+
+private static long versionOf(Row refusal) {
+    return refusal.getColumnDefinitions().contains("version") ? refusal.getLong("version") : 0;
+}
+
+private static byte[] value(AsyncResultSet rows) {
         Row row = rows.one();
         return row == null ? null : ByteUtils.getArray(row.getByteBuffer(0));
     }

@@ -38,3 +38,4 @@ default_compaction:
     target_sstable_size: 1GiB
     sstable_growth: 0.3333333333333333
     min_sstable_size: 100MiB
+paxos_variant: v2
