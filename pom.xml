@@ -30,6 +30,8 @@
     <module>bundles/dump</module>
     <module>bundles/health</module>
     <module>bundles/demo</module>
+    <module>bundles/json</module>
+    <module>bundles/jcache</module>
     <module>isolation</module>
     <module>aeron-transport</module>
     <module>storage-engine</module>
@@ -45,6 +47,7 @@
     <module>itests/simulation</module>
     <module>itests/cluster</module>
     <module>itests/hosts</module>
+    <module>itests/jcache</module>
     <module>features</module>
     <module>kar</module>
     <module>pax-exam</module>
@@ -95,6 +98,9 @@
     <felix.healthcheck.core.version>2.0.14</felix.healthcheck.core.version>
     <!-- The last Pax Exam for Karaf; JUnit 4 only, so it runs beside Jupiter through the vintage engine. -->
     <pax.exam.version>4.14.0</pax.exam.version>
+    <jackson.version>2.22.3</jackson.version>
+    <jackson.annotations.version>2.22</jackson.annotations.version>
+    <jcache.version>1.1.1</jcache.version>
     <junit.version>6.1.3</junit.version>
     <!-- 7.4.0 is published only in part. -->
     <bnd.version>7.3.0</bnd.version>
@@ -169,6 +175,16 @@
         <version>${project.version}</version>
         <classifier>tests</classifier>
         <type>test-jar</type>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-json</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-jcache</artifactId>
+        <version>${project.version}</version>
       </dependency>
       <dependency>
         <groupId>io.annulus</groupId>
@@ -583,6 +599,10 @@
                 <exclude>io/annulus/launcher/**</exclude>
                 <exclude>io/annulus/embedded/**</exclude>
                 <exclude>io/annulus/itests/**</exclude>
+                <!-- Blocking calls on the threads of consumers. -->
+                <exclude>io/annulus/api/transfer/**</exclude>
+                <exclude>io/annulus/jcache/**</exclude>
+                <exclude>io/annulus/spi/health/Blocking.class</exclude>
                 <!-- Code of consumers. -->
                 <exclude>org/example/**</exclude>
                 <exclude>io/annulus/exam/**</exclude>

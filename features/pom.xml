@@ -81,6 +81,14 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-json</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-jcache</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-dump</artifactId>
     </dependency>
     <dependency>

@@ -29,7 +29,8 @@
     <module name="OuterTypeFilename" />
     <module name="RegexpSinglelineJava">
       <property name="id" value="noSuppressions" />
-      <property name="format" value="@(java\.lang\.)?SuppressWarnings\b" />
+      <!-- The one exception is Casts.JSR_107: CacheManager.getCache(String) cannot be implemented without an unchecked cast. -->
+      <property name="format" value="@(java\.lang\.)?SuppressWarnings\b(?!\(JSR_107\))" />
       <property name="ignoreComments" value="true" />
       <property name="message" value="Fix warnings instead of suppressing them." />
     </module>

@@ -508,4 +508,48 @@
     <field name="status" id="4" type="StatusCode"/>
     <data name="record" id="5" type="Blob"/>
   </sbe:message>
+
+  <sbe:message name="OutlineRequest" id="55" description="An owner is asked for a record without its values; from feature level 2 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="sentNanos" id="3" type="int64"/>
+    <field name="knownDigest" id="4" type="int64"/>
+    <field name="leftMillis" id="5" type="int32"/>
+    <field name="waitMillis" id="6" type="int32"/>
+    <data name="keyspace" id="7" type="Text"/>
+    <data name="key" id="8" type="Blob"/>
+  </sbe:message>
+
+  <sbe:message name="ScanRequest" id="56" description="An owner is asked for a page of an iteration; from feature level 2 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="firstHigh" id="3" type="int64"/>
+    <field name="firstLow" id="4" type="int64"/>
+    <field name="lastHigh" id="5" type="int64"/>
+    <field name="lastLow" id="6" type="int64"/>
+    <field name="outlines" id="7" type="Flag"/>
+    <data name="keyspace" id="8" type="Text"/>
+    <data name="afterKey" id="9" type="Blob"/>
+  </sbe:message>
+
+  <sbe:message name="FeedRequest" id="57" description="A node is asked for a page of its change log; from feature level 2 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="from" id="2" type="int64"/>
+    <data name="keyspace" id="3" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="PageReply" id="58" description="The node sends the page">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="storeId" id="2" type="int64"/>
+    <field name="nextPosition" id="3" type="int64"/>
+    <field name="status" id="4" type="StatusCode"/>
+    <field name="more" id="5" type="Flag"/>
+    <field name="gap" id="6" type="Flag"/>
+    <group name="entries" id="7" dimensionType="groupSizeEncoding">
+      <field name="tokenHigh" id="8" type="int64"/>
+      <field name="tokenLow" id="9" type="int64"/>
+      <data name="key" id="10" type="Blob"/>
+      <data name="record" id="11" type="Blob"/>
+    </group>
+  </sbe:message>
 </sbe:messageSchema>

@@ -70,6 +70,7 @@ events = viewer, manager, admin
 doctor = viewer, manager, admin
 storage = viewer, manager, admin
 tombstones = viewer, manager, admin
+leases = manager, admin
 flush = manager, admin
 demo = admin
 set = admin
@@ -98,6 +99,12 @@ outcome = admin
 get = admin
 put = admin
 delete = admin
+keys = admin
+count = admin
+watch = admin
+export = admin
+import = admin
+truncate = admin
     </config>
     <bundle>mvn:io.annulus/annulus-shell/${project.version}</bundle>
     <conditional>
@@ -133,6 +140,25 @@ timeout = 6000
     <bundle>mvn:org.apache.felix/org.apache.felix.healthcheck.core/${felix.healthcheck.core.version}</bundle>
     <bundle>mvn:io.annulus/annulus-health/${project.version}</bundle>
   </feature>
+  <feature name="annulus-json" version="${project.version}" description="JSON codecs for typed maps, with Jackson">
+    <feature version="${project.version}">annulus-api</feature>
+    <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-annotations/${jackson.annotations.version}</bundle>
+    <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-core/${jackson.version}</bundle>
+    <bundle dependency="true">mvn:com.fasterxml.jackson.core/jackson-databind/${jackson.version}</bundle>
+    <bundle dependency="true">mvn:com.fasterxml.jackson.datatype/jackson-datatype-jdk8/${jackson.version}</bundle>
+    <bundle dependency="true">mvn:com.fasterxml.jackson.datatype/jackson-datatype-jsr310/${jackson.version}</bundle>
+    <bundle>mvn:io.annulus/annulus-json/${project.version}</bundle>
+  </feature>
+
+  <feature name="annulus-jcache" version="${project.version}" description="A JCache (JSR 107) provider on the keyspace jcache">
+    <feature version="${project.version}">annulus</feature>
+    <config name="annulus.keyspace-jcache">
+mode = linearizable
+    </config>
+    <bundle dependency="true">mvn:javax.cache/cache-api/${jcache.version}</bundle>
+    <bundle>mvn:io.annulus/annulus-jcache/${project.version}</bundle>
+  </feature>
+
   <feature name="annulus-demo" version="${project.version}" description="The command kv:demo: a trial Annulus cluster on this machine">
     <details>Each node runs in its own Karaf instance. The node of this Karaf does not take part. Commands:
   kv:demo 3

@@ -13,6 +13,13 @@ public final class Context {
     /** The context of a client that has seen nothing: a put with it is blind. */
     public static final Context NONE = new Context(new byte[0]);
 
+    /**
+     * Stands for everything that a quorum holds when the write begins.
+     *
+     * @see WriteOptions#overwriting
+     */
+    public static final Context CURRENT = new Context(new byte[] {3});
+
     private final byte[] bytes;
 
     private Context(byte[] bytes) {

@@ -40,9 +40,14 @@ public final class Expected {
 
     /** The key is as a read found it. */
     public static Expected unchanged(ReadResult read) {
+        return version(versionOf(read));
+    }
+
+    /** The version that a read of a linearizable keyspace found, or 0 if the key has no value. */
+    public static long versionOf(ReadResult read) {
         return read instanceof ReadResult.Found found
-                ? version(found.siblings().get(0).dot().sequence())
-                : ABSENT;
+                ? found.siblings().get(0).dot().sequence()
+                : 0;
     }
 
     /** For the store: whether a key with this value and version meets the condition. */

@@ -8,7 +8,8 @@ public enum Guarantee {
     SLOPPY,
     /**
      * The read shows every write whose receipt says OVERLAP and that had ended a known time before it began:
-     * {@link Receipt#ageMillis()}.
+     * {@link Receipt#ageMillis()}. For a read with a bound in {@linkplain ReadOptions#versionsBehind versions}, that bound holds and the age is
+     * {@link Long#MAX_VALUE}.
      */
     BOUNDED,
     /**

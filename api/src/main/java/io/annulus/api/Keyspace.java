@@ -1,5 +1,14 @@
 package io.annulus.api;
 
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.bulk.Records;
+import io.annulus.api.feed.Changes;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.feed.Subscription;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.Counter;
 import io.annulus.api.type.DataType;
@@ -10,6 +19,7 @@ import io.annulus.api.type.Reading;
 import io.annulus.api.type.Register;
 import io.annulus.api.type.SetView;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
@@ -47,7 +57,7 @@ public interface Keyspace {
      * Deletes what the context of the options covers; in a last-write-wins keyspace, the key.
      *
      * @throws IllegalArgumentException in a causal keyspace without a context, since a blind delete would remove nothing:
-     *     read the key first and pass the context of the answer
+     *     read the key first and pass the context of the answer, or use {@link WriteOptions#overwriting}
      */
     CompletionStage<WriteResult> delete(byte[] key, WriteOptions options);
 
@@ -93,7 +103,7 @@ public interface Keyspace {
      */
     default CompletionStage<ConditionalResult> compareAndSet(
             byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
-        throw new UnsupportedOperationException("This implementation of Keyspace has no conditional writes.");
+        throw unsupported("conditional writes");
     }
 
     /**
@@ -102,7 +112,7 @@ public interface Keyspace {
      * @throws IllegalArgumentException unless it is linearizable
      */
     default Leases leases() {
-        throw new UnsupportedOperationException("This implementation of Keyspace has no leases.");
+        throw unsupported("leases");
     }
 
     /** The counter under a key of a causal keyspace. */
@@ -189,6 +199,81 @@ public interface Keyspace {
      */
     default FirstOwners firstOwners(int n) {
         throw new UnsupportedOperationException("This implementation of Keyspace always uses all owners.");
+    }
+
+    /**
+     * Reads a key unless it still has the versions of an earlier result. No value travels in that case, except for atomic and bounded reads,
+     * causal sessions and linearizable keyspaces. A keyspace with a merge function always returns the result.
+     *
+     * @param tag the {@link ReadResult#tag} of the earlier result
+     * @return empty if nothing changed
+     */
+    default CompletionStage<Optional<ReadResult>> getIfChanged(byte[] key, long tag, ReadOptions options) {
+        return get(key, options).thenApply(result -> Optional.of(result).filter(found -> found.tag() != tag));
+    }
+
+    /**
+     * Reads up to {@value KeyResult#MOST_KEYS} distinct keys, as fast as the node admits them. The timeout applies to each key. When no key
+     * has succeeded for that long, the rest are not begun.
+     *
+     * @return an outcome for each key, in their order; the stage itself does not fail
+     */
+    default CompletionStage<List<KeyResult<ReadResult>>> getAll(List<byte[]> keys, ReadOptions options) {
+        throw unsupported("batches");
+    }
+
+    /** Writes keys and values as {@link #getAll} reads them. The options cannot have a write id, or a context other than {@link Context#CURRENT}. */
+    default CompletionStage<List<KeyResult<WriteResult>>> putAll(
+            List<Map.Entry<byte[], byte[]>> entries, WriteOptions options) {
+        throw unsupported("batches");
+    }
+
+    /** Deletes keys as {@link #putAll} writes them. In a causal keyspace the options must be {@linkplain WriteOptions#overwriting overwriting}. */
+    default CompletionStage<List<KeyResult<WriteResult>>> deleteAll(List<byte[]> keys, WriteOptions options) {
+        throw unsupported("batches");
+    }
+
+    /**
+     * Reads the next page of keys that have a value, in no meaningful order. Each key that exists throughout an iteration comes exactly once,
+     * no older than a read with the same R at its start. It is not a snapshot. After a failure, call again with the same cursor.
+     *
+     * @param options may set R and a timeout for the page
+     */
+    default CompletionStage<Chunk<Item>> iterate(Cursor cursor, ReadOptions options) {
+        throw unsupported("iteration");
+    }
+
+    /** The whole records, for backup and migration. */
+    default Records records() {
+        throw unsupported("access to records");
+    }
+
+    /**
+     * Calls a listener with the key's current state, and again after it changed or expired. It may skip states, but always gets the last.
+     *
+     * @throws LimitExceededException if the node has {@value Subscription#MOST} subscriptions
+     */
+    default Subscription watch(byte[] key, KeyListener listener) {
+        throw unsupported("watches");
+    }
+
+    /**
+     * Reads the next page of the change feed. The key of every acknowledged write comes at least once, unless a gap is reported. To build a
+     * copy, get a cursor with {@link FeedCursor#now} first, then iterate, then read the feed. After a failure, call again with the same cursor.
+     *
+     * @throws IllegalArgumentException unless the keyspace has {@code feed = true}
+     */
+    default CompletionStage<Changes> changes(FeedCursor cursor) {
+        throw unsupported("change feed");
+    }
+
+    /** Calls a listener with everything that {@link #changes} returns from a cursor on. It throws as that and {@link #watch} do. */
+    default Subscription follow(FeedCursor cursor, KeyListener listener) {
+        throw unsupported("change feed");
+    }
+
+    private static UnsupportedOperationException unsupported(String what) {
+        return new UnsupportedOperationException("This implementation of Keyspace has no " + what + ".");
     }
 
     /** What is configured for this keyspace; the ring may say another N, R and W. */

@@ -1,6 +1,7 @@
 package io.annulus.api;
 
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
@@ -14,6 +15,9 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Leases {
+    /** The most leases that one node holds or waits for. Further acquisitions fail with a {@link LimitExceededException}. */
+    int MOST = 10_000;
+
     /**
      * Acquires a lease. While it waits, it reads the key eight times in each duration of the present holder, and at least once a second.
      *
@@ -33,4 +37,7 @@ public interface Leases {
      * @throws IllegalArgumentException if an argument is out of range
      */
     Candidacy run(String name, String holder, Duration duration, Singleton singleton);
+
+    /** The leases that were acquired and not released, by name. It iterates over all keys of the keyspace. */
+    CompletionStage<List<LeaseHolder>> list();
 }

@@ -8,7 +8,7 @@ import java.util.Optional;
  *
  * @param level how many replicas must answer
  * @param replicas R where the level is {@link Level#COUNT}, else 0
- * @param staleMillis how old the answer may be where the level is {@link Level#BOUNDED}, else 0
+ * @param staleMillis how old the answer may be where the level is {@link Level#BOUNDED}, else 0; negative for a bound in {@linkplain #versionsBehind versions}
  * @param timeoutMillis deadline in milliseconds, 0 for the keyspace's
  * @param session what the client must be shown at least
  * @param fallback how it is done when it fails so
@@ -23,6 +23,9 @@ public record ReadOptions(
 
     /** The greatest age that a read may ask for: a day. */
     public static final int MOST_STALE_MILLIS = 86_400_000;
+
+    /** The greatest number of versions that a read may be behind. */
+    public static final int MOST_VERSIONS_BEHIND = 250;
 
     /** How many replicas must answer. */
     public enum Level {
@@ -52,7 +55,10 @@ public record ReadOptions(
             throw new IllegalArgumentException(
                     "R = " + replicas + " conflicts with level " + level + ". Specify only one of them.");
         }
-        if (level == Level.BOUNDED ? staleMillis < 1 || staleMillis > MOST_STALE_MILLIS : staleMillis != 0) {
+        boolean isAge = staleMillis >= 1 && staleMillis <= MOST_STALE_MILLIS;
+        boolean isVersions =
+                staleMillis >= Integer.MIN_VALUE + 1 && staleMillis <= Integer.MIN_VALUE + MOST_VERSIONS_BEHIND;
+        if (level == Level.BOUNDED ? !isAge && !isVersions : staleMillis != 0) {
             throw new IllegalArgumentException("A maximum age of " + staleMillis + " ms is invalid for level " + level
                     + ". Level BOUNDED requires 1 to " + MOST_STALE_MILLIS + " ms; other levels require 0.");
         }
@@ -99,6 +105,25 @@ public record ReadOptions(
      */
     public static ReadOptions bounded(int staleMillis) {
         return new ReadOptions(Level.BOUNDED, 0, staleMillis, 0, Optional.empty(), Optional.empty());
+    }
+
+    /**
+     * An answer that misses at most so many successive acknowledged writes of the key. It asks one replica if the keyspace's
+     * {@code maxVersionsBehind} is set and no greater, and otherwise enough replicas to miss none.
+     *
+     * @param versions 0 to {@link #MOST_VERSIONS_BEHIND}
+     */
+    public static ReadOptions versionsBehind(int versions) {
+        if (versions < 0 || versions > MOST_VERSIONS_BEHIND) {
+            throw new IllegalArgumentException(
+                    "A bound of " + versions + " versions is out of range (0 to " + MOST_VERSIONS_BEHIND + ").");
+        }
+        return versions == 0 ? quorum() : bounded(Integer.MIN_VALUE + versions);
+    }
+
+    /** The bound of {@link #versionsBehind}, or 0 if these options have none. */
+    public int maxVersionsBehind() {
+        return staleMillis < 0 ? staleMillis - Integer.MIN_VALUE : 0;
     }
 
     /** The same with a deadline of its own, 1 to 600000 ms. */

@@ -1,5 +1,7 @@
 package io.annulus.api;
 
+import io.annulus.api.ring.Token;
+import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -27,6 +29,18 @@ public sealed interface ReadResult {
         return this instanceof Found found
                 ? found.siblings().stream().map(Sibling::value).toList()
                 : List.of();
+    }
+
+    /** Identifies the versions that were found, for {@link Keyspace#getIfChanged}. It is the same on every node, and 0 only if there is no value. */
+    default long tag() {
+        if (!(this instanceof Found found)) {
+            return 0;
+        }
+        ByteBuffer versions = ByteBuffer.allocate(found.siblings().size() * 3 * Long.BYTES);
+        found.siblings().forEach(sibling -> versions.putLong(sibling.dot().origin())
+                .putLong(sibling.dot().sequence())
+                .putLong(sibling.writtenMillis()));
+        return Token.of(versions.array()).low() | 1;
     }
 
     /**

@@ -108,6 +108,15 @@ public record WriteOptions(
         return defaults().withContext(context);
     }
 
+    /**
+     * A put or delete that replaces everything that a quorum holds, without fetching the values, so that only concurrent writes leave siblings. If
+     * no quorum replies, it replaces what it could see; its receipt then claims no overlap and counts a fallback. It cannot have a write id. In
+     * other keyspaces than causal ones every write overwrites, and this changes nothing.
+     */
+    public static WriteOptions overwriting() {
+        return replacing(Context.CURRENT);
+    }
+
     /** The same with W named. */
     public WriteOptions withAcks(int replicas) {
         return new WriteOptions(

@@ -60,6 +60,8 @@ public final class SimulatedDisk implements SimulatedStore {
     /** By table: places whose records are gone, and that cannot be read until they are healed. */
     private final Map<String, NavigableSet<Token>> destroyed = new TreeMap<>();
 
+    private final Map<Token, Integer> destructions = new TreeMap<>();
+
     private DiskSettings settings = DiskSettings.FAST;
     private boolean full;
     private boolean failsSync;
@@ -232,7 +234,13 @@ public final class SimulatedDisk implements SimulatedStore {
         Slot slot = next == null ? records(table).firstKey() : next;
         remove(table, slot);
         destroyed(table).add(slot.token());
+        destructions.merge(slot.token(), 1, Integer::sum);
         return true;
+    }
+
+    /** Names the latest corruption of a token. On a real disk, records that were copied in since an earlier one lie in another file. */
+    String fileOf(Token token) {
+        return "disk-" + destructions.getOrDefault(token, 0);
     }
 
     /** The tokens of a table whose records were destroyed; healing removes them. */

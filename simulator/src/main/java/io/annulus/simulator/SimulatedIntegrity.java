@@ -17,7 +17,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 
@@ -42,8 +41,8 @@ final class SimulatedIntegrity implements Integrity {
         List<QuarantinedRange> ranges = new ArrayList<>();
         for (String table : tables.keySet()) {
             Stream.concat(disk.corruptTokens().stream(), disk.destroyed(table).stream())
-                    .forEach(token -> ranges.add(
-                            new QuarantinedRange(table, token, token, "disk", "token " + token + " is corrupt")));
+                    .forEach(token -> ranges.add(new QuarantinedRange(
+                            table, token, token, disk.fileOf(token), "token " + token + " is corrupt")));
         }
         ranges.sort(Comparator.comparing(QuarantinedRange::table).thenComparing(QuarantinedRange::from));
         return List.copyOf(ranges);
@@ -76,6 +75,8 @@ final class SimulatedIntegrity implements Integrity {
     @Override
     public void heal(String table, Token from, Token to, List<Entry> records, Completion<Integer> completion) {
         SimulatedTable healed = opened(table);
+        Map<Token, String> known = new TreeMap<>();
+        disk.destroyed(table).subSet(from, true, to, true).forEach(token -> known.put(token, disk.fileOf(token)));
         int[] waiting = {records.size() + 1};
         List<Throwable> failures = new ArrayList<>();
         Runnable end = () -> {
@@ -83,10 +84,9 @@ final class SimulatedIntegrity implements Integrity {
                 return;
             }
             if (failures.isEmpty()) {
-                Set<Token> destroyed = disk.destroyed(table).subSet(from, true, to, true);
-                int lifted = destroyed.size() + disk.heal(from, to);
-                destroyed.clear();
-                completion.onResult(lifted);
+                known.entrySet().removeIf(token -> !token.getValue().equals(disk.fileOf(token.getKey())));
+                disk.destroyed(table).removeAll(known.keySet());
+                completion.onResult(known.size() + disk.heal(from, to));
             } else {
                 completion.onFailure(failures.get(0));
             }

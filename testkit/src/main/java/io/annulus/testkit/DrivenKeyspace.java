@@ -7,6 +7,7 @@ import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Lease;
+import io.annulus.api.LeaseHolder;
 import io.annulus.api.Leases;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
@@ -18,6 +19,16 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.bulk.Records;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.feed.Changes;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.feed.Subscription;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
@@ -26,6 +37,7 @@ import io.annulus.testkit.Operation.Request;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -97,6 +109,11 @@ final class DrivenKeyspace implements Keyspace {
                 return begin(true, Optional.empty(), 0, faults.ofWrite(), real -> real.leases()
                         .acquire(name, holder, duration, wait)
                         .thenApply(lease -> lease.map(DrivenLease::new)));
+            }
+
+            @Override
+            public CompletionStage<List<LeaseHolder>> list() {
+                return reading(0, real -> real.leases().list());
             }
 
             @Override
@@ -185,10 +202,7 @@ final class DrivenKeyspace implements Keyspace {
 
     @Override
     public WriteId newWriteId(byte[] key) {
-        return driven.ask(world -> node.keyspace(settings.name()))
-                .orElseThrow(() -> new StoreClosedException(
-                        "Node " + number + " is down or starting. Call restart or awaitAllUp first.", Receipt.none(0)))
-                .newWriteId(key);
+        return whileUp(real -> real.newWriteId(key));
     }
 
     @Override
@@ -215,6 +229,92 @@ final class DrivenKeyspace implements Keyspace {
                 options.timeoutMillis(),
                 faults.ofRead(),
                 real -> real.read(key, type, options));
+    }
+
+    @Override
+    public CompletionStage<Optional<ReadResult>> getIfChanged(byte[] key, long tag, ReadOptions options) {
+        return reading(options.timeoutMillis(), real -> real.getIfChanged(key, tag, options));
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<ReadResult>>> getAll(List<byte[]> keys, ReadOptions options) {
+        return reading(options.timeoutMillis(), real -> real.getAll(keys, options));
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<WriteResult>>> putAll(
+            List<Map.Entry<byte[], byte[]>> entries, WriteOptions options) {
+        return writing(options.timeoutMillis(), real -> real.putAll(entries, options));
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<WriteResult>>> deleteAll(List<byte[]> keys, WriteOptions options) {
+        return writing(options.timeoutMillis(), real -> real.deleteAll(keys, options));
+    }
+
+    @Override
+    public CompletionStage<Chunk<Item>> iterate(Cursor cursor, ReadOptions options) {
+        return reading(options.timeoutMillis(), real -> real.iterate(cursor, options));
+    }
+
+    @Override
+    public Records records() {
+        return new Records() {
+            @Override
+            public CompletionStage<Chunk<StoredRecord>> read(Cursor cursor) {
+                return reading(0, real -> real.records().read(cursor));
+            }
+
+            @Override
+            public CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records) {
+                return writing(0, real -> real.records().join(records));
+            }
+
+            @Override
+            public CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records) {
+                return writing(0, real -> real.records().overwrite(records));
+            }
+
+            @Override
+            public StoredRecord open(byte[] key, byte[] record) {
+                return whileUp(real -> real.records().open(key, record));
+            }
+
+            @Override
+            public Duration tombstoneRetention() {
+                return whileUp(real -> real.records().tombstoneRetention());
+            }
+        };
+    }
+
+    @Override
+    public Subscription watch(byte[] key, KeyListener listener) {
+        return whileUp(real -> real.watch(key, listener));
+    }
+
+    @Override
+    public CompletionStage<Changes> changes(FeedCursor cursor) {
+        return reading(0, real -> real.changes(cursor));
+    }
+
+    @Override
+    public Subscription follow(FeedCursor cursor, KeyListener listener) {
+        return whileUp(real -> real.follow(cursor, listener));
+    }
+
+    private <T> T whileUp(Function<Keyspace, T> call) {
+        return driven.ask(world -> call.apply(node.keyspace(settings.name())
+                .orElseThrow(() -> new StoreClosedException(
+                        "Node " + number + " is down or starting. Call restart or awaitAllUp first.",
+                        Receipt.none(0)))));
+    }
+
+    private <T> CompletionStage<T> reading(int timeoutMillis, Function<Keyspace, CompletionStage<T>> call) {
+        return begin(false, Optional.empty(), timeoutMillis, faults.ofRead(), call);
+    }
+
+    private <T> CompletionStage<T> writing(int timeoutMillis, Function<Keyspace, CompletionStage<T>> call) {
+        return begin(true, Optional.empty(), timeoutMillis, faults.ofWrite(), call);
     }
 
     @Override

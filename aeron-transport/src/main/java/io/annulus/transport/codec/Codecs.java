@@ -62,6 +62,10 @@ final class Codecs {
             case HINT_CHECK_REPLY -> new HintCodec.OfHintCheckReply();
             case BALLOT_REQUEST -> new BallotCodec.OfBallotRequest();
             case BALLOT_REPLY -> new BallotCodec.OfBallotReply();
+            case OUTLINE_REQUEST -> new ScanCodec.OfOutlineRequest();
+            case SCAN_REQUEST -> new ScanCodec.OfScanRequest();
+            case FEED_REQUEST -> new ScanCodec.OfFeedRequest();
+            case PAGE_REPLY -> new ScanCodec.OfPageReply();
         };
     }
 }

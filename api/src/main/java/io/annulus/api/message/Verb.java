@@ -98,6 +98,14 @@ public enum Verb {
     BALLOT_REQUEST(TrafficKind.REQUEST),
     /** The owner votes. */
     BALLOT_REPLY(TrafficKind.REQUEST),
+    /** An owner is asked for a record without its values, at once or when it changes. */
+    OUTLINE_REQUEST(TrafficKind.REQUEST),
+    /** An owner is asked for a page of an iteration. */
+    SCAN_REQUEST(TrafficKind.BULK),
+    /** A node is asked for a page of its change log. */
+    FEED_REQUEST(TrafficKind.BULK),
+    /** The node sends the page. */
+    PAGE_REPLY(TrafficKind.BULK),
     ;
 
     private final TrafficKind traffic;

@@ -28,6 +28,11 @@ public interface Ring {
     /** The circle is cut into {@code 2^arcBits} arcs. */
     int arcBits();
 
+    /** As {@link #arcBits}, but with the arcs of a movement's target if those are finer. All tokens of such an arc have the same owners. */
+    default int finestArcBits() {
+        return arcBits();
+    }
+
     /** The member that owns an arc. */
     RingMember ownerOf(int arc);
 

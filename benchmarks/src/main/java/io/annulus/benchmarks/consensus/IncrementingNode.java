@@ -106,9 +106,7 @@ public final class IncrementingNode {
             try {
                 ReadResult result = keyspace.get(KEY).toCompletableFuture().join();
                 value = text(result.value());
-                version = result instanceof ReadResult.Found found
-                        ? found.siblings().get(0).dot().sequence()
-                        : 0;
+                version = Expected.versionOf(result);
                 print("ok", "", value);
                 return;
             } catch (CompletionException e) {

@@ -6,6 +6,7 @@ import io.annulus.api.message.SumsRequest;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.repair.Span;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;

@@ -1,6 +1,7 @@
 package io.annulus.repair;
 
 import io.annulus.api.storage.Table;
+import io.annulus.spi.repair.PageReader;
 
 /**
  * What the passes of one undertaking share: whom they ask through, the pace at which records come in, and how much came. Owned by the

@@ -5,6 +5,9 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.repair.Page;
+import io.annulus.spi.repair.PageReader;
+import io.annulus.spi.repair.Span;
 import java.util.List;
 import java.util.function.Consumer;
 

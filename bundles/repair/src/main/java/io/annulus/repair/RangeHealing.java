@@ -4,6 +4,7 @@ import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Ring;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.consensus.Votes;
+import io.annulus.spi.repair.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;

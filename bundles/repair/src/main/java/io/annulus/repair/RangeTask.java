@@ -6,6 +6,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.repair.SourceCopy.Flaw;
 import io.annulus.spi.repair.KeyspaceRanges;
+import io.annulus.spi.repair.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

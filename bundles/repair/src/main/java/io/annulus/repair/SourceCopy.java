@@ -3,6 +3,7 @@ package io.annulus.repair;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.RingMember;
+import io.annulus.spi.repair.Span;
 import java.util.List;
 
 /** How far one range is copied from one of its old owners. Mutable; a value of decisions, without time or messages of its own. */

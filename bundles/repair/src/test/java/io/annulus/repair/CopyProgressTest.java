@@ -10,6 +10,7 @@ import io.annulus.api.message.CopyRequest;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Movement.Phase;
 import io.annulus.api.storage.Durability;
+import io.annulus.spi.repair.Page;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -104,18 +104,27 @@ public final class Replication {
     private void claim(KeyspaceDefinition definition, StoreStage<Keyspace> stage) {
         String claimed = definition.settings().name();
         claiming.add(claimed);
+        Completion<String> claimedAll = Completion.of(
+                name -> {
+                    claiming.remove(claimed);
+                    open(definition, stage);
+                },
+                failure -> {
+                    claiming.remove(claimed);
+                    stage.deliverFailure(failure);
+                });
         modes.claim(
                 definition,
                 node.now(),
                 Completion.of(
                         name -> {
-                            claiming.remove(claimed);
-                            open(definition, stage);
+                            if (node.keyspaces().find(claimed).isPresent()) {
+                                claimedAll.onResult(name);
+                            } else {
+                                path.changes.prepare(claimed, definition.rules().hasFeed(), claimedAll);
+                            }
                         },
-                        failure -> {
-                            claiming.remove(claimed);
-                            stage.deliverFailure(failure);
-                        }));
+                        claimedAll::onFailure));
     }
 
     /** Not while somebody serves it as it is, or is about to. */
@@ -179,11 +188,13 @@ public final class Replication {
     private boolean retune(StoreKeyspace served, KeyspaceDefinition next) {
         KeyspaceSettings settings = next.settings();
         Optional<KeyspaceState> state = node.keyspaces().find(settings.name());
-        if (state.isEmpty() || !served.mayBeRetunedTo(settings, next.merge())) {
+        if (state.isEmpty() || !served.mayBeRetunedTo(settings, next.rules(), next.merge())) {
             return false;
         }
         Table table = environment.storage().openTable(settings.table(environment.versioning()));
-        node.keyspaces().add(new KeyspaceState(settings, table, state.get().readTimes()));
+        node.keyspaces()
+                .add(new KeyspaceState(
+                        settings, next.rules(), table, state.get().readTimes()));
         path.localReads.revoke();
         served.retune(settings);
         annulus.add(served, next.source());
@@ -305,12 +316,11 @@ public final class Replication {
             return;
         }
         Table table = environment.storage().openTable(settings.table(environment.versioning()));
-        node.keyspaces().add(new KeyspaceState(settings, table, new TailTimes()));
+        node.keyspaces().add(new KeyspaceState(settings, definition.rules(), table, new TailTimes()));
         StoreKeyspace keyspace = new StoreKeyspace(
-                        path.operations,
-                        path.clients,
-                        node,
+                        path.parts,
                         settings,
+                        definition.rules(),
                         new Merging(definition.merge(), merges),
                         path.writers,
                         environment.config().maxInFlight())

@@ -15,6 +15,7 @@ import java.util.Objects;
  * @param hintBytesPerSecond what a node takes of what others have kept for it
  * @param maxRecentBytes what a node keeps of its answers for reads that may be a little old
  * @param journalBytes how much of the journal is kept for owners that are behind; 0 turns it off
+ * @param feedBytes how much of the change log is kept
  * @param writeIdBytes the size of the table in which write ids continue
  * @param tombstones when they go
  */
@@ -25,6 +26,7 @@ public record ReplicationConfig(
         long hintBytesPerSecond,
         long maxRecentBytes,
         long journalBytes,
+        long feedBytes,
         long writeIdBytes,
         TombstoneConfig tombstones) {
 
@@ -48,6 +50,7 @@ public record ReplicationConfig(
                 hintBytesPerSecond,
                 maxRecentBytes,
                 ReplicationKeys.MAX_JOURNAL_BYTES.defaultValue(),
+                ReplicationKeys.MAX_FEED_BYTES.defaultValue(),
                 MemoryLimit.WRITE_IDS.defaultBytes(Long.MAX_VALUE),
                 TombstoneConfig.defaults());
     }
@@ -61,6 +64,7 @@ public record ReplicationConfig(
                 hintBytesPerSecond,
                 maxRecentBytes,
                 journalBytes,
+                feedBytes,
                 writeIdBytes,
                 other);
     }
@@ -79,6 +83,7 @@ public record ReplicationConfig(
                 values.get(ReplicationKeys.HINT_BYTES_PER_SECOND),
                 values.get(ReplicationKeys.MAX_RECENT_BYTES).orElse(MemoryLimit.RECENT_READS.defaultBytes(heapBytes)),
                 values.get(ReplicationKeys.MAX_JOURNAL_BYTES),
+                values.get(ReplicationKeys.MAX_FEED_BYTES),
                 values.get(ReplicationKeys.MAX_WRITE_ID_BYTES).orElse(MemoryLimit.WRITE_IDS.defaultBytes(heapBytes)),
                 TombstoneConfig.ofHours(values.get(ReplicationKeys.TOMBSTONE_HOURS)));
     }

@@ -1,6 +1,8 @@
 package io.annulus.replication;
 
+import io.annulus.api.Leases;
 import io.annulus.api.cluster.MemberView;
+import io.annulus.api.feed.Subscription;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
@@ -20,16 +22,20 @@ import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.feed.FeedHandler;
+import io.annulus.replication.feed.OutlineHandler;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.handoff.HintedHandoff;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintStore;
+import io.annulus.replication.journal.ChangeLog;
 import io.annulus.replication.journal.Journal;
 import io.annulus.replication.keyspace.ClientReads;
 import io.annulus.replication.keyspace.ClientWrites;
 import io.annulus.replication.keyspace.Discards;
+import io.annulus.replication.keyspace.KeyspaceParts;
 import io.annulus.replication.keyspace.LocalReads;
 import io.annulus.replication.keyspace.Operations;
 import io.annulus.replication.load.Admission;
@@ -42,11 +48,13 @@ import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.replication.retire.Retirer;
+import io.annulus.replication.scan.ScanHandler;
 import io.annulus.replication.tombstone.Forgetter;
 import io.annulus.replication.type.WriterStore;
 import io.annulus.replication.write.RecordComposer;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.repair.MissedWrites;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /** Constructs, starts and closes the areas of one node's request path. No area refers to it. Event loop only. */
@@ -66,6 +74,8 @@ final class RequestPath {
     final WriterStore writers;
     final Drain drain;
     final StoreAnnulus annulus;
+    final ChangeLog changes;
+    final KeyspaceParts parts;
 
     private final Environment environment;
     private final Routes routes;
@@ -105,7 +115,8 @@ final class RequestPath {
         keeper = new HintKeeper(node, hints, versioning);
         age = new DirectoryAge(node, storage.system(), versioning, retention);
         intake = new Intake(versioning, storage.system(), runtime.time(), this::resolve);
-        Journal journal = new Journal(node, storage, versioning, config.journalBytes());
+        changes = new ChangeLog(runtime.loop(), storage, config.feedBytes());
+        Journal journal = new Journal(node, storage, versioning, config.journalBytes(), changes);
         local = new LocalReplica(node, environment.rings(), storage, versioning, intake, journal, age);
 
         reads = new Reads(node, local, versioning, admission, maintenance, load);
@@ -130,6 +141,16 @@ final class RequestPath {
                 new Operations.Resolvers(outcomes, consensus),
                 writeIds);
 
+        parts = new KeyspaceParts(
+                node,
+                operations,
+                clients,
+                versioning,
+                reads,
+                writes,
+                retention,
+                new Semaphore(Subscription.MOST),
+                new Semaphore(Leases.MOST));
         writers = new WriterStore(storage, runtime.random(), retention.keepMillis());
         drain = new Drain(node, clients, writes, hints, storage);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
@@ -176,6 +197,9 @@ final class RequestPath {
         reads.register(routes);
         outcomes.register(routes);
         consensus.register(routes);
+        new ScanHandler(node, local, environment.versioning()).register(routes);
+        new OutlineHandler(node, local, environment.versioning()).register(routes);
+        new FeedHandler(node, local, environment.versioning(), changes).register(routes);
         handoff.register(routes);
         catchUp.register(routes);
         forgetter.register(routes);

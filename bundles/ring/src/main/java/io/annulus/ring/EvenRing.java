@@ -59,6 +59,12 @@ final class EvenRing implements Ring {
     }
 
     @Override
+    public int finestArcBits() {
+        return Math.max(
+                arcBits(), value.move().map(move -> move.target().arcBits()).orElse(0));
+    }
+
+    @Override
     public RingMember ownerOf(int arc) {
         return value.layout().members().get(value.layout().owners()[arc]);
     }

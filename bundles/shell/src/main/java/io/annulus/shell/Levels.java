@@ -4,12 +4,15 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** How many replicas are asked, as it is typed. */
 public final class Levels {
 
     private static final Pattern AGE = Pattern.compile("\\h*\\+?\\d.*[a-zA-Z]\\h*");
+
+    private static final Pattern VERSIONS = Pattern.compile("behind=(\\d{1,9})");
 
     private Levels() {}
 
@@ -20,6 +23,10 @@ public final class Levels {
      * @throws IllegalArgumentException when it is nothing of that
      */
     public static ReadOptions read(String typed) {
+        Matcher versions = VERSIONS.matcher(typed.strip());
+        if (versions.matches()) {
+            return ReadOptions.versionsBehind(Integer.parseInt(versions.group(1)));
+        }
         if (AGE.matcher(typed.trim()).matches()) {
             long millis = Spans.millis("Maximum age", typed);
             if (millis > ReadOptions.MOST_STALE_MILLIS) {

@@ -99,4 +99,18 @@ final class AcceptorCodec {
         KeyValue now = state.value().at(nowMillis);
         return now == state.value() ? record : encode(new AcceptorState(state.promised(), state.accepted(), now));
     }
+
+    static byte[] outline(byte[] record) {
+        AcceptorState state = decode(record);
+        KeyValue value = state.value();
+        return encode(new AcceptorState(
+                state.promised(),
+                state.accepted(),
+                new KeyValue(
+                        value.value().map(any -> new byte[0]),
+                        value.version(),
+                        value.timestamp(),
+                        value.expiryMillis(),
+                        RecentWrites.NONE)));
+    }
 }

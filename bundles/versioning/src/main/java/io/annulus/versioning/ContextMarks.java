@@ -25,14 +25,15 @@ final class ContextMarks {
         return context.vector().get(TIME);
     }
 
-    /** The context without marks and marked entries. */
+    /** The context without marks, marked entries and {@link Tallies}. */
     static CausalContext visible(CausalContext context) {
-        if (millis(context) == 0) {
+        if (millis(context) == 0 && !Tallies.areIn(context.vector())) {
             return context;
         }
         VersionVector vector = context.vector();
         List<Dot> entries = entries(vector).stream()
-                .filter(entry -> entry.origin() != TIME && !vector.covers(twin(entry)))
+                .filter(entry ->
+                        entry.origin() != TIME && !Tallies.isTally(entry.sequence()) && !vector.covers(twin(entry)))
                 .toList();
         List<Dot> cloud = context.cloud().stream()
                 .filter(dot -> !context.contains(twin(dot)))

@@ -11,13 +11,16 @@ import io.annulus.api.version.Versioning;
 import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.WriteTallies;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 
 /** Records of dotted version vector sets and of last-write-wins registers. Stateless; any thread. */
-public final class RecordVersioning implements Versioning, ContextUpkeep, AcceptorRecords {
+public final class RecordVersioning implements Versioning, ContextUpkeep, Outlines, WriteTallies, AcceptorRecords {
 
     /**
      * Most entries and dots in the context of a record that is written here. It is half of what a record may hold, so that
@@ -291,6 +294,53 @@ public final class RecordVersioning implements Versioning, ContextUpkeep, Accept
     @Override
     public byte[] vectorOf(byte[] context) {
         return ContextCodec.encode(CausalContext.of(ContextCodec.decode(context).vector(), List.of()));
+    }
+
+    @Override
+    public byte[] outline(byte[] record) {
+        if (RecordCodec.kindOf(record) == RecordKind.CAUSAL) {
+            CausalRecord opened = RecordCodec.decodeCausal(record);
+            return RecordCodec.encode(new CausalRecord(
+                    opened.timestamp(),
+                    opened.context(),
+                    opened.siblings().stream().map(RecordVersioning::emptied).toList()));
+        }
+        if (RecordCodec.isAcceptorState(record)) {
+            return AcceptorCodec.outline(record);
+        }
+        Register opened = RecordCodec.decodeRegister(record);
+        return RecordCodec.encode(new Register(emptied(opened.cell()), opened.tombstone()));
+    }
+
+    @Override
+    public byte[] contextOf(byte[] record) {
+        return ContextCodec.encode(ContextMarks.visible(openCausal(record).context()));
+    }
+
+    @Override
+    public int unsettled(byte[] record) {
+        return Tallies.unsettled(openCausal(record).context().vector());
+    }
+
+    @Override
+    public byte[] counted(byte[] record, Dot fresh) {
+        return withVector(record, vector -> Tallies.counted(vector, fresh));
+    }
+
+    @Override
+    public byte[] settled(byte[] record) {
+        return withVector(record, Tallies::settled);
+    }
+
+    private static byte[] withVector(byte[] record, UnaryOperator<VersionVector> change) {
+        CausalRecord opened = openCausal(record);
+        CausalContext context = CausalContext.of(
+                change.apply(opened.context().vector()), opened.context().cloud());
+        return RecordCodec.encode(new CausalRecord(opened.timestamp(), context, opened.siblings()));
+    }
+
+    private static Cell emptied(Cell cell) {
+        return cell(new Stamp(cell.dot(), cell.timestamp(), cell.expiryMillis()), NOTHING);
     }
 
     @Override

@@ -65,7 +65,8 @@ public final class SimulatedAnnulus {
         this(node, wiring, seams, wiring.upkeep());
     }
 
-    private SimulatedAnnulus(SimulatedNode node, Wiring wiring, Seams seams, Upkeep upkeep) {
+    /** The same with other upkeep than the wiring implies. */
+    public SimulatedAnnulus(SimulatedNode node, Wiring wiring, Seams seams, Upkeep upkeep) {
         this.node = Objects.requireNonNull(node, "node");
         this.wiring = wiring;
         this.seams = Objects.requireNonNull(seams, "seams");

@@ -6,6 +6,7 @@ import io.annulus.api.type.MergeFunction;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.ReplicationConfig;
+import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.ring.RingConfig;
 import io.annulus.support.config.Configuration;
 import io.annulus.support.config.KeyspaceValues;
@@ -37,6 +38,7 @@ public final class Wiring {
         return configuration.instances(KeyspaceKeys.FILE).entrySet().stream()
                 .map(file -> new KeyspaceDefinition(
                         KeyspaceValues.settings(file.getKey(), file.getValue()),
+                        KeyspaceRules.of(file.getValue()),
                         file.getValue().get(KeyspaceKeys.MERGE).orElse(""),
                         ""))
                 .toList();

@@ -3,7 +3,6 @@ package io.annulus.replication.cas;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
@@ -58,11 +57,7 @@ public final class Consensus {
     public void submit(
             KeyspaceState keyspace, KeyCommand command, int timeoutMillis, Completion<KeyOutcome> completion) {
         node.ring().place(keyspace, Token.of(command.key()));
-        if (node.ring().featureLevel() < FeatureLevel.SECOND) {
-            throw new UnavailableException(
-                    "Linearizable keyspaces need feature level 2. The operation was not applied. Upgrade every node, then run kv:upgrade --commit.",
-                    Receipt.none(0));
-        }
+        node.ring().requireSecondLevel("A linearizable keyspace");
         if (command.writes()
                 && command.writeId().filter(id -> id.timestamp() == 0).isPresent()) {
             throw new UnavailableException(

@@ -10,11 +10,13 @@ import java.util.Objects;
  * A keyspace on this node.
  *
  * @param settings what holds for it
+ * @param rules its further settings
  * @param table its records
  * @param readTimes how long reads of it take
  * @param firstOwners how many of each key's owners an operation uses, 0 for all
  */
-public record KeyspaceState(KeyspaceSettings settings, Table table, TailTimes readTimes, int firstOwners) {
+public record KeyspaceState(
+        KeyspaceSettings settings, KeyspaceRules rules, Table table, TailTimes readTimes, int firstOwners) {
     /** Separates the number of owners from the name. No name contains it. */
     static final char OWNERS_SEPARATOR = '/';
 
@@ -24,12 +26,12 @@ public record KeyspaceState(KeyspaceSettings settings, Table table, TailTimes re
         Objects.requireNonNull(readTimes, "readTimes");
     }
 
-    public KeyspaceState(KeyspaceSettings settings, Table table, TailTimes readTimes) {
-        this(settings, table, readTimes, 0);
+    public KeyspaceState(KeyspaceSettings settings, KeyspaceRules rules, Table table, TailTimes readTimes) {
+        this(settings, rules, table, readTimes, 0);
     }
 
     public KeyspaceState withFirstOwners(int number) {
-        return number == firstOwners ? this : new KeyspaceState(settings, table, readTimes, number);
+        return number == firstOwners ? this : new KeyspaceState(settings, rules, table, readTimes, number);
     }
 
     /** The name in a forwarded write, which {@link ServedKeyspaces#findForwarded} resolves. From feature level 2 on it may include the number of owners. */

@@ -1,6 +1,8 @@
 package io.annulus.replication.context;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
@@ -76,5 +78,33 @@ public final class RingInUse {
     /** Asks a node for its newer ring. The ring service limits the rate of these requests. */
     public void learnFrom(Endpoint node) {
         rings.askFor(node);
+    }
+
+    /**
+     * Checks that the cluster has committed the upgrade that an operation needs. Without a ring the operation fails for that reason instead.
+     *
+     * @throws UnavailableException below feature level 2
+     */
+    public void requireSecondLevel(String what) {
+        if (epoch() != 0 && featureLevel() < FeatureLevel.SECOND) {
+            throw new UnavailableException(
+                    what
+                            + " needs feature level 2. The operation was not applied. Upgrade every node, then run kv:upgrade --commit.",
+                    Receipt.none(0));
+        }
+    }
+
+    /** Whether this node answers the reads of a coordinator. It rejects one that has missed a change of the token's owners. */
+    public boolean answers(Endpoint coordinator, KeyspaceState keyspace, Token token, long ringEpoch) {
+        long epoch = epoch();
+        if (ringEpoch > epoch) {
+            learnFrom(coordinator);
+        }
+        return epoch != 0
+                && (ringEpoch >= epoch
+                        || placeAgain(keyspace, token)
+                                .filter(placement ->
+                                        ringEpoch >= placement.replicas().readsSince())
+                                .isPresent());
     }
 }

@@ -10,6 +10,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /**
  * The journal of changed keys: the writes that this node takes as an owner, in order. It has no entries for streaming, anti-entropy or
@@ -21,11 +22,13 @@ public final class Journal {
     private final NodeContext node;
     private final Versioning versioning;
     private final KeyLog log;
+    private final ChangeLog changes;
     private final RecentHashes recent;
     private final long maxBytes;
 
     /** @param maxBytes how much is kept for owners that are behind; 0 turns the journal off */
-    public Journal(NodeContext node, StorageEngine storage, Versioning versioning, long maxBytes) {
+    public Journal(NodeContext node, StorageEngine storage, Versioning versioning, long maxBytes, ChangeLog changes) {
+        this.changes = changes;
         this.node = node;
         this.versioning = versioning;
         this.log = new KeyLog(node.loop(), storage, TABLE);
@@ -33,12 +36,18 @@ public final class Journal {
         this.maxBytes = maxBytes;
     }
 
-    /**
-     * Notes a write that is about to be appended.
-     *
-     * @return the completion to use for the append
-     */
-    public Completion<Durability> note(
+    /** Notes a write in the journal and the change log, and starts its append with the completion to use. */
+    public void write(
+            KeyspaceState keyspace,
+            Token token,
+            byte[] key,
+            byte[] record,
+            Completion<Durability> done,
+            Consumer<Completion<Durability>> append) {
+        changes.around(keyspace, key, note(keyspace, token, key, record, done), append);
+    }
+
+    private Completion<Durability> note(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
         if (!isShared(keyspace)) {
             return done;

@@ -21,15 +21,16 @@ import java.util.function.Consumer;
 /**
  * An append-only log of keys in an internal table. Positions count bytes and rise across restarts. The entries of one turn of the
  * event loop share a page, which reaches the disk with the commit log's next write. No write waits for it, so a crash or a full disk
- * can lose entries, and readers must tolerate that. Owned by the event loop.
+ * can lose entries, and readers must tolerate that or use only {@link #addNow}. Owned by the event loop.
  */
 public final class KeyLog {
     /**
      * Entries that were read.
      *
      * @param next the position from which to continue
+     * @param isWhole whether no entry before that is lost
      */
-    public record Batch(List<LoggedKey> entries, long next) {}
+    public record Batch(List<LoggedKey> entries, long next, boolean isWhole) {}
 
     private static final byte[] KEY = {0};
     private static final Token CHECKPOINT = new Token(1, 0);
@@ -52,16 +53,18 @@ public final class KeyLog {
     private volatile long first;
 
     public KeyLog(EventLoop loop, StorageEngine storage, String name) {
+        this(loop, storage, name, Durability.MEMORY);
+    }
+
+    /** @param durability what an entry must have reached before it can be read */
+    public KeyLog(EventLoop loop, StorageEngine storage, String name, Durability durability) {
         this.loop = loop;
         Retention unread = (token, key, record, now) ->
                 token.high() == 0 && token.low() < first ? Optional.empty() : Optional.of(record);
         this.table = storage.openTable(new TableSpec(
                 name,
                 new LaterWins(KeyPage.FORMAT),
-                TableOptions.DEFAULT
-                        .with(Durability.MEMORY)
-                        .with(Compression.NONE)
-                        .with(unread)));
+                TableOptions.DEFAULT.with(durability).with(Compression.NONE).with(unread)));
     }
 
     /**
@@ -95,6 +98,30 @@ public final class KeyLog {
         }
     }
 
+    /**
+     * Appends an entry to an open log in a page of its own, so that the commit log has it before anything that is appended later.
+     *
+     * @return why the storage refused it, in which case it took no position
+     */
+    public Optional<Throwable> addNow(LoggedKey entry) {
+        page.add(entry);
+        byte[] record = page.take();
+        long at = next;
+        long after = at + record.length;
+        List<Throwable> refusal = new ArrayList<>(1);
+        table.append(new Token(0, at), KEY, record, Completion.of(stored -> end = Math.max(end, after), failure -> {
+            refusal.add(failure);
+            end = next >= after ? Math.max(end, after) : end;
+        }));
+        next = refusal.isEmpty() ? after : at;
+        return refusal.stream().findAny();
+    }
+
+    /** The position of the next entry of {@link #addNow}. */
+    public long next() {
+        return next;
+    }
+
     /** The position of the oldest entry that is kept. */
     public long first() {
         return first;
@@ -121,7 +148,11 @@ public final class KeyLog {
                         found -> {
                             List<LoggedKey> entries = new ArrayList<>();
                             found.forEach(entry -> KeyPage.decode(entry.record(), entries));
-                            completion.onResult(new Batch(entries, found.size() < pages ? to : endOf(found)));
+                            long until = found.size() < pages ? to : endOf(found);
+                            long bytes = found.stream()
+                                    .mapToLong(entry -> entry.record().length)
+                                    .sum();
+                            completion.onResult(new Batch(entries, until, from + bytes == until));
                         },
                         completion::onFailure));
     }

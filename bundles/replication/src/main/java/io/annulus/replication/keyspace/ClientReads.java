@@ -1,10 +1,12 @@
 package io.annulus.replication.keyspace;
 
 import io.annulus.api.Context;
+import io.annulus.api.Guarantee;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaHolding;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordView;
@@ -49,7 +51,8 @@ public final class ClientReads {
     void get(KeyspaceState keyspace, GetCommand command, long beginNanos, int leftMillis, Completion<ReadResult> done) {
         boolean shares = reads.countRead(command.token())
                 && command.options().session().isEmpty()
-                && keyspace.firstOwners() == 0;
+                && keyspace.firstOwners() == 0
+                && !command.outline();
         if (shares && shared.join(keyspace.name(), command, beginNanos, done)) {
             return;
         }
@@ -102,6 +105,13 @@ public final class ClientReads {
                 ask(current.atomically());
                 return;
             }
+            if (mayAskOne(options)) {
+                reads.get(
+                        keyspace,
+                        current.at(ReadOptions.one(), current.timeoutMillis()),
+                        Completion.of(this::onOneReplica, this::onFailure));
+                return;
+            }
             Optional<ReadOutcome> cached = isBounded() ? cached() : Optional.empty();
             if (cached.isPresent()) {
                 found(cached.get());
@@ -133,6 +143,22 @@ public final class ClientReads {
                 tryLevel(next.get());
             } else {
                 completion.onFailure(cause);
+            }
+        }
+
+        private boolean mayAskOne(ReadOptions options) {
+            return keyspace.rules().isBounded()
+                    && options.maxVersionsBehind() >= keyspace.rules().maxVersionsBehind()
+                    && node.ring().featureLevel() >= FeatureLevel.SECOND;
+        }
+
+        /** The keyspace's bound holds only for a replica that has all it acknowledged and is still an owner. */
+        private void onOneReplica(ReadOutcome outcome) {
+            Receipt receipt = node.sure(outcome.receipt().bounded(Long.MAX_VALUE));
+            if (receipt.admittedOwners() > 0 && receipt.guarantee() == Guarantee.BOUNDED) {
+                found(new ReadOutcome(outcome.record(), receipt));
+            } else {
+                ask(current.at(current.options(), Math.max(1, leftMillis() / levels(current.options()))));
             }
         }
 
@@ -182,8 +208,9 @@ public final class ClientReads {
             completion.onResult(ReadResults.of(view, receipt, node.clock().millis()));
         }
 
+        /** Whether the read is bounded by time. */
         private boolean isBounded() {
-            return current.options().level() == ReadOptions.Level.BOUNDED;
+            return current.options().staleMillis() > 0;
         }
 
         private long leftMillis() {

@@ -12,6 +12,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
@@ -23,8 +24,10 @@ import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
 import io.annulus.replication.read.Reads;
+import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.PutOutcome;
 import io.annulus.replication.write.Writes;
+import io.annulus.spi.version.Outlines;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -85,14 +88,18 @@ public final class ClientWrites {
     private final class Write implements Completion<PutOutcome> {
 
         private final KeyspaceState keyspace;
-        private final PutRequest request;
+
         private final Completion<WriteResult> completion;
         private final Optional<SessionKey> session;
         private final long deadlineNanos;
         private final long expiryMillis;
+        private PutRequest request;
         private WriteOptions level;
         private Floor floor;
         private int fallbacks;
+
+        /** Whether an overwrite could not read a quorum. */
+        private boolean isPartlyBlind;
 
         Write(KeyspaceState keyspace, PutRequest request, int leftMillis, Completion<WriteResult> completion) {
             this.keyspace = keyspace;
@@ -106,6 +113,45 @@ public final class ClientWrites {
         }
 
         void start() {
+            if (keyspace.rules().isBounded()) {
+                node.ring().requireSecondLevel("A keyspace with maxVersionsBehind");
+            }
+            if (request.isOverwrite()) {
+                readContext(ReadOptions.quorum(), this::withoutQuorum);
+            } else {
+                followSession();
+            }
+        }
+
+        private void readContext(ReadOptions replicas, Consumer<Throwable> failure) {
+            GetCommand read =
+                    new GetCommand(request.token(), request.key(), replicas, (int) Math.max(1, leftMillis() / 3));
+            reads.get(keyspace, read.outlined(), Completion.of(outcome -> overwrite(outcome.record()), failure));
+        }
+
+        /** A put without any context still stores its value. A delete would do nothing, so it fails. */
+        private void withoutQuorum(Throwable cause) {
+            if (!Failures.mayAskLess(cause) || node.isClosed()) {
+                completion.onFailure(cause);
+            } else if (!isPartlyBlind) {
+                isPartlyBlind = true;
+                fallbacks++;
+                readContext(ReadOptions.one(), this::withoutQuorum);
+            } else if (request.value().isPresent()) {
+                overwrite(Optional.empty());
+            } else {
+                completion.onFailure(cause);
+            }
+        }
+
+        private void overwrite(Optional<byte[]> outline) {
+            byte[] seen = outline.map(((Outlines) versioning)::contextOf).orElse(new byte[0]);
+            request = request.withContext(
+                    node.ring().featureLevel() >= FeatureLevel.SECOND ? PutCommand.overwriteContext(seen) : seen);
+            followSession();
+        }
+
+        private void followSession() {
             if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
                 readAtomically(
                         outcome -> {
@@ -169,7 +215,7 @@ public final class ClientWrites {
         }
 
         private void write() {
-            writes.put(keyspace, request.command(keyspace.settings(), level, leftMillis(), expiryMillis, floor), this);
+            writes.put(keyspace, request.command(keyspace, level, leftMillis(), expiryMillis, floor), this);
         }
 
         /** Completes once a majority of the owners holds a record that covers the floor. */
@@ -188,6 +234,9 @@ public final class ClientWrites {
             }
             Receipt receipt = node.sure(
                     fallbacks == 0 ? outcome.receipt() : outcome.receipt().afterFallbacks(fallbacks));
+            if (isPartlyBlind && receipt.guarantee() == Guarantee.OVERLAP) {
+                receipt = receipt.promisingNothing();
+            }
             completion.onResult(new WriteResult(
                     outcome.dot(), outcome.siblings(), Context.of(outcome.context()), outcome.discarded(), receipt));
         }

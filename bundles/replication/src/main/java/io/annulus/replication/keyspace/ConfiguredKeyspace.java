@@ -1,6 +1,7 @@
 package io.annulus.replication.keyspace;
 
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.replication.context.KeyspaceRules;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -10,11 +11,12 @@ import java.util.stream.Stream;
  * @param merge name of the merge function, or empty
  * @param notices one sentence for each value in use that overrides the configuration
  */
-public record ConfiguredKeyspace(KeyspaceSettings settings, String merge, List<String> notices) {
+public record ConfiguredKeyspace(KeyspaceSettings settings, KeyspaceRules rules, String merge, List<String> notices) {
 
     ConfiguredKeyspace with(String notice) {
         return new ConfiguredKeyspace(
                 settings,
+                rules,
                 merge,
                 Stream.concat(notices.stream(), Stream.of(notice)).toList());
     }

@@ -3,6 +3,7 @@ package io.annulus.replication.keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.support.config.History;
 import io.annulus.support.config.HistoryCodec;
 import io.annulus.support.config.KeyspaceValues;
@@ -79,7 +80,11 @@ public final class KeyspaceHistories {
         }
         List<String> notices = new ArrayList<>(ofName.notices());
         notices.addAll(history.notices());
-        return new ConfiguredKeyspace(settings, values.get(KeyspaceKeys.MERGE).orElse(""), List.copyOf(notices));
+        return new ConfiguredKeyspace(
+                settings,
+                KeyspaceRules.of(values),
+                values.get(KeyspaceKeys.MERGE).orElse(""),
+                List.copyOf(notices));
     }
 
     /**
@@ -92,6 +97,13 @@ public final class KeyspaceHistories {
         Values values = KeyspaceValues.of(settings)
                 .with(KeyspaceKeys.NAME, settings.name().equals(instance) ? "" : settings.name())
                 .with(KeyspaceKeys.MERGE, keyspace.merge())
+                .with(
+                        KeyspaceKeys.MAX_VERSIONS_BEHIND,
+                        Integer.toString(keyspace.rules().maxVersionsBehind()))
+                .with(
+                        KeyspaceKeys.DEFAULT_TTL_MILLIS,
+                        Long.toString(keyspace.rules().defaultTtlMillis()))
+                .with(KeyspaceKeys.FEED, Boolean.toString(keyspace.rules().hasFeed()))
                 .with(KeyspaceKeys.READS, Integer.toString(settings.reads()))
                 .with(KeyspaceKeys.WRITES, Integer.toString(settings.writes()));
         Map<String, String> inUse = new TreeMap<>();

@@ -100,7 +100,7 @@ final class LinearizableKeys {
     /** Reads, and then sets by version until that succeeds. A refusal brings the value for the next try. */
     CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
         check(write);
-        long deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(orDefault(write.timeoutMillis()));
+        long deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(store.orDefault(write.timeoutMillis()));
         StoreStage<WriteResult> stage = new StoreStage<>(access.callbacks());
         Update update = new Update(key, merge, write, deadlineNanos, stage);
         update.after(get(key, read), seen -> update.attempt(seen.values(), Expected.unchanged(seen)));
@@ -133,7 +133,7 @@ final class LinearizableKeys {
 
         void attempt(List<byte[]> values, Expected expected) {
             Optional<byte[]> value = Objects.requireNonNull(merge.apply(values), "The update function returned null.");
-            value.ifPresent(bytes -> store.checkSize(bytes, options));
+            value.ifPresent(bytes -> store.checks().checkSize(bytes, options));
             long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - node.now());
             if (leftMillis <= 0) {
                 throw new OverloadedException(
@@ -177,12 +177,9 @@ final class LinearizableKeys {
     private <T> StoreStage<T> submit(
             KeyCommand command, Operation operation, int timeoutMillis, Function<KeyOutcome, T> result) {
         StoreStage<T> stage = new StoreStage<>(access.callbacks());
-        operations.decide(store.settings().name(), access, command, operation, orDefault(timeoutMillis), result, stage);
+        operations.decide(
+                store.settings().name(), access, command, operation, store.orDefault(timeoutMillis), result, stage);
         return stage;
-    }
-
-    private int orDefault(int timeoutMillis) {
-        return timeoutMillis == 0 ? store.settings().timeoutMillis() : timeoutMillis;
     }
 
     private static Operation operationOf(Optional<byte[]> value) {

@@ -17,7 +17,6 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.cas.Consensus;
@@ -213,10 +212,8 @@ public final class Operations {
     }
 
     private KeyspaceState narrowed(KeyspaceState keyspace, int firstOwners) {
-        if (firstOwners > 0 && node.ring().epoch() != 0 && node.ring().featureLevel() < FeatureLevel.SECOND) {
-            throw new UnavailableException(
-                    "Using only the first owners needs feature level 2. The operation was not applied. Upgrade every node, then run kv:upgrade --commit.",
-                    Receipt.none(0));
+        if (firstOwners > 0) {
+            node.ring().requireSecondLevel("Using only the first owners");
         }
         return keyspace.withFirstOwners(firstOwners);
     }
@@ -319,8 +316,16 @@ public final class Operations {
                 .toList();
     }
 
+    /** Runs an operation that spans many keys or nodes, and therefore does not count in the keyspace's latencies. */
+    <T> StoreStage<T> run(String keyspace, Access access, Operation kind, long bytes, int timeoutMillis, Body<T> body) {
+        StoreStage<T> stage = new StoreStage<>(access.callbacks());
+        submit(new Task<>(
+                new Asked(keyspace, kind, Optional.empty(), true), access, bytes, timeoutMillis, stage, body));
+        return stage;
+    }
+
     /** What runs on the loop. */
-    private interface Body<T> {
+    interface Body<T> {
         void run(KeyspaceState keyspace, int leftMillis, Completion<T> done);
     }
 

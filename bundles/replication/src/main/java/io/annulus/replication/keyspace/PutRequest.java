@@ -1,10 +1,12 @@
 package io.annulus.replication.keyspace;
 
+import io.annulus.api.Context;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.message.AckDemand;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
+import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.write.Acks;
 import io.annulus.replication.write.PutCommand;
 import java.util.Optional;
@@ -32,14 +34,24 @@ record PutRequest(
      * @param level the preferred options or one of their fallbacks
      * @param expiryMillis wall time at which the value expires, 0 for never
      */
-    PutCommand command(KeyspaceSettings settings, WriteOptions level, long leftMillis, long expiryMillis, Floor floor) {
+    PutCommand command(KeyspaceState keyspace, WriteOptions level, long leftMillis, long expiryMillis, Floor floor) {
         boolean isCausal =
                 level.session().filter(session -> session.floors().isCausal()).isPresent();
-        boolean sloppy =
-                level.writeId().isEmpty() && firstOwners == 0 && level.sloppy().orElse(settings.sloppy() && !isCausal);
+        boolean sloppy = level.writeId().isEmpty()
+                && firstOwners == 0
+                && !keyspace.rules().isBounded()
+                && level.sloppy().orElse(keyspace.settings().sloppy() && !isCausal);
         AckDemand demand = new AckDemand(Acks.of(level), sloppy, level.spread());
         return new PutCommand(
                 token, key, context, value, demand, (int) leftMillis, expiryMillis, floor, level.writeId());
+    }
+
+    boolean isOverwrite() {
+        return options.context().equals(Context.CURRENT);
+    }
+
+    PutRequest withContext(byte[] other) {
+        return new PutRequest(token, key, value, other, options, firstOwners);
     }
 
     int timeoutMillis(KeyspaceSettings settings) {

@@ -2,30 +2,38 @@ package io.annulus.replication.keyspace;
 
 import io.annulus.api.Client;
 import io.annulus.api.ConditionalResult;
+import io.annulus.api.Context;
 import io.annulus.api.Expected;
 import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Leases;
-import io.annulus.api.LimitExceededException;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
-import io.annulus.api.Receipt;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.bulk.Records;
+import io.annulus.api.feed.Changes;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.feed.Subscription;
 import io.annulus.api.ring.Token;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
 import io.annulus.replication.client.Access;
-import io.annulus.replication.client.Clients;
 import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.lease.KeyspaceLeases;
 import io.annulus.replication.read.GetCommand;
@@ -35,10 +43,14 @@ import io.annulus.replication.type.WriterStore;
 import io.annulus.replication.write.PutCommand;
 import io.annulus.spi.health.Callbacks;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /**
  * One consumer's handle of a keyspace, with its own share of the admission limit. It validates the arguments and
@@ -47,67 +59,97 @@ import java.util.concurrent.atomic.AtomicReference;
  */
 public final class StoreKeyspace implements Keyspace, DeltaStore {
 
+    private final KeyspaceParts parts;
     private final Operations operations;
-    private final Clients clients;
+    private final NodeContext node;
 
     /** Shared by all handles; set by the event loop, read by their threads. */
     private final AtomicReference<KeyspaceSettings> settings;
 
-    private final Callbacks callbacks;
+    private final KeyspaceRules rules;
+    private final long defaultTtlMillis;
     private final Merging merging;
     private final TypedKeys typed;
     private final Access access;
-    private final NodeContext node;
+    private final Callbacks callbacks;
+    private final ArgumentChecks checks;
     private final Updates updates;
     private final LinearizableKeys linearizable;
+    private final ManyKeys many;
+    private final Notifications notifications;
 
     /** The handle through which the node itself reads and writes; consumers get theirs from it. */
     public StoreKeyspace(
-            Operations operations,
-            Clients clients,
-            NodeContext node,
+            KeyspaceParts parts,
             KeyspaceSettings settings,
+            KeyspaceRules rules,
             Merging merging,
             WriterStore writers,
             int maxWaitingChanges) {
-        this.clients = clients;
-        this.operations = operations;
-        this.settings = new AtomicReference<>(settings);
-        this.merging = merging;
-        this.node = node;
-        this.typed = new TypedKeys(this, node.runtime(), writers, merging.isAsked(), maxWaitingChanges);
-        this.access = clients.own(settings.name(), Callbacks.NODE);
-        this.callbacks = access.callbacks();
-        this.updates = new Updates(this, node, callbacks);
-        this.linearizable = new LinearizableKeys(this, operations, access, node);
+        this(
+                parts,
+                new AtomicReference<>(settings),
+                rules,
+                merging,
+                self -> new TypedKeys(self, parts.node().runtime(), writers, merging.isAsked(), maxWaitingChanges),
+                parts.clients().own(settings.name(), Callbacks.NODE),
+                0);
     }
 
-    private StoreKeyspace(StoreKeyspace other, Access access) {
-        this.operations = other.operations;
-        this.clients = other.clients;
-        this.settings = other.settings;
-        this.callbacks = access.callbacks();
-        this.merging = other.merging;
-        this.typed = other.typed;
-        this.node = other.node;
+    private StoreKeyspace(
+            KeyspaceParts parts,
+            AtomicReference<KeyspaceSettings> settings,
+            KeyspaceRules rules,
+            Merging merging,
+            Function<StoreKeyspace, TypedKeys> typed,
+            Access access,
+            long defaultTtlMillis) {
+        this.parts = parts;
+        this.operations = parts.operations();
+        this.node = parts.node();
+        this.settings = settings;
+        this.rules = rules;
+        this.defaultTtlMillis = defaultTtlMillis;
+        this.merging = merging;
         this.access = access;
+        this.callbacks = access.callbacks();
+        this.typed = typed.apply(this);
+        this.checks = new ArgumentChecks(this, operations);
         this.updates = new Updates(this, node, callbacks);
         this.linearizable = new LinearizableKeys(this, operations, access, node);
+        this.many = new ManyKeys(this, parts, access);
+        this.notifications = new Notifications(this, parts, access, merging);
     }
 
     /** A handle for one more consumer, with a share of its own in what the node can do. */
     public StoreKeyspace another(Client client) {
-        return new StoreKeyspace(this, clients.open(client, settings().name()));
+        return with(parts.clients().open(client, settings().name()), rules.defaultTtlMillis());
     }
 
     /** A handle for commands or a part of the embedding program, with callback threads of its own. */
     public StoreKeyspace namedFor(String consumer) {
-        return new StoreKeyspace(this, clients.own(settings().name(), consumer));
+        return with(parts.clients().own(settings().name(), consumer), rules.defaultTtlMillis());
+    }
+
+    StoreKeyspace withoutDefaultTtl() {
+        return defaultTtlMillis == 0 ? this : with(access, 0);
+    }
+
+    private StoreKeyspace with(Access other, long ttlMillis) {
+        return new StoreKeyspace(parts, settings, rules, merging, self -> typed, other, ttlMillis);
+    }
+
+    ArgumentChecks checks() {
+        return checks;
+    }
+
+    KeyspaceRules rules() {
+        return rules;
     }
 
     /** Whether another definition differs in nothing that operations under way rely on. */
-    public boolean mayBeRetunedTo(KeyspaceSettings next, String nextMerge) {
-        return nextMerge.equals(merge()) && next.servesAs(settings());
+    public boolean mayBeRetunedTo(KeyspaceSettings next, KeyspaceRules nextRules, String nextMerge) {
+        return nextRules.equals(rules) && nextMerge.equals(merge()) && next.servesAs(settings());
     }
 
     /** All handles tell of other settings from now on; event loop. */
@@ -128,21 +170,21 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     @Override
     public CompletionStage<ConditionalResult> compareAndSet(
             byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
-        checkKey(key);
+        ArgumentChecks.checkKey(key);
         Objects.requireNonNull(expected, "expected");
-        checkWrite(key, options);
+        checks.checkWrite(key, options);
         requireLinearizable("conditional writes");
         Optional<byte[]> tooLarge =
                 value.filter(bytes -> bytes.length > settings().maxValueBytes());
         return tooLarge.isPresent()
                 ? refused(tooLarge.get(), options)
-                : linearizable.compareAndSet(key.clone(), expected, value, options);
+                : linearizable.compareAndSet(key.clone(), expected, value, effective(options, value.isPresent()));
     }
 
     @Override
     public Leases leases() {
         requireLinearizable("leases");
-        return new KeyspaceLeases(node, this, callbacks, access::isClosed);
+        return new KeyspaceLeases(node, withoutDefaultTtl(), callbacks, access::isClosed, parts.leases());
     }
 
     private void requireLinearizable(String what) {
@@ -154,7 +196,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
 
     private <T> CompletionStage<T> refused(byte[] tooLarge, WriteOptions options) {
         StoreStage<T> stage = new StoreStage<>(callbacks);
-        stage.completeExceptionally(tooLarge(tooLarge, options));
+        stage.completeExceptionally(checks.tooLarge(tooLarge, options));
         return stage;
     }
 
@@ -163,6 +205,10 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
         if (settings().linearizable()) {
             throw new IllegalArgumentException("Keyspace '" + settings().name()
                     + "' is linearizable and always uses a majority of all owners. Use the keyspace itself.");
+        }
+        if (rules.isBounded()) {
+            throw new IllegalArgumentException("Keyspace '" + settings().name()
+                    + "' has maxVersionsBehind, so its requests use all owners. Use the keyspace itself.");
         }
         int copies = operations.mostCopies(settings(), new byte[1]);
         int most = Math.max(copies, settings().copies());
@@ -181,16 +227,13 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
 
     /** @param firstOwners the number of owners to use, 0 for all */
     StoreStage<ReadResult> get(byte[] key, ReadOptions options, int firstOwners) {
-        checkKey(key);
+        ArgumentChecks.checkKey(key);
         Objects.requireNonNull(options, "options");
         if (settings().linearizable()) {
             return linearizable.get(key.clone(), options);
         }
-        checkLevels(options, key);
-        int timeout = orDefault(options.timeoutMillis());
+        GetCommand command = command(key, options);
         StoreStage<ReadResult> stage = new StoreStage<>(callbacks);
-        byte[] own = key.clone();
-        GetCommand command = new GetCommand(Token.of(own), own, options, timeout);
         // The merge function is another bundle's code, and must not run on the caller's thread.
         StoreStage<ReadResult> result = merging.isAsked() ? stage.mapped(merging::merged) : stage;
         if (merging.isAsked() || firstOwners > 0) {
@@ -207,13 +250,13 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     }
 
     CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options, int firstOwners) {
-        checkKey(key);
+        ArgumentChecks.checkKey(key);
         Objects.requireNonNull(value, "value");
-        checkWrite(key, options);
+        checks.checkWrite(key, options);
         if (value.length > settings().maxValueBytes()) {
             return refused(value, options);
         }
-        return write(new PutRequest(key.clone(), Optional.of(value), options, firstOwners));
+        return write(new PutRequest(key.clone(), Optional.of(value), effective(options, true), firstOwners));
     }
 
     @Override
@@ -222,17 +265,9 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     }
 
     CompletionStage<WriteResult> delete(byte[] key, WriteOptions options, int firstOwners) {
-        checkKey(key);
-        checkWrite(key, options);
-        if (options.ttlMillis() != 0) {
-            throw new IllegalArgumentException("A delete cannot have a TTL, but the options specify "
-                    + options.ttlMillis() + " ms. Remove the TTL.");
-        }
-        if (settings().mode() == KeyspaceMode.CAUSAL && options.context().isNone()) {
-            throw new IllegalArgumentException("A delete without a context would remove nothing in causal keyspace '"
-                    + settings().name() + "'. Read the key and pass the context of the result.");
-        }
-        return write(new PutRequest(key.clone(), Optional.empty(), options, firstOwners));
+        ArgumentChecks.checkKey(key);
+        checks.checkDelete(key, options);
+        return write(new PutRequest(key.clone(), Optional.empty(), effective(options, false), firstOwners));
     }
 
     @Override
@@ -246,14 +281,14 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
             throw new IllegalArgumentException("An update may write several times, so it cannot use write id "
                     + write.writeId().get() + ". Remove the write id from the options.");
         }
-        checkKey(key);
-        checkWrite(key, write);
+        ArgumentChecks.checkKey(key);
+        checks.checkWrite(key, write);
         Objects.requireNonNull(read, "read");
         if (settings().linearizable()) {
-            return linearizable.update(key.clone(), merge, read, write);
+            return linearizable.update(key.clone(), merge, read, effective(write, true));
         }
-        checkFresh(read);
-        checkLevels(read, key);
+        ArgumentChecks.checkFresh(read);
+        checks.checkLevels(read, key);
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
         long millis =
                 PendingUpdate.MAX_TRIES * ((long) orDefault(read.timeoutMillis()) + orDefault(write.timeoutMillis()));
@@ -272,11 +307,11 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     @Override
     public CompletionStage<WriteResult> change(
             byte[] key, DataType type, Change change, ReadOptions read, WriteOptions write) {
-        checkKey(key);
-        checkWrite(key, write);
+        ArgumentChecks.checkKey(key);
+        checks.checkWrite(key, write);
         Objects.requireNonNull(read, "read");
-        checkLevels(read, key);
-        checkFresh(read);
+        checks.checkLevels(read, key);
+        ArgumentChecks.checkFresh(read);
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
         operations.change(
                 settings(), access, key.length, write, typed.change(key.clone(), type, change, read, write), stage);
@@ -285,7 +320,7 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
 
     @Override
     public CompletionStage<Reading<List<Field>>> read(byte[] key, DataType type, ReadOptions options) {
-        checkKey(key);
+        ArgumentChecks.checkKey(key);
         typed.checkType(type);
         byte[] own = key.clone();
         return get(own, options).mapped(found -> TypedReads.reading(own, type, found));
@@ -293,13 +328,13 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
 
     @Override
     public WriteId newWriteId(byte[] key) {
-        checkKey(key);
+        ArgumentChecks.checkKey(key);
         return operations.writeIds().next(settings().name(), key);
     }
 
     @Override
     public CompletionStage<WriteFate> outcome(byte[] key, WriteId id) {
-        checkKey(key);
+        ArgumentChecks.checkKey(key);
         Objects.requireNonNull(id, "id");
         if (settings().linearizable()) {
             return linearizable.outcome(key.clone(), id);
@@ -313,32 +348,105 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
     }
 
     @Override
+    public CompletionStage<Optional<ReadResult>> getIfChanged(byte[] key, long tag, ReadOptions options) {
+        if (merging.isAsked()) {
+            return get(key, options).mapped(Optional::of);
+        }
+        if (settings().linearizable() || !command(key, options).outlined().outline()) {
+            return Keyspace.super.getIfChanged(key, tag, options);
+        }
+        GetCommand command = command(key, options).outlined();
+        return getOnLoop(command)
+                .thenCompose(outline -> outline.tag() == tag
+                        ? CompletableFuture.completedStage(Optional.empty())
+                        : Keyspace.super.getIfChanged(command.key(), tag, options));
+    }
+
+    CompletionStage<ReadResult> getUnmerged(byte[] key, ReadOptions options) {
+        return settings().linearizable() ? get(key, options) : getOnLoop(command(key, options));
+    }
+
+    private StoreStage<ReadResult> getOnLoop(GetCommand command) {
+        StoreStage<ReadResult> stage = new StoreStage<>(callbacks);
+        operations.getOnLoop(settings().name(), access, command, 0, stage);
+        return stage;
+    }
+
+    private GetCommand command(byte[] key, ReadOptions options) {
+        ArgumentChecks.checkKey(key);
+        checks.checkLevels(options, key);
+        byte[] own = key.clone();
+        return new GetCommand(Token.of(own), own, options, orDefault(options.timeoutMillis()));
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<ReadResult>>> getAll(List<byte[]> keys, ReadOptions options) {
+        List<byte[]> own = List.copyOf(keys);
+        own.stream().limit(1).forEach(key -> checks.checkLevels(options, key));
+        return many.each(own, options.timeoutMillis(), index -> get(own.get(index), options));
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<WriteResult>>> putAll(
+            List<Map.Entry<byte[], byte[]>> entries, WriteOptions options) {
+        return many.putAll(entries, options);
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<WriteResult>>> deleteAll(List<byte[]> keys, WriteOptions options) {
+        ArgumentChecks.checkBatch(options);
+        List<byte[]> own = List.copyOf(keys);
+        own.stream().limit(1).forEach(key -> checks.checkDelete(key, options));
+        return many.each(own, options.timeoutMillis(), index -> delete(own.get(index), options));
+    }
+
+    @Override
+    public CompletionStage<Chunk<Item>> iterate(Cursor cursor, ReadOptions options) {
+        checks.checkLevels(options, new byte[1]);
+        return many.iterate(
+                Objects.requireNonNull(cursor, "cursor"),
+                options,
+                merging.isAsked() ? merging::merged : UnaryOperator.identity());
+    }
+
+    @Override
+    public Records records() {
+        return many;
+    }
+
+    @Override
+    public Subscription watch(byte[] key, KeyListener listener) {
+        ArgumentChecks.checkKey(key);
+        return notifications.watch(key.clone(), listener);
+    }
+
+    @Override
+    public CompletionStage<Changes> changes(FeedCursor cursor) {
+        return notifications.changes(cursor, many);
+    }
+
+    @Override
+    public Subscription follow(FeedCursor cursor, KeyListener listener) {
+        return notifications.follow(cursor, listener);
+    }
+
+    @Override
     public KeyspaceSettings settings() {
         return settings.get();
     }
 
-    private int orDefault(int timeoutMillis) {
+    /** The options with the default TTL, and without a request to overwrite where every write does. */
+    private WriteOptions effective(WriteOptions options, boolean hasValue) {
+        WriteOptions timed = hasValue && defaultTtlMillis != 0 && options.ttlMillis() == 0
+                ? options.withTtlMillis(defaultTtlMillis)
+                : options;
+        return settings().mode() != KeyspaceMode.CAUSAL && timed.context().equals(Context.CURRENT)
+                ? timed.withContext(Context.NONE)
+                : timed;
+    }
+
+    int orDefault(int timeoutMillis) {
         return timeoutMillis == 0 ? settings().timeoutMillis() : timeoutMillis;
-    }
-
-    /** What rests on an old answer replaces nothing that was written since, and gathers siblings. */
-    private static void checkFresh(ReadOptions options) {
-        for (Optional<ReadOptions> each = Optional.of(options);
-                each.isPresent();
-                each = each.get().next()) {
-            if (each.get().level() == ReadOptions.Level.BOUNDED) {
-                throw new IllegalArgumentException("An update must read current data, but " + each.get()
-                        + " may return stale data. Use another read level, such as ReadOptions.defaults().");
-            }
-        }
-    }
-
-    private void checkLevels(ReadOptions options, byte[] key) {
-        for (Optional<ReadOptions> each = Optional.of(options);
-                each.isPresent();
-                each = each.get().next()) {
-            checkCount("R", each.get().replicas(), key);
-        }
     }
 
     /**
@@ -362,26 +470,9 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
                 && access.wouldEnter(request.key().length);
     }
 
-    /** @throws LimitExceededException if the value is too large for this keyspace */
-    void checkSize(byte[] value, WriteOptions options) {
-        if (value.length > settings().maxValueBytes()) {
-            throw tooLarge(value, options);
-        }
-    }
-
-    private LimitExceededException tooLarge(byte[] value, WriteOptions options) {
-        return new LimitExceededException(
-                "The value of " + value.length + " bytes exceeds the limit of "
-                        + settings().maxValueBytes() + " bytes for keyspace '"
-                        + settings().name()
-                        + "'. The write was not applied. Store a smaller value, or raise maxValueBytes in"
-                        + " annulus.keyspace-" + settings().name() + ".cfg on every node.",
-                Receipt.none(options.acks()));
-    }
-
     @Override
     public boolean takesDeltas() {
-        return node.ring().featureLevel() >= FeatureLevel.SECOND;
+        return node.ring().featureLevel() >= FeatureLevel.SECOND && !rules.isBounded();
     }
 
     @Override
@@ -400,31 +491,5 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
         StoreStage<WriteResult> stage = new StoreStage<>(callbacks);
         operations.put(settings(), access, request, stage);
         return stage;
-    }
-
-    private void checkKey(byte[] key) {
-        Objects.requireNonNull(key, "key");
-        Operations.checkKey(key);
-    }
-
-    private void checkWrite(byte[] key, WriteOptions options) {
-        Objects.requireNonNull(options, "options");
-        for (Optional<WriteOptions> each = Optional.of(options);
-                each.isPresent();
-                each = each.get().next()) {
-            checkCount("W", each.get().acks(), key);
-        }
-        operations.checkContext(options.context().toBytes());
-    }
-
-    /** More than the configured N can be asked for where the ring gives the keyspace more. */
-    private void checkCount(String letter, int asked, byte[] key) {
-        if (asked > settings().copies()) {
-            int copies = Math.max(settings().copies(), operations.mostCopies(settings(), key));
-            if (asked > copies) {
-                throw new IllegalArgumentException(letter + " = " + asked + " exceeds the replication factor N = "
-                        + copies + " of keyspace '" + settings().name() + "'. Request 1 to " + copies + ".");
-            }
-        }
     }
 }

@@ -149,7 +149,7 @@ final class UpdateRound {
         try {
             result = copyIfShared(
                     turn.update().apply(copyIfShared(values)).map(List::of).orElse(List.of()));
-            result.forEach(value -> keyspace.checkSize(value, request.write()));
+            result.forEach(value -> keyspace.checks().checkSize(value, request.write()));
         } catch (Throwable e) {
             // As in CompletableFuture, anything that a consumer's function throws belongs to its stage.
             if (turn.predecessors() == 0) {

@@ -2,6 +2,7 @@ package io.annulus.replication.lease;
 
 import io.annulus.api.Lease;
 import io.annulus.api.Leases;
+import io.annulus.api.LimitExceededException;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.WrongTypeException;
@@ -33,6 +34,7 @@ final class Acquisition extends Underway {
 
     private long watchedNanos;
     private boolean isFailing;
+    private boolean hasPlace;
     private Cancellable timer = () -> {};
     private Cancellable faults = () -> {};
 
@@ -45,6 +47,14 @@ final class Acquisition extends Underway {
     }
 
     void start() {
+        hasPlace = key.places().tryAcquire();
+        if (!hasPlace) {
+            fail(new LimitExceededException(
+                    "This node already holds or waits for " + Leases.MOST
+                            + " leases. Release some, or spread them over more nodes.",
+                    Receipt.none(0)));
+            return;
+        }
         node.begin(this);
         faults = node.loop()
                 .onFault(fault -> stage.deliverFailure(new StoreClosedException(
@@ -102,9 +112,12 @@ final class Acquisition extends Underway {
                                 saw(stored);
                                 return;
                             }
+                            // The lease takes over the place.
+                            boolean passesPlace = hasPlace;
+                            hasPlace = false;
                             end();
                             HeldLease lease = new HeldLease(key, claim.storedAs(stored.version()), stored.version());
-                            lease.start(askedNanos);
+                            lease.start(askedNanos, passesPlace);
                             stage.whenComplete((delivered, cancelled) -> {
                                 if (cancelled != null) {
                                     lease.release();
@@ -143,6 +156,10 @@ final class Acquisition extends Underway {
     }
 
     private void end() {
+        if (hasPlace) {
+            hasPlace = false;
+            key.places().release();
+        }
         faults.cancel();
         node.ended(this);
     }

@@ -28,6 +28,7 @@ final class HeldLease extends Underway implements Lease {
 
     private long version;
     private boolean isKeptAlive;
+    private boolean hasPlace;
     private Cancellable expiry = () -> {};
     private Cancellable renewal = () -> {};
     private Cancellable faults = () -> {};
@@ -41,7 +42,8 @@ final class HeldLease extends Underway implements Lease {
     }
 
     /** The duration counts from before the request, so it ends before any contender's wait. */
-    void start(long askedNanos) {
+    void start(long askedNanos, boolean ownsPlace) {
+        hasPlace = ownsPlace;
         validUntilNanos = askedNanos + claim.durationNanos();
         node.begin(this);
         // A dead or stuck loop neither renews the lease nor notices its expiry.
@@ -172,6 +174,10 @@ final class HeldLease extends Underway implements Lease {
     }
 
     private void end() {
+        if (hasPlace) {
+            hasPlace = false;
+            key.places().release();
+        }
         expiry.cancel();
         renewal.cancel();
         faults.cancel();

@@ -1,19 +1,29 @@
 package io.annulus.replication.lease;
 
 import io.annulus.api.Candidacy;
+import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Lease;
+import io.annulus.api.LeaseHolder;
 import io.annulus.api.Leases;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
 import io.annulus.api.Singleton;
+import io.annulus.api.bulk.Cursor;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.health.Callbacks;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
 
 /** The leases of one consumer's handle of a linearizable keyspace. Any thread. */
@@ -29,8 +39,15 @@ public final class KeyspaceLeases implements Leases {
     private final Callbacks callbacks;
     private final BooleanSupplier isClosed;
 
-    /** @param isClosed whether the handle is closed for good */
-    public KeyspaceLeases(NodeContext node, Keyspace keyspace, Callbacks callbacks, BooleanSupplier isClosed) {
+    private final Semaphore places;
+
+    /**
+     * @param isClosed whether the handle is closed for good
+     * @param places one for each further lease that the node may hold or wait for
+     */
+    public KeyspaceLeases(
+            NodeContext node, Keyspace keyspace, Callbacks callbacks, BooleanSupplier isClosed, Semaphore places) {
+        this.places = places;
         this.isClosed = isClosed;
         this.node = node;
         this.keyspace = keyspace;
@@ -46,7 +63,8 @@ public final class KeyspaceLeases implements Leases {
         }
         check("duration", duration, LEAST_DURATION, MOST_DURATION);
         check("wait", wait, Duration.ZERO, MOST_WAIT);
-        LeaseKey key = new LeaseKey(node, keyspace, callbacks, (PREFIX + name).getBytes(StandardCharsets.UTF_8));
+        LeaseKey key =
+                new LeaseKey(node, keyspace, callbacks, places, (PREFIX + name).getBytes(StandardCharsets.UTF_8));
         long deadlineNanos = node.now() + wait.toNanos();
         StoreStage<Optional<Lease>> stage = key.newStage();
         Runnable start = () -> new Acquisition(
@@ -73,6 +91,43 @@ public final class KeyspaceLeases implements Leases {
                 isClosed);
         runner.compete();
         return runner;
+    }
+
+    @Override
+    public CompletionStage<List<LeaseHolder>> list() {
+        return namesFrom(Cursor.start().keysOnly(), new TreeSet<>())
+                .thenCompose(keys -> keyspace.getAll(
+                        keys.stream()
+                                .map(key -> key.getBytes(StandardCharsets.UTF_8))
+                                .toList(),
+                        ReadOptions.defaults()))
+                .thenApply(results -> results.stream()
+                        .flatMap(each -> holderOf(each.key(), each.orElseThrow()).stream())
+                        .toList());
+    }
+
+    private CompletionStage<Set<String>> namesFrom(Cursor cursor, Set<String> keys) {
+        return keyspace.iterate(cursor, ReadOptions.quorum()).thenCompose(page -> {
+            page.items().stream()
+                    .map(item -> new String(item.key(), StandardCharsets.UTF_8))
+                    .filter(key -> key.startsWith(PREFIX))
+                    .forEach(keys::add);
+            return page.next()
+                    .map(next -> namesFrom(next, keys))
+                    .orElseGet(() -> CompletableFuture.completedStage(keys));
+        });
+    }
+
+    private static Optional<LeaseHolder> holderOf(byte[] key, ReadResult result) {
+        long version = Expected.versionOf(result);
+        return result.value()
+                .flatMap(Claim::decode)
+                .map(claim -> new LeaseHolder(
+                        new String(key, StandardCharsets.UTF_8).substring(PREFIX.length()),
+                        claim.holder(),
+                        claim.storedAs(version).token(),
+                        Duration.ofMillis(claim.durationMillis()),
+                        version));
     }
 
     private static void check(String what, Duration time, Duration least, Duration most) {

@@ -2,7 +2,6 @@ package io.annulus.replication.lease;
 
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
-import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WrongTypeException;
@@ -14,13 +13,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 
 /**
  * The key of one lease, as one consumer reaches it. Results arrive on the event loop.
  *
  * @param callbacks completes the consumer's stages
+ * @param places one for each further lease that the node may hold or wait for
  */
-record LeaseKey(NodeContext node, Keyspace keyspace, Callbacks callbacks, byte[] key) {
+record LeaseKey(NodeContext node, Keyspace keyspace, Callbacks callbacks, Semaphore places, byte[] key) {
     /**
      * What the key holds.
      *
@@ -34,13 +35,7 @@ record LeaseKey(NodeContext node, Keyspace keyspace, Callbacks callbacks, byte[]
 
     void read(Completion<Stored> done) {
         onLoop(
-                keyspace.get(key)
-                        .thenApply(found -> stored(
-                                found.value(),
-                                found instanceof ReadResult.Found value
-                                        ? value.siblings().get(0).dot().sequence()
-                                        : 0,
-                                found.receipt())),
+                keyspace.get(key).thenApply(found -> stored(found.value(), Expected.versionOf(found), found.receipt())),
                 done);
     }
 

@@ -2,6 +2,9 @@ package io.annulus.replication.osgi;
 
 import io.annulus.api.Client;
 import io.annulus.api.Keyspace;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.feed.Subscription;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
@@ -11,9 +14,11 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
 import io.annulus.support.config.Texts;
+import java.nio.charset.StandardCharsets;
 import java.util.Dictionary;
 import java.util.Hashtable;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
@@ -58,6 +63,7 @@ final class OfferedKeyspace {
     private ServiceRegistration<Keyspace> registration;
 
     private Optional<OfferedLeases> leases = Optional.empty();
+    private Optional<Whiteboard<KeyListener>> listeners = Optional.empty();
 
     /** Set by close, read by the offering thread. */
     private volatile boolean closed;
@@ -180,6 +186,13 @@ final class OfferedKeyspace {
                             : keyspace.settings().mode().name());
             Handles handles = new Handles();
             registration = context.registerService(Keyspace.class, handles, properties);
+            listeners = Optional.of(new Whiteboard<>(
+                    context,
+                    KeyListener.class,
+                    handles,
+                    keyspace.settings().name(),
+                    List.of(KeyListener.WATCH, KeyListener.FEED),
+                    OfferedKeyspace::subscribe));
             if (keyspace.settings().linearizable()) {
                 leases = Optional.of(new OfferedLeases(
                         context,
@@ -195,7 +208,7 @@ final class OfferedKeyspace {
      * Gives each bundle a handle of its own, so that a greedy one does not keep others from the store, and what a stopped one has under way
      * ends with it.
      */
-    private final class Handles implements ServiceFactory<Keyspace>, OfferedLeases.Handles {
+    private final class Handles implements ServiceFactory<Keyspace>, Whiteboard.Handles {
 
         @Override
         public Keyspace getService(Bundle bundle, ServiceRegistration<Keyspace> service) {
@@ -239,7 +252,21 @@ final class OfferedKeyspace {
         }
     }
 
+    private static Runnable subscribe(KeyListener listener, Keyspace handle, Map<String, String> properties) {
+        boolean isFeed = Boolean.parseBoolean(properties.get(KeyListener.FEED));
+        if (isFeed == properties.containsKey(KeyListener.WATCH)) {
+            throw new IllegalArgumentException(
+                    "Set either " + KeyListener.WATCH + " to a key, or " + KeyListener.FEED + " to true.");
+        }
+        Subscription subscription = isFeed
+                ? handle.follow(FeedCursor.now(), listener)
+                : handle.watch(properties.get(KeyListener.WATCH).getBytes(StandardCharsets.UTF_8), listener);
+        return subscription::close;
+    }
+
     private void withdraw() {
+        listeners.ifPresent(Whiteboard::close);
+        listeners = Optional.empty();
         leases.ifPresent(OfferedLeases::close);
         leases = Optional.empty();
         if (registration != null) {

@@ -23,34 +23,44 @@ import java.util.Objects;
  * @param timeoutMillis how long it may take
  * @param floor what the client's session has seen: the answer shows no less
  * @param atomic whether a majority of the owners must hold what is returned
+ * @param outline whether the values are left out; such a read repairs nothing
  */
-public record GetCommand(Token token, byte[] key, ReadOptions options, int timeoutMillis, Floor floor, boolean atomic) {
+public record GetCommand(
+        Token token, byte[] key, ReadOptions options, int timeoutMillis, Floor floor, boolean atomic, boolean outline) {
 
     public GetCommand {
         Objects.requireNonNull(token, "token");
         Objects.requireNonNull(key, "key");
         Objects.requireNonNull(options, "options");
         Objects.requireNonNull(floor, "floor");
+        // These reads store what they find.
+        outline &= !atomic && options.level() != ReadOptions.Level.BOUNDED;
     }
 
     /** A read of a client that has seen nothing. */
     public GetCommand(Token token, byte[] key, ReadOptions options, int timeoutMillis) {
-        this(token, key, options, timeoutMillis, Floor.NONE, options.level() == ReadOptions.Level.ATOMIC);
+        this(token, key, options, timeoutMillis, Floor.NONE, options.level() == ReadOptions.Level.ATOMIC, false);
     }
 
     /** The same read at another level. */
     public GetCommand at(ReadOptions other, long leftMillis) {
-        return new GetCommand(token, key, other, (int) leftMillis, floor, other.level() == ReadOptions.Level.ATOMIC);
+        return new GetCommand(
+                token, key, other, (int) leftMillis, floor, other.level() == ReadOptions.Level.ATOMIC, outline);
     }
 
     /** The same; the answer shows no less than that. */
     public GetCommand after(Floor seen) {
-        return seen == floor ? this : new GetCommand(token, key, options, timeoutMillis, seen, atomic);
+        return seen == floor ? this : new GetCommand(token, key, options, timeoutMillis, seen, atomic, outline);
     }
 
     /** The same; what is returned is held by a majority of the owners, whatever its level. */
     public GetCommand atomically() {
-        return new GetCommand(token, key, options, timeoutMillis, floor, true);
+        return new GetCommand(token, key, options, timeoutMillis, floor, true, false);
+    }
+
+    /** The same without the values, unless its level needs them. */
+    public GetCommand outlined() {
+        return new GetCommand(token, key, options, timeoutMillis, floor, atomic, true);
     }
 
     /** R in a placement; what is named is no more than there are copies, as {@link Placement#check} sees to. */

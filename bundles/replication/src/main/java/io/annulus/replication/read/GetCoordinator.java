@@ -146,7 +146,7 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
         pause.cancel();
         state = State.ASKING;
         attempt = attempts.create(keyspace, placement, command, this);
-        attempt.start(pauseMillis == 0);
+        attempt.start(pauseMillis == 0 && !command.outline());
     }
 
     private void end() {

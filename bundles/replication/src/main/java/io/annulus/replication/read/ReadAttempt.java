@@ -327,7 +327,7 @@ final class ReadAttempt {
             askAll();
             return;
         }
-        long stale = joined.isPresent() ? staleReplicas(joined.get()) : 0;
+        long stale = joined.isPresent() && !command.outline() ? staleReplicas(joined.get()) : 0;
         if (command.atomic()) {
             if (joined.isPresent() && !isHeldByMajority(stale)) {
                 writeBack();

@@ -1,5 +1,6 @@
 package io.annulus.replication.read;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.FenceReply;
 import io.annulus.api.message.FenceRequest;
@@ -20,6 +21,8 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.load.ReplicaTimes;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.scan.OutlineRequest;
+import io.annulus.spi.version.Outlines;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -96,7 +99,7 @@ public final class ReplicaLink {
             local.read(keyspace, command.token(), command.key(), digestOnly, explained, placement.epoch(), answer -> {
                 times.answered(asked, now, node.now());
                 if (!closed) {
-                    receiver.accept(isCorrupt(answer) ? Answer.failed(ReplicaStatus.CORRUPT) : answer);
+                    receiver.accept(command.outline() || isCorrupt(answer) ? checked(answer) : answer);
                 }
             });
             return true;
@@ -114,7 +117,10 @@ public final class ReplicaLink {
         return sent(
                 replica,
                 id,
-                new ReadRequest(id, placement.epoch(), left, keyspace.name(), digestOnly, explained, command.key()));
+                command.outline() && node.ring().featureLevel() >= FeatureLevel.SECOND
+                        ? new OutlineRequest(id, placement.epoch(), left, keyspace.name(), command.key(), 0, 0)
+                        : new ReadRequest(
+                                id, placement.epoch(), left, keyspace.name(), digestOnly, explained, command.key()));
     }
 
     /** Writes a joined record to a replica. Returns false, and no answer follows, if it was certainly not sent. */
@@ -204,14 +210,13 @@ public final class ReplicaLink {
         if (answer.record().isEmpty() || !answer.isDone()) {
             return answer;
         }
-        return isCorrupt(answer)
-                ? Answer.failed(ReplicaStatus.CORRUPT)
-                : new Answer(
-                        answer.status(),
-                        true,
-                        versioning.digest(answer.record().get()),
-                        answer.record(),
-                        answer.where());
+        if (isCorrupt(answer)) {
+            return Answer.failed(ReplicaStatus.CORRUPT);
+        }
+        byte[] record = command.outline()
+                ? ((Outlines) versioning).outline(answer.record().get())
+                : answer.record().get();
+        return new Answer(answer.status(), true, versioning.digest(record), Optional.of(record), answer.where());
     }
 
     private boolean isCorrupt(Answer answer) {

@@ -1,6 +1,7 @@
 package io.annulus.replication.replica;
 
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.ReadRequest;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.Verb;
@@ -101,13 +102,25 @@ public final class LocalReplica {
 
     /** Appends a record that this node coordinates; see {@link Intake#append}. */
     public void append(KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        intake.append(keyspace.table(), token, key, record, journal.note(keyspace, token, key, record, done));
+        journal.write(
+                keyspace,
+                token,
+                key,
+                record,
+                done,
+                noted -> intake.append(keyspace.table(), token, key, record, noted));
     }
 
     /** Appends a record from another node; see {@link Intake#appendInTime}. */
     public void appendInTime(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        intake.appendInTime(keyspace.table(), token, key, record, journal.note(keyspace, token, key, record, done));
+        journal.write(
+                keyspace,
+                token,
+                key,
+                record,
+                done,
+                noted -> intake.appendInTime(keyspace.table(), token, key, record, noted));
     }
 
     /** Appends a record from another owner's journal, without an entry in this node's. */
@@ -164,6 +177,19 @@ public final class LocalReplica {
     /** Whether reads wait for a check of the data directory. */
     public boolean isChecking() {
         return rings.directoryCheck().isChecking();
+    }
+
+    /** Runs a task once the data directory has been checked. Returns false instead if too many tasks wait for that. */
+    public boolean whenChecked(Runnable task) {
+        return rings.directoryCheck().whenChecked(task);
+    }
+
+    /** What a scan of a range is worth to a coordinator with the given epoch. */
+    public ReplicaStatus statusOf(KeyspaceRange range, long ringEpoch) {
+        if (!isAdmitted(ringEpoch) || isOutdated()) {
+            return ReplicaStatus.NOT_ADMITTED;
+        }
+        return storage.integrity().doubts().within(range).isEmpty() ? ReplicaStatus.DONE : ReplicaStatus.IN_DOUBT;
     }
 
     /** Records that the commit log has failed. */

@@ -33,7 +33,7 @@ final class ReplicaReadHandler {
             return;
         }
         Token token = Token.of(request.key());
-        if (isAnswered(from, keyspace.get(), request, token)) {
+        if (node.ring().answers(from.endpoint(), keyspace.get(), token, request.ringEpoch())) {
             local.read(
                     keyspace.get(),
                     token,
@@ -45,20 +45,6 @@ final class ReplicaReadHandler {
         } else {
             reply(from, request, Answer.failed(ReplicaStatus.WRONG_EPOCH));
         }
-    }
-
-    private boolean isAnswered(Sender from, KeyspaceState keyspace, ReadRequest request, Token token) {
-        long epoch = node.ring().epoch();
-        if (request.ringEpoch() > epoch) {
-            node.ring().learnFrom(from.endpoint());
-        }
-        return epoch != 0
-                && (request.ringEpoch() >= epoch
-                        || node.ring()
-                                .placeAgain(keyspace, token)
-                                .filter(placement -> request.ringEpoch()
-                                        >= placement.replicas().readsSince())
-                                .isPresent());
     }
 
     /** A record that is too large for a message is reported as a failure, so that the coordinator does not wait. */

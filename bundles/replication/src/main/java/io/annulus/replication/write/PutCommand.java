@@ -8,6 +8,8 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.replica.LocalReplica;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -38,6 +40,9 @@ public record PutCommand(
     /** The format byte of the context that {@link #deltaContext} returns. A real context has format 1. */
     private static final byte DELTA = 2;
 
+    /** The format byte of a context that {@link #overwriteContext} returns. */
+    private static final byte OVERWRITE = 3;
+
     public PutCommand {
         Objects.requireNonNull(token, "token");
         Objects.requireNonNull(key, "key");
@@ -51,6 +56,20 @@ public record PutCommand(
     /** Stands in place of the context when the value is a CRDT's delta, which replaces nothing. From feature level 2 on. */
     public static byte[] deltaContext() {
         return new byte[] {DELTA};
+    }
+
+    /** A context with which the coordinator also replaces everything that it holds itself. From feature level 2 on. */
+    public static byte[] overwriteContext(byte[] seen) {
+        return ByteBuffer.allocate(1 + seen.length).put(OVERWRITE).put(seen).array();
+    }
+
+    boolean isOverwrite() {
+        return context.length > 0 && context[0] == OVERWRITE;
+    }
+
+    /** What the client had seen. */
+    byte[] seen() {
+        return isOverwrite() ? Arrays.copyOfRange(context, 1, context.length) : context;
     }
 
     boolean isDelta() {

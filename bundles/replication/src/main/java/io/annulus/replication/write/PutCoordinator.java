@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.LimitExceededException;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
@@ -11,6 +12,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteId;
+import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
@@ -37,6 +39,8 @@ import java.util.function.Function;
  *   <li>A last-write-wins write is composed at once, on any node.
  *   <li>A causal write on an owner waits in the key's chain for the latest local record.
  *   <li>A causal write on a stand-in, or on an owner that cannot read its record, becomes a delta.
+ *   <li>With {@code maxVersionsBehind}, a write first reads a majority, and so sees the count of every acknowledged write. If the count is at the
+ *       bound, every owner must take that record before the write is composed.
  * </ul>
  */
 final class PutCoordinator extends Underway implements KeyChains.Composer, Completion<Receipt> {
@@ -51,8 +55,10 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         COMPOSING,
         /** Waits in the key's chain for the latest local record. */
         QUEUED,
-        /** Reads from other owners what the client's session has seen and this node lacks. */
+        /** Reads from other owners what the client's session has seen and this node lacks, or the count of unsettled writes. */
         FETCHING,
+        /** Waits until every owner holds the earlier writes. */
+        SETTLING,
         /** Waits until this node has reserved more dots on disk. */
         RESERVING,
         /** The write operation has the record and will complete the caller. */
@@ -113,7 +119,9 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                     nobodyAsked()));
         } else if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
             replicate(dot -> composer.register(keyspace, command, dot), write::append);
-        } else if (placement.isReader(node.self()) && !local.isFenced() && !local.isOutdated()) {
+        } else if (keyspace.rules().isBounded()) {
+            startBounded();
+        } else if (isCurrentOwner()) {
             enterChain();
         } else if (!writeDelta()) {
             refuse(new GuaranteeNotMetException(
@@ -123,6 +131,43 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                     Effect.NOT_APPLIED,
                     nobodyAsked()));
         }
+    }
+
+    private boolean isCurrentOwner() {
+        return placement.isReader(node.self()) && !local.isFenced() && !local.isOutdated();
+    }
+
+    private void startBounded() {
+        ReplicaSet owners = placement.replicas().read();
+        if (Acks.required(owners, command.acks()) < owners.majority()) {
+            refuse(new LimitExceededException(
+                    "Keyspace '" + keyspace.name() + "' has maxVersionsBehind, so W must be at least "
+                            + owners.majority() + ". The write was not applied. Use WriteOptions.quorum().",
+                    nobodyAsked()));
+        } else if (isCurrentOwner()) {
+            fetch();
+        } else {
+            refuse(new UnavailableException(
+                    "Node " + node.self()
+                            + " cannot count the key's writes. The write was not applied. Use another node.",
+                    nobodyAsked()));
+        }
+    }
+
+    /** Brings a record to every owner, and then composes the write with its counts reset. */
+    private void settle(byte[] record) {
+        state = State.SETTLING;
+        int millis = (int) Math.max(1, leftMillis() * 3 / 4);
+        WriteOperation copy =
+                replicator.create(keyspace, placement, PutCommand.toAllOwners(command.token(), command.key(), millis));
+        Completion<Receipt> copied = Completion.of(
+                receipt -> {
+                    fetched = Optional.of(composer.tallies().settled(record));
+                    enterChain();
+                },
+                cause -> refuse(WriteErrors.ownerBehind(
+                        keyspace, Failures.notApplied(cause, nobodyAsked()).receipt())));
+        copy.refusal().ifPresentOrElse(copied::onFailure, () -> copy.start(record, millis, copy::append, copied));
     }
 
     @Override
@@ -136,6 +181,13 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             base = composer.join(latest, fetched);
             if (!composer.coversSession(base, command)) {
                 fetch();
+                return latest;
+            }
+            if (keyspace.rules().isBounded()
+                    && base.isPresent()
+                    && composer.tallies().unsettled(base.get())
+                            >= keyspace.rules().maxVersionsBehind()) {
+                settle(base.get());
                 return latest;
             }
         } catch (CorruptRecordException e) {
@@ -210,7 +262,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             refuse(DeltaWrites.refusal(command));
             return true;
         }
-        if (!composer.coversSession(Optional.empty(), command)) {
+        if (keyspace.rules().isBounded() || !composer.coversSession(Optional.empty(), command)) {
             return false;
         }
         replicate(dot -> composer.delta(keyspace, command, dot), write::append);
@@ -250,8 +302,8 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     private void fetch() {
         state = State.FETCHING;
         int millis = (int) Math.max(1, leftMillis() * 3 / 4);
-        GetCommand read =
-                new GetCommand(command.token(), command.key(), ReadOptions.one(), millis).after(command.floor());
+        ReadOptions level = keyspace.rules().isBounded() ? ReadOptions.quorum() : ReadOptions.one();
+        GetCommand read = new GetCommand(command.token(), command.key(), level, millis).after(command.floor());
         reads.get(
                 keyspace,
                 placement,
@@ -308,7 +360,8 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             return false;
         }
         Optional<Dot> dot = composer.nextDot(command);
-        if (dot.isEmpty()) {
+        Optional<Dot> tallyDot = keyspace.rules().isBounded() ? composer.nextTallyDot() : dot;
+        if (dot.isEmpty() || tallyDot.isEmpty()) {
             awaitReservation(left);
             return false;
         }
@@ -317,6 +370,9 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         } catch (AnnulusException e) {
             refuse(e);
             return false;
+        }
+        if (keyspace.rules().isBounded()) {
+            composed = composed.with(composer.tallies().counted(composed.record(), tallyDot.get()));
         }
         state = State.REPLICATING;
         return write.start(composed.record(), left, append, this);

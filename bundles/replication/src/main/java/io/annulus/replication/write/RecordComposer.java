@@ -19,6 +19,8 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Fence;
 import io.annulus.replication.type.DeltaBudget;
+import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.WriteTallies;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -42,7 +44,11 @@ public final class RecordComposer {
      * @param siblings number of values in the record
      * @param context causal context of the record
      */
-    record Composed(Stamp stamp, byte[] record, long timestamp, int siblings, byte[] context) {}
+    record Composed(Stamp stamp, byte[] record, long timestamp, int siblings, byte[] context) {
+        Composed with(byte[] other) {
+            return new Composed(stamp, other, timestamp, siblings, context);
+        }
+    }
 
     /** Spreads an epoch over the bits of an origin; epoch 0 leaves it unchanged. */
     private static final long OWNER_SINCE = 0xbf58476d1ce4e5b9L;
@@ -107,7 +113,7 @@ public final class RecordComposer {
                 command,
                 derived(command, dot, DELTA_ORIGIN),
                 Optional.empty(),
-                stamp -> versioning.delta(command.context(), stamp, command.value()));
+                stamp -> versioning.delta(command.seen(), stamp, command.value()));
     }
 
     /** Composes a causal write on top of an owner's latest record. */
@@ -131,12 +137,28 @@ public final class RecordComposer {
                 latest,
                 stamp -> command.writeId().isPresent()
                         ? joinWithId(command, latest, stamp)
-                        : versioning.update(latest, command.context(), stamp, command.value()));
+                        : versioning.update(latest, replaced(command, latest), stamp, command.value()));
+    }
+
+    private byte[] replaced(PutCommand command, Optional<byte[]> latest) {
+        return command.isOverwrite() && latest.isPresent()
+                ? versioning.joinContexts(command.seen(), ((Outlines) versioning).contextOf(latest.get()))
+                : command.seen();
+    }
+
+    /** The counts of writes that some owner may lack, in a keyspace with a bound on them. */
+    WriteTallies tallies() {
+        return (WriteTallies) versioning;
+    }
+
+    /** The dot under which the next write is counted; empty while the next block of dots is being reserved. */
+    Optional<Dot> nextTallyDot() {
+        return dots.next();
     }
 
     /** Whether a record and the command's context together cover what the client's session has seen. */
     boolean coversSession(Optional<byte[]> record, PutCommand command) {
-        return versioning.covers(record, command.context(), command.floor());
+        return versioning.covers(record, command.seen(), command.floor());
     }
 
     Optional<byte[]> join(Optional<byte[]> one, Optional<byte[]> other) {
@@ -155,7 +177,7 @@ public final class RecordComposer {
     /** @throws IllegalArgumentException if the context is malformed */
     void verifyContext(PutCommand command) {
         if (!command.isDelta()) {
-            versioning.verifyContext(command.context());
+            versioning.verifyContext(command.seen());
         }
     }
 
@@ -217,7 +239,7 @@ public final class RecordComposer {
                     "The write with id " + command.writeId().orElseThrow()
                             + " was resolved as not applied and can no longer be applied. Use a new write id.");
         }
-        byte[] named = versioning.named(command.context(), stamp, command.value());
+        byte[] named = versioning.named(command.seen(), stamp, command.value());
         return latest.map(record -> versioning.join(record, named)).orElse(named);
     }
 

@@ -8,6 +8,7 @@ import io.annulus.api.UnavailableException;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.storage.StorageFencedException;
 import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
 
 /** The errors of a {@link WriteOperation}. */
 final class WriteErrors {
@@ -49,5 +50,15 @@ final class WriteErrors {
 
     private static String demand(PutCommand command, Receipt receipt) {
         return "W = " + receipt.required() + command.demand().spread();
+    }
+
+    /** The refusal of a write that would leave an owner too many versions behind. */
+    static AnnulusException ownerBehind(KeyspaceState keyspace, Receipt receipt) {
+        return new UnavailableException(
+                "Keyspace '" + keyspace.name() + "' has maxVersionsBehind = "
+                        + keyspace.rules().maxVersionsBehind()
+                        + ", and not every owner has confirmed the key's earlier writes (" + receipt.summary()
+                        + "). The write was not applied. Start the missing owner, or remove it from the ring.",
+                receipt);
     }
 }

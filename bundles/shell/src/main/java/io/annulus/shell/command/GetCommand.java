@@ -39,7 +39,8 @@ public final class GetCommand extends SessionAction {
             aliases = "--replicas",
             description = "Read consistency level: one, quorum, all, atomic (quorum with write-back),"
                     + " or 1 to N replicas. A maximum age such as 5s allows a result that this"
-                    + " node read within that time. Defaults to the keyspace's R.",
+                    + " node read within that time, and behind=5 one that misses up to 5 writes."
+                    + " Defaults to the keyspace's R.",
             valueToShowInHelp = "")
     @Completion(
             value = StringsCompleter.class,

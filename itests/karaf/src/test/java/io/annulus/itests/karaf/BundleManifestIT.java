@@ -44,6 +44,8 @@ class BundleManifestIT {
                         "annulus-dump",
                         "annulus-health",
                         "annulus-http",
+                        "annulus-jcache",
+                        "annulus-json",
                         "annulus-membership",
                         "annulus-repair",
                         "annulus-replication",
@@ -85,6 +87,8 @@ class BundleManifestIT {
 
         if (bundle.equals("annulus-api")) {
             assertTrue(exports.startsWith("io.annulus.api"), exports);
+        } else if (bundle.equals("annulus-json") || bundle.equals("annulus-jcache")) {
+            assertTrue(exports.startsWith("io." + bundle.replace('-', '.') + ";"), exports);
         } else {
             assertNull(exports);
         }

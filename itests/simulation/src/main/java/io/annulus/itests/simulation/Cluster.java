@@ -18,9 +18,12 @@ import io.annulus.simulator.SimulatedWorld;
 import io.annulus.simulator.workload.Gateway;
 import io.annulus.simulator.workload.WorkloadPlan;
 import io.annulus.spi.identity.Lineage.Provenance;
+import io.annulus.support.config.Configuration;
+import io.annulus.support.config.KeyspaceValues;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.testkit.wiring.Upkeep;
+import io.annulus.testkit.wiring.Wiring;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -50,8 +53,14 @@ final class Cluster implements Gateway {
 
     /** The nodes of a run with other keyspaces and upkeep than it implies. */
     Cluster(SimulatedWorld world, RunConfig config, List<KeyspaceSettings> served, Upkeep upkeep) {
+        this(world, config, KeyspaceValues.withKeyspaces(Configuration.EMPTY, served), upkeep);
+    }
+
+    /** The same with any keys of the configuration files. */
+    Cluster(SimulatedWorld world, RunConfig config, Configuration keys, Upkeep upkeep) {
+        Wiring wiring = new Wiring(keys, List.of(), List.of());
         config.store().useIn(world);
-        keyspaces = served.size();
+        keyspaces = wiring.keyspaces().size();
         Seams seams = new IssuedDots(config.seams().dotsReserved())
                 .under(config.seams())
                 .under(timestamps.listening());
@@ -67,7 +76,7 @@ final class Cluster implements Gateway {
                     Path.of("/simulated/n" + i))));
         }
         nodes = all.stream()
-                .map(node -> new SimulatedAnnulus(node, served, seams, upkeep))
+                .map(node -> new SimulatedAnnulus(node, wiring, seams, upkeep))
                 .toList();
     }
 

@@ -8,11 +8,14 @@ import io.annulus.api.version.Versioning;
 import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.WriteTallies;
 import java.util.List;
 import java.util.Optional;
 
 /** Versioning that passes everything on; who listens in, or plants a bug, overrides a method. */
-public abstract class ForwardingVersioning implements Versioning, ContextUpkeep, AcceptorRecords {
+public abstract class ForwardingVersioning
+        implements Versioning, ContextUpkeep, Outlines, WriteTallies, AcceptorRecords {
 
     /** What is called unless a method is overridden. */
     protected final Versioning real;
@@ -165,5 +168,30 @@ public abstract class ForwardingVersioning implements Versioning, ContextUpkeep,
     @Override
     public AcceptorState decode(byte[] record) {
         return ((AcceptorRecords) real).decode(record);
+    }
+
+    @Override
+    public final byte[] outline(byte[] record) {
+        return ((Outlines) real).outline(record);
+    }
+
+    @Override
+    public final byte[] contextOf(byte[] record) {
+        return ((Outlines) real).contextOf(record);
+    }
+
+    @Override
+    public int unsettled(byte[] record) {
+        return ((WriteTallies) real).unsettled(record);
+    }
+
+    @Override
+    public final byte[] counted(byte[] record, Dot fresh) {
+        return ((WriteTallies) real).counted(record, fresh);
+    }
+
+    @Override
+    public final byte[] settled(byte[] record) {
+        return ((WriteTallies) real).settled(record);
     }
 }

@@ -10,11 +10,11 @@ import io.annulus.api.runtime.Sender;
 import java.util.Set;
 
 /** A messenger that passes everything on; bugs override what they change. */
-abstract class ForwardingMessenger implements Messenger {
+public abstract class ForwardingMessenger implements Messenger {
 
     private final Messenger real;
 
-    ForwardingMessenger(Messenger real) {
+    protected ForwardingMessenger(Messenger real) {
         this.real = real;
     }
 

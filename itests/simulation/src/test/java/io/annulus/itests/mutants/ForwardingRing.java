@@ -73,6 +73,11 @@ abstract class ForwardingRing implements Ring {
     }
 
     @Override
+    public final int finestArcBits() {
+        return real.finestArcBits();
+    }
+
+    @Override
     public final int arcBits() {
         return real.arcBits();
     }

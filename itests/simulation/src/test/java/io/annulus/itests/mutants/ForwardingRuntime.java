@@ -25,7 +25,7 @@ abstract class ForwardingRuntime implements NodeRuntime {
     }
 
     @Override
-    public final TimeSource time() {
+    public TimeSource time() {
         return real.time();
     }
 

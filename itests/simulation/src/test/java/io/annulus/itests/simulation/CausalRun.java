@@ -53,7 +53,7 @@ final class CausalRun {
     /** @param checks how many reads were compared with a causal past that was not empty */
     record Result(List<String> violations, int checks) {}
 
-    private CausalRun(long seed) {
+    private CausalRun(long seed, Seams seams) {
         world = new SimulatedWorld(seed);
         random = world.random().fork("causal");
         WorkloadPlan plan = new WorkloadPlan(
@@ -80,13 +80,17 @@ final class CausalRun {
                 random.nextInt(8) == 0 ? StoreKind.LSM : StoreKind.MAP,
                 ring,
                 Duration.ZERO,
-                Seams.NONE);
+                seams);
         cluster = new Cluster(world, config);
     }
 
     /** @param sessions makes each writer's session */
     static Result of(long seed, Supplier<Session> sessions) {
-        return new CausalRun(seed).run(sessions);
+        return of(seed, sessions, Seams.NONE);
+    }
+
+    static Result of(long seed, Supplier<Session> sessions, Seams seams) {
+        return new CausalRun(seed, seams).run(sessions);
     }
 
     private Result run(Supplier<Session> sessions) {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Session;
+import io.annulus.itests.mutants.ConsistencyBugs;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -29,5 +30,15 @@ class CausalSessionTest {
         assertTrue(LongStream.range(FIRST, FIRST + 100)
                 .anyMatch(seed -> CausalRun.of(seed, Session::begin).violations().stream()
                         .anyMatch(text -> text.contains("follows version"))));
+    }
+
+    @Test
+    void theCheckerFindsSessionsThatRelyOnAWeakAcknowledgement() {
+        assertTrue(LongStream.range(FIRST, FIRST + 100)
+                .anyMatch(seed ->
+                        CausalRun.of(seed, Session::causal, ConsistencyBugs.floorDroppedOnAWeakAck())
+                                .violations()
+                                .stream()
+                                .anyMatch(text -> text.contains("follows version"))));
     }
 }

@@ -16,7 +16,10 @@ final class OldVersion implements Seams {
             Verb.HANDOVER_REQUEST,
             Verb.JOURNAL_OFFER,
             Verb.HINT_CHECK_REQUEST,
-            Verb.BALLOT_REQUEST);
+            Verb.BALLOT_REQUEST,
+            Verb.OUTLINE_REQUEST,
+            Verb.SCAN_REQUEST,
+            Verb.FEED_REQUEST);
 
     private boolean isUpgraded;
 

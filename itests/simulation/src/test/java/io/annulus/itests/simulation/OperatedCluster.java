@@ -43,6 +43,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -60,12 +61,19 @@ final class OperatedCluster {
     private final int founders;
     private final Seams seams;
     private final Upkeep upkeep;
+    private final IntFunction<KeyspaceSettings> settings;
 
     OperatedCluster(StoreKind store, int founders) {
         this(store, founders, Seams.NONE, Upkeep.USUAL);
     }
 
     OperatedCluster(StoreKind store, int founders, Seams seams, Upkeep upkeep) {
+        this(store, founders, seams, upkeep, copies -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, copies));
+    }
+
+    /** @param settings gives the keyspace for an N */
+    OperatedCluster(StoreKind store, int founders, Seams seams, Upkeep upkeep, IntFunction<KeyspaceSettings> settings) {
+        this.settings = settings;
         System.out.println("annulus.seed = " + world.seed());
         store.useIn(world);
         this.founders = founders;
@@ -97,8 +105,7 @@ final class OperatedCluster {
     }
 
     private SimulatedAnnulus wire(SimulatedNode node, int copies) {
-        return new SimulatedAnnulus(
-                node, List.of(KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, copies)), seams, upkeep);
+        return new SimulatedAnnulus(node, List.of(settings.apply(copies)), seams, upkeep);
     }
 
     static NodeId id(int i) {

@@ -2,6 +2,7 @@ package io.annulus.support.config.keys;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.TableOptions;
@@ -89,6 +90,25 @@ public final class KeyspaceKeys {
             "64",
             "Maximum number of siblings of a key. Further puts without a context are refused.");
 
+    public static final Setting<Integer> MAX_VERSIONS_BEHIND = FILE.declare(
+            "maxVersionsBehind",
+            Types.ints(Unit.COUNT, 0, ReadOptions.MOST_VERSIONS_BEHIND),
+            "0",
+            "Number of writes of a key that a replica may miss, so that ReadOptions.versionsBehind can read one replica. While an owner is down, "
+                    + "a key takes only so many writes. Needs a causal, synced keyspace. 0 sets no bound.");
+
+    public static final Setting<Long> DEFAULT_TTL_MILLIS = FILE.declare(
+            "defaultTtlMillis",
+            Types.longs(Unit.MILLIS, 0, 100L * 365 * 86_400_000),
+            "0",
+            "Time to live of a value whose write sets none. It does not apply to CRDTs and leases. 0 means no expiry.");
+
+    public static final Setting<Boolean> FEED = FILE.declare(
+            "feed",
+            Types.BOOLEAN,
+            "false",
+            "Whether owners log the key of each write, so that consumers can follow the keyspace's change feed.");
+
     public static final Setting<Durability> DURABILITY = FILE.declare(
             "durability",
             Types.choice(Durability.values(), KeyspaceKeys::lowerCase),
@@ -135,6 +155,14 @@ public final class KeyspaceKeys {
             if (quorum(values.get(setting), copies) > copies) {
                 throw values.invalid(setting, "is more than copies. Allowed: auto, or 1 to " + copies + ".");
             }
+        }
+        if (values.get(MAX_VERSIONS_BEHIND) > 0
+                && (!values.get(MODE).equals(KeyspaceMode.CAUSAL.text())
+                        || values.get(DURABILITY) != Durability.SYNCED
+                        || 2 * quorum(values.get(WRITES), copies) <= copies)) {
+            throw values.invalid(
+                    MAX_VERSIONS_BEHIND,
+                    "needs mode = causal, durability = synced and a majority as writes. Allowed otherwise: 0.");
         }
         if (values.get(MERGE).isPresent() && !values.get(MODE).equals(KeyspaceMode.CAUSAL.text())) {
             throw values.invalid(MERGE, "needs mode = causal. Allowed with " + values.get(MODE) + ": empty.");

@@ -56,6 +56,13 @@ public final class ReplicationKeys {
             "Hint window: time after which no more hints are stored for an owner that stays down. "
                     + "Anti-entropy repairs the rest. 0 means no limit.");
 
+    public static final Setting<Long> MAX_FEED_BYTES = FILE.declare(
+            "max.feed.bytes",
+            Types.longs(Unit.BYTES, 1024, 1L << 40),
+            "1073741824",
+            "Maximum size of the change log that the keyspaces with feed = true share on this node. A write takes its key, the keyspace's name "
+                    + "and 12 bytes. A reader that is further behind gets a gap.");
+
     public static final Setting<Long> MAX_JOURNAL_BYTES = FILE.declare(
             "max.journal.bytes",
             Types.longs(Unit.BYTES, 0, 1L << 40),

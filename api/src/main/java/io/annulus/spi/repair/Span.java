@@ -1,4 +1,4 @@
-package io.annulus.repair;
+package io.annulus.spi.repair;
 
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.CopyRequest;
@@ -16,37 +16,37 @@ import java.util.Optional;
  * @param last last token, inclusive
  * @param lastKey of the records at {@code last}, those beyond this key are left out; empty leaves out none
  */
-record Span(Token first, Optional<byte[]> afterKey, Token last, Optional<byte[]> lastKey) {
+public record Span(Token first, Optional<byte[]> afterKey, Token last, Optional<byte[]> lastKey) {
 
     /** All records from one token to another, both inclusive. */
-    static Span of(Token first, Token last) {
+    public static Span of(Token first, Token last) {
         return new Span(first, Optional.empty(), last, Optional.empty());
     }
 
-    static Span of(KeyspaceRange range) {
+    public static Span of(KeyspaceRange range) {
         return of(range.first(), range.last());
     }
 
-    static Span of(CopyRequest request) {
+    public static Span of(CopyRequest request) {
         return new Span(request.first(), request.afterKey(), request.last(), request.lastKey());
     }
 
     /** What is left of it beyond a record. */
-    Span after(Entry entry) {
+    public Span after(Entry entry) {
         return new Span(entry.token(), Optional.of(entry.key()), last, lastKey);
     }
 
     /** The part of it that ends with a record. */
-    Span upTo(Entry entry) {
+    public Span upTo(Entry entry) {
         return new Span(first, afterKey, entry.token(), Optional.of(entry.key()));
     }
 
     /** The tokens that it touches. */
-    KeyspaceRange in(String keyspace) {
+    public KeyspaceRange in(String keyspace) {
         return new KeyspaceRange(keyspace, first, last);
     }
 
-    boolean contains(Entry entry) {
+    public boolean contains(Entry entry) {
         int fromFirst = entry.token().compareTo(first);
         int toLast = entry.token().compareTo(last);
         boolean begun = fromFirst > 0
@@ -61,7 +61,7 @@ record Span(Token first, Optional<byte[]> afterKey, Token last, Optional<byte[]>
     }
 
     /** Whether no key can follow a record in it. */
-    boolean endsWith(Entry entry) {
+    public boolean endsWith(Entry entry) {
         return entry.token().equals(last)
                 && lastKey.map(key -> Arrays.equals(entry.key(), key)).orElse(false);
     }

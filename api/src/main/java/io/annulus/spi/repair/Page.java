@@ -1,8 +1,7 @@
-package io.annulus.repair;
+package io.annulus.spi.repair;
 
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Versioning;
-import io.annulus.spi.repair.RecordHash;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
@@ -15,42 +14,42 @@ import java.util.Set;
  * @param entries the records, in order
  * @param isWhole whether the span has no others
  */
-record Page(Span span, List<Entry> entries, boolean isWhole) {
+public record Page(Span span, List<Entry> entries, boolean isWhole) {
 
     /** What a record counts beside its key and its bytes. */
-    static final int ENTRY_BYTES = 32;
+    public static final int ENTRY_BYTES = 32;
 
     private static final long FNV_BASIS = 0xcbf29ce484222325L;
     private static final long FNV_PRIME = 0x100000001b3L;
 
-    Page {
+    public Page {
         entries = List.copyOf(entries);
     }
 
-    static long bytesOf(Entry entry) {
+    public static long bytesOf(Entry entry) {
         return (long) entry.key().length + entry.record().length + ENTRY_BYTES;
     }
 
-    static long bytesOf(List<Entry> entries) {
+    public static long bytesOf(List<Entry> entries) {
         return entries.stream().mapToLong(Page::bytesOf).sum();
     }
 
-    Entry last() {
+    public Entry last() {
         return entries.get(entries.size() - 1);
     }
 
     /** The part of the span that these records fill: nothing else is in it. */
-    Span covered() {
+    public Span covered() {
         return isWhole ? span : span.upTo(last());
     }
 
     /** That of each record, in order. */
-    List<Long> hashes(Versioning versioning) {
+    public List<Long> hashes(Versioning versioning) {
         return entries.stream().map(entry -> RecordHash.of(versioning, entry)).toList();
     }
 
     /** The records that are not among those of some hashes; the last one always, where more follow, since the copying goes on after it. */
-    List<Entry> without(Collection<Long> hashes, Versioning versioning) {
+    public List<Entry> without(Collection<Long> hashes, Versioning versioning) {
         Set<Long> held = new HashSet<>(hashes);
         return entries.stream()
                 .filter(entry -> !isWhole && entry == last() || !held.contains(RecordHash.of(versioning, entry)))
@@ -58,7 +57,7 @@ record Page(Span span, List<Entry> entries, boolean isWhole) {
     }
 
     /** The same number for equal records under equal keys, as the documentation of the package defines it; 0 where there are none. */
-    long digest(Versioning versioning) {
+    public long digest(Versioning versioning) {
         long hash = entries.isEmpty() ? 0 : FNV_BASIS;
         for (Entry entry : entries) {
             for (byte part : entry.key()) {

@@ -1,4 +1,4 @@
-package io.annulus.repair;
+package io.annulus.spi.repair;
 
 import io.annulus.api.message.CopyReply;
 import io.annulus.api.ring.Token;
@@ -13,11 +13,11 @@ import java.util.Optional;
  * Reads one page of a span. A scan is bounded by its number of records alone, and these may be large, so it takes one at first and
  * then more and more, but only as many as fit by the largest one seen; other work of the loop comes between two scans. Used on the event loop, once.
  */
-final class PageReader {
+public final class PageReader {
 
     /** A scan of a table, or of what is left of a damaged one. */
     @FunctionalInterface
-    interface Scan {
+    public interface Scan {
 
         /** As {@link io.annulus.api.storage.Table#scan}. */
         void read(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion);
@@ -44,7 +44,7 @@ final class PageReader {
     }
 
     /** Fails as the scan does. */
-    static void read(EventLoop loop, Scan scan, Span span, int maxBytes, Completion<Page> completion) {
+    public static void read(EventLoop loop, Scan scan, Span span, int maxBytes, Completion<Page> completion) {
         new PageReader(loop, scan, span, maxBytes, completion).next(FIRST_LIMIT);
     }
 

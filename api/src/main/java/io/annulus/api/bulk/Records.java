@@ -1,0 +1,43 @@
+package io.annulus.api.bulk;
+
+import io.annulus.api.Receipt;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import org.osgi.annotation.versioning.ProviderType;
+
+/** The whole records of a keyspace, for backup and migration. Any thread may call; no call blocks. */
+@ProviderType
+public interface Records {
+    /** As {@link io.annulus.api.Keyspace#iterate} at a quorum, including tombstones. */
+    CompletionStage<Chunk<StoredRecord>> read(Cursor cursor);
+
+    /**
+     * Joins records into the keyspace as repair does, so later writes and deletes win and a repetition changes nothing. A linearizable keyspace
+     * takes only the values of keys that it lacks, under new versions. The batch paces itself.
+     *
+     * @param records by key, from a keyspace of the same mode in any cluster
+     * @return for each key, the receipt of its write
+     * @throws IllegalArgumentException if a record is corrupt or of another mode
+     */
+    CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records);
+
+    /**
+     * Writes the values of records as new, {@linkplain io.annulus.api.WriteOptions#overwriting overwriting} ones. Several values of a key become
+     * siblings, and expired ones are left out. The batch paces itself.
+     *
+     * @throws IllegalArgumentException if a key has several values and the keyspace is not causal
+     */
+    CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records);
+
+    /**
+     * Opens a record of any mode.
+     *
+     * @throws IllegalArgumentException if it is corrupt
+     */
+    StoredRecord open(byte[] key, byte[] record);
+
+    /** For how long a delete is remembered at least. Older records may hold values whose tombstones are gone. */
+    Duration tombstoneRetention();
+}

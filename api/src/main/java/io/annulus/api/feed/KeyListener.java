@@ -1,0 +1,27 @@
+package io.annulus.api.feed;
+
+import io.annulus.api.ReadResult;
+
+/**
+ * Receives the state of keys that changed. Calls for one subscription never overlap, and run on the consumer's callback threads with the
+ * listener's class loader as context class loader. While a call runs, further changes of a key are combined into one. An exception is logged.
+ *
+ * <p>In OSGi, register it as a service with {@code kv.keyspace} and either {@value #WATCH} or {@value #FEED}.
+ */
+@FunctionalInterface
+public interface KeyListener {
+    /** The service property with the key to watch, as UTF-8 text. */
+    String WATCH = "kv.watch";
+
+    /** The service property that follows the change feed from the time of the registration, if it is {@code true}. */
+    String FEED = "kv.feed";
+
+    /** @param now never older than in an earlier call for the key */
+    void onChange(byte[] key, ReadResult now);
+
+    /** Changes of a feed may be missing. Iterate over the keyspace to catch up. By default the gap is only logged. */
+    default void onGap(String reason) {}
+
+    /** Everything before this position of a feed has been delivered. Store it to continue there after a restart. */
+    default void onCursor(FeedCursor next) {}
+}

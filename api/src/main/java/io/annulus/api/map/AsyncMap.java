@@ -1,0 +1,187 @@
+package io.annulus.api.map;
+
+import io.annulus.api.Context;
+import io.annulus.api.Expected;
+import io.annulus.api.Keyspace;
+import io.annulus.api.Merge;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Receipt;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.feed.Subscription;
+import io.annulus.spi.health.ClassLoaders;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
+
+/**
+ * The operations of a {@link TypedMap} without blocking, and with receipts. Stages fail as those of {@link Keyspace} do, or with what a codec or
+ * function throws. Immutable; any thread may call.
+ *
+ * @param <K> the type of the keys
+ * @param <V> the type of the values
+ */
+public final class AsyncMap<K, V> {
+    private final Keyspace keyspace;
+    private final Conversion<K, V> convert;
+    private final ReadOptions read;
+    private final WriteOptions write;
+
+    /** @param write without a context */
+    AsyncMap(Keyspace keyspace, Conversion<K, V> convert, ReadOptions read, WriteOptions write) {
+        if (!write.context().isNone() || write.writeId().isPresent()) {
+            throw new IllegalArgumentException(
+                    "The options of a map apply to all its keys, so they cannot have a context or a write id. Use the Keyspace for those.");
+        }
+        this.keyspace = Objects.requireNonNull(keyspace, "keyspace");
+        this.convert = convert;
+        this.read = Objects.requireNonNull(read, "read");
+        this.write = write;
+    }
+
+    /** See {@link TypedMap#get}. */
+    public CompletionStage<Outcome<Optional<V>>> get(K key) {
+        return keyspace.get(convert.key(key), read).thenApply(this::outcomeOf);
+    }
+
+    /** See {@link TypedMap#put}. */
+    public CompletionStage<Receipt> put(K key, V value) {
+        return keyspace.put(convert.key(key), convert.value(value), overwriting())
+                .thenApply(WriteResult::receipt);
+    }
+
+    /** See {@link TypedMap#remove}. */
+    public CompletionStage<Receipt> remove(K key) {
+        return keyspace.delete(convert.key(key), overwriting().withTtlMillis(0)).thenApply(WriteResult::receipt);
+    }
+
+    /** Reads keys as {@link Keyspace#getAll} does. A repeated key is read once. */
+    public CompletionStage<Map<K, KeyResult<Outcome<Optional<V>>>>> getAll(Collection<? extends K> keys) {
+        List<K> distinct = List.copyOf(new LinkedHashSet<>(keys));
+        return keyspace.getAll(distinct.stream().map(convert::key).toList(), read)
+                .thenApply(results -> byKey(distinct, results, this::outcomeOf));
+    }
+
+    /** Writes entries as {@link Keyspace#putAll} does. */
+    public CompletionStage<Map<K, KeyResult<Receipt>>> putAll(Map<? extends K, ? extends V> entries) {
+        List<K> keys = new ArrayList<>();
+        List<Map.Entry<byte[], byte[]>> encoded = new ArrayList<>();
+        entries.forEach((key, value) -> {
+            keys.add(key);
+            encoded.add(Map.entry(convert.key(key), convert.value(value)));
+        });
+        return keyspace.putAll(encoded, overwriting()).thenApply(results -> byKey(keys, results, WriteResult::receipt));
+    }
+
+    /** See {@link TypedMap#compute}. */
+    public CompletionStage<Outcome<Optional<V>>> compute(K key, UnaryOperator<Optional<V>> function) {
+        byte[] name = convert.key(key);
+        UnaryOperator<Optional<V>> own = before -> Objects.requireNonNull(
+                ClassLoaders.callWith(function.getClass().getClassLoader(), () -> function.apply(before)),
+                "The function returned null. Return Optional.empty() to remove the key.");
+        if (keyspace.settings().linearizable()) {
+            AtomicReference<Optional<V>> last = new AtomicReference<>();
+            Merge merge = values -> {
+                last.set(own.apply(values.stream().findAny().map(convert::valueOf)));
+                return last.get().map(convert::value);
+            };
+            return keyspace.update(name, merge, read, write)
+                    .thenApply(result -> new Outcome<>(last.get(), result.receipt()));
+        }
+        return keyspace.get(name, read).thenCompose(seen -> {
+            Optional<V> next = own.apply(convert.valueOf(seen));
+            if (next.isEmpty() && !(seen instanceof ReadResult.Found)) {
+                return CompletableFuture.completedStage(new Outcome<>(next, seen.receipt()));
+            }
+            WriteOptions replacing = write.withContext(seen.context());
+            return next.map(value -> keyspace.put(name, convert.value(value), replacing))
+                    .orElseGet(() -> keyspace.delete(name, replacing.withTtlMillis(0)))
+                    .thenApply(result -> new Outcome<>(next, result.receipt()));
+        });
+    }
+
+    /** See {@link TypedMap#putIfAbsent}. */
+    public CompletionStage<Outcome<Optional<V>>> putIfAbsent(K key, V value) {
+        return keyspace.compareAndSet(convert.key(key), Expected.absent(), Optional.of(convert.value(value)), write)
+                .thenApply(result -> new Outcome<>(result.current().map(convert::valueOf), result.receipt()));
+    }
+
+    /** See {@link TypedMap#replace}. */
+    public CompletionStage<Outcome<Boolean>> replace(K key, V expected, V value) {
+        return replace(convert.key(key), Expected.value(convert.value(expected)), expected, convert.value(value));
+    }
+
+    /** The next page of an iteration; see {@link Keyspace#iterate}. */
+    public CompletionStage<Chunk<Map.Entry<K, V>>> iterate(Cursor cursor) {
+        if (cursor.isKeysOnly()) {
+            throw new IllegalArgumentException("A map needs the values. Use a cursor without keysOnly().");
+        }
+        ReadOptions level = read.replicas() > 0 ? ReadOptions.of(read.replicas()) : ReadOptions.quorum();
+        return keyspace.iterate(cursor, level.withTimeoutMillis(read.timeoutMillis()))
+                .thenApply(page -> new Chunk<>(
+                        page.items().stream()
+                                .map(item -> Map.entry(
+                                        convert.keyOf(item.key()),
+                                        convert.valueOf(item.result()).orElseThrow()))
+                                .toList(),
+                        page.next()));
+    }
+
+    Subscription watch(K key, Consumer<Optional<V>> listener) {
+        Objects.requireNonNull(listener, "listener");
+        return keyspace.watch(
+                convert.key(key),
+                (same, now) -> ClassLoaders.runAs(listener, () -> listener.accept(convert.valueOf(now))));
+    }
+
+    AsyncMap<K, V> with(ReadOptions options) {
+        return new AsyncMap<>(keyspace, convert, options, write);
+    }
+
+    AsyncMap<K, V> with(WriteOptions options) {
+        return new AsyncMap<>(keyspace, convert, read, options);
+    }
+
+    /** Equal values may have different bytes, as JSON with another order of fields has. */
+    private CompletionStage<Outcome<Boolean>> replace(byte[] key, Expected condition, V expected, byte[] value) {
+        return keyspace.compareAndSet(key, condition, Optional.of(value), write)
+                .thenCompose(result -> result.current()
+                                .map(convert::valueOf)
+                                .filter(expected::equals)
+                                .isPresent()
+                        ? replace(key, Expected.version(result.version()), expected, value)
+                        : CompletableFuture.completedStage(new Outcome<>(result.applied(), result.receipt())));
+    }
+
+    private WriteOptions overwriting() {
+        return write.withContext(Context.CURRENT);
+    }
+
+    private Outcome<Optional<V>> outcomeOf(ReadResult result) {
+        return new Outcome<>(convert.valueOf(result), result.receipt());
+    }
+
+    private <T, U> Map<K, KeyResult<U>> byKey(List<K> keys, List<KeyResult<T>> results, Function<T, U> form) {
+        Map<K, KeyResult<U>> all = new LinkedHashMap<>();
+        for (int i = 0; i < keys.size(); i++) {
+            KeyResult<T> each = results.get(i);
+            all.put(keys.get(i), new KeyResult<>(each.key(), each.result().map(form), each.failure()));
+        }
+        return all;
+    }
+}

@@ -1,0 +1,37 @@
+package io.annulus.api.map;
+
+import io.annulus.spi.health.ClassLoaders;
+import java.util.List;
+import java.util.function.BinaryOperator;
+
+/**
+ * How a map turns the values of concurrent writes into one. Only causal keyspaces have such siblings. The next write of the key replaces them.
+ *
+ * @param <V> the type of the values
+ */
+@FunctionalInterface
+public interface Siblings<V> {
+    /** @param values at least two, the oldest first by the clocks of the nodes that wrote them, and in the same order on every node */
+    V resolve(List<V> values);
+
+    /** The value that was written last by the clock. */
+    static <V> Siblings<V> newest() {
+        return values -> values.get(values.size() - 1);
+    }
+
+    /** The values combined from the oldest to the newest. The function should be commutative, associative and idempotent. */
+    static <V> Siblings<V> merge(BinaryOperator<V> function) {
+        return values -> ClassLoaders.callWith(
+                function.getClass().getClassLoader(),
+                () -> values.stream().reduce(function).orElseThrow());
+    }
+
+    /** The read fails with an {@link IllegalStateException}. */
+    static <V> Siblings<V> error() {
+        return values -> {
+            throw new IllegalStateException(
+                    "The key has " + values.size()
+                            + " values from concurrent writes. Put a value to replace them, or use Siblings.newest() or Siblings.merge().");
+        };
+    }
+}

@@ -1,0 +1,117 @@
+package io.annulus.api.map;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.feed.Subscription;
+import io.annulus.spi.health.Blocking;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
+
+/**
+ * A keyspace as a map: a put stores or overwrites, and a get returns the most recent value. Its calls block, and throw {@link AnnulusException} or
+ * what a codec or function throws; {@link #async} has the same without blocking. Keys and values are never null. Immutable; any thread may call.
+ *
+ * @param <K> the type of the keys
+ * @param <V> the type of the values
+ */
+public final class TypedMap<K, V> {
+    private final AsyncMap<K, V> async;
+
+    private TypedMap(AsyncMap<K, V> async) {
+        this.async = async;
+    }
+
+    /** A map over the whole keyspace, with its default R and W. */
+    public static <K, V> TypedMap<K, V> of(Keyspace keyspace, Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
+        return new TypedMap<>(new AsyncMap<>(
+                keyspace, new Conversion<>(keys, values, siblings), ReadOptions.defaults(), WriteOptions.defaults()));
+    }
+
+    /** The same map with other options for its reads. */
+    public TypedMap<K, V> with(ReadOptions options) {
+        return new TypedMap<>(async.with(options));
+    }
+
+    /** The same map with other options for its writes, such as a TTL. */
+    public TypedMap<K, V> with(WriteOptions options) {
+        return new TypedMap<>(async.with(options));
+    }
+
+    public AsyncMap<K, V> async() {
+        return async;
+    }
+
+    /** The key's value, or empty if it has none. */
+    public Optional<V> get(K key) {
+        return Blocking.await(async.get(key)).value();
+    }
+
+    /** Stores or {@linkplain WriteOptions#overwriting overwrites} a value. */
+    public Receipt put(K key, V value) {
+        return Blocking.await(async.put(key, value));
+    }
+
+    /** Removes a key, whether or not it has a value. */
+    public Receipt remove(K key) {
+        return Blocking.await(async.remove(key));
+    }
+
+    /** The keys that have a value. It throws the first failure; {@link AsyncMap#getAll} has an outcome for each key. */
+    public Map<K, V> getAll(Collection<? extends K> keys) {
+        Map<K, V> found = new LinkedHashMap<>();
+        Blocking.await(async.getAll(keys))
+                .forEach((key, result) -> result.orElseThrow().value().ifPresent(value -> found.put(key, value)));
+        return found;
+    }
+
+    /** Tries all entries, and then throws the first failure, whose effect describes only its own key. {@link AsyncMap#putAll} has an outcome for each key. */
+    public void putAll(Map<? extends K, ? extends V> entries) {
+        Blocking.await(async.putAll(entries)).values().forEach(KeyResult::orElseThrow);
+    }
+
+    /**
+     * Replaces a value with a function of it, where empty stands for none, and returns the result. In a linearizable keyspace that is atomic, and
+     * the function may be called again. Elsewhere it is called once, and concurrent calls leave siblings or the later one wins.
+     */
+    public Optional<V> compute(K key, UnaryOperator<Optional<V>> function) {
+        return Blocking.await(async.compute(key, function)).value();
+    }
+
+    /**
+     * Stores a value unless the key has one. It needs a linearizable keyspace.
+     *
+     * @return the key's value if it had one, or empty if this one was stored
+     */
+    public Optional<V> putIfAbsent(K key, V value) {
+        return Blocking.await(async.putIfAbsent(key, value)).value();
+    }
+
+    /** Stores a value if the key's value equals the expected one, and returns whether it did. It needs a linearizable keyspace. */
+    public boolean replace(K key, V expected, V value) {
+        return Blocking.await(async.replace(key, expected, value)).value();
+    }
+
+    /** Visits all entries in no meaningful order; see {@link Keyspace#iterate}. */
+    public void forEach(BiConsumer<? super K, ? super V> action) {
+        for (Optional<Cursor> next = Optional.of(Cursor.start()); next.isPresent(); ) {
+            Chunk<Map.Entry<K, V>> page = Blocking.await(async.iterate(next.get()));
+            page.items().forEach(entry -> action.accept(entry.getKey(), entry.getValue()));
+            next = page.next();
+        }
+    }
+
+    /** Calls a listener with the key's value now and after changes; see {@link Keyspace#watch}. */
+    public Subscription watch(K key, Consumer<Optional<V>> listener) {
+        return async.watch(key, listener);
+    }
+}

@@ -1,0 +1,166 @@
+package io.annulus.api.transfer;
+
+import io.annulus.api.bulk.Records;
+import io.annulus.api.bulk.StoredRecord;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.nio.BufferUnderflowException;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.zip.CRC32C;
+
+/**
+ * The text {@code annulus-export} and a line feed, and then frames. Big endian, each frame has a u8 kind, an i32 length, that many bytes, and
+ * the CRC32C of all three.
+ *
+ * <pre>
+ *   1  first: u8 format 1, i64 start of the export, the mode in ASCII
+ *   2  a record: u16 length of the key, the key, the record
+ *   3  last: nothing
+ * </pre>
+ */
+final class ExactFormat implements FileFormat {
+    private static final byte[] MAGIC = "annulus-export\n".getBytes(StandardCharsets.US_ASCII);
+    private static final byte FORMAT = 1;
+    private static final byte ORIGIN = 1;
+    private static final byte RECORD = 2;
+    private static final byte END = 3;
+    private static final int HEAD_BYTES = 1 + Integer.BYTES;
+    private static final int MOST_FRAME_BYTES = 64 << 20;
+
+    static boolean hasMagic(InputStream in) throws IOException {
+        return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
+    }
+
+    @Override
+    public void begin(OutputStream out, Origin origin) throws IOException {
+        byte[] mode = origin.mode().getBytes(StandardCharsets.US_ASCII);
+        out.write(MAGIC);
+        seal(
+                out,
+                frame(ORIGIN, 1 + Long.BYTES + mode.length)
+                        .put(FORMAT)
+                        .putLong(origin.startMillis())
+                        .put(mode));
+    }
+
+    @Override
+    public void write(OutputStream out, List<StoredRecord> records) throws IOException {
+        for (StoredRecord each : records) {
+            seal(
+                    out,
+                    frame(RECORD, Short.BYTES + each.key().length + each.record().length)
+                            .putShort((short) each.key().length)
+                            .put(each.key())
+                            .put(each.record()));
+        }
+    }
+
+    @Override
+    public void end(OutputStream out) throws IOException {
+        seal(out, frame(END, 0));
+    }
+
+    @Override
+    public Source read(InputStream in, Records records) throws IOException {
+        if (!hasMagic(in)) {
+            throw new IOException("The file is not an export in the exact format.");
+        }
+        return new Frames(in, records);
+    }
+
+    private static ByteBuffer frame(byte kind, int length) {
+        return ByteBuffer.allocate(HEAD_BYTES + length + Integer.BYTES)
+                .put(kind)
+                .putInt(length);
+    }
+
+    private static void seal(OutputStream out, ByteBuffer frame) throws IOException {
+        out.write(frame.putInt(crc(frame.array())).array());
+    }
+
+    private static int crc(byte[] frame) {
+        CRC32C crc = new CRC32C();
+        crc.update(frame, 0, frame.length - Integer.BYTES);
+        return (int) crc.getValue();
+    }
+
+    private static final class Frames implements Source {
+        private final InputStream in;
+        private final Records records;
+        private final Origin origin;
+        private long offset = MAGIC.length;
+        private long nextOffset = offset;
+
+        Frames(InputStream in, Records records) throws IOException {
+            this.in = in;
+            this.records = records;
+            ByteBuffer first = nextFrame();
+            if (first.get(0) != ORIGIN || first.remaining() <= Long.BYTES || first.get() != FORMAT) {
+                throw new IOException("The export was written by a newer release. Import it with that release.");
+            }
+            long startMillis = first.getLong();
+            origin = new Origin(StandardCharsets.US_ASCII.decode(first).toString(), startMillis);
+        }
+
+        @Override
+        public Optional<Origin> origin() {
+            return Optional.of(origin);
+        }
+
+        @Override
+        public Optional<StoredRecord> next() throws IOException {
+            ByteBuffer frame = nextFrame();
+            if (frame.get(0) == END) {
+                if (in.read() >= 0) {
+                    throw damaged("has more bytes after its end");
+                }
+                return Optional.empty();
+            }
+            try {
+                byte[] key = new byte[frame.getShort() & 0xffff];
+                byte[] record = new byte[frame.get(key).remaining()];
+                frame.get(record);
+                return Optional.of(records.open(key, record));
+            } catch (IllegalArgumentException | BufferUnderflowException e) {
+                throw new IOException("The export has an invalid record at " + place() + ": " + e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public String place() {
+            return "byte " + offset;
+        }
+
+        /** Positioned at its content. */
+        private ByteBuffer nextFrame() throws IOException {
+            offset = nextOffset;
+            ByteBuffer head = ByteBuffer.wrap(in.readNBytes(HEAD_BYTES));
+            if (head.limit() < HEAD_BYTES) {
+                throw damaged("ends too early");
+            }
+            int length = head.getInt(1);
+            if (length < 0 || length > MOST_FRAME_BYTES) {
+                throw damaged("has an invalid length");
+            }
+            ByteBuffer frame = frame(head.get(0), length);
+            if (in.readNBytes(frame.array(), HEAD_BYTES, frame.remaining()) < frame.remaining()) {
+                throw damaged("ends too early");
+            }
+            if (frame.getInt(HEAD_BYTES + length) != crc(frame.array())) {
+                throw damaged("fails its checksum");
+            }
+            nextOffset += frame.capacity();
+            return frame.limit(HEAD_BYTES + length);
+        }
+
+        private IOException damaged(String how) {
+            return new IOException(
+                    "The export " + how + " at " + place() + ". Copy the file again in binary mode, or export again.");
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package io.annulus.api.transfer;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Records;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.spi.health.Blocking;
+import java.io.BufferedInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.ByteBuffer;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+
+/** Writes the keys of a file to a keyspace of any cluster. It checks the whole file before it writes anything. */
+public final class Import {
+    /** How to treat a keyspace that already has records, including tombstones. */
+    public enum Existing {
+        /** Refuse to import. */
+        REFUSE,
+        /** Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention. */
+        MERGE,
+        /** The same with an export of any age, although keys that were deleted and purged since then come back. */
+        MERGE_ANY_AGE,
+        /** Write the file's values as new ones, which replace what is there. */
+        OVERWRITE
+    }
+
+    /**
+     * @param keys the number of keys with a value that the file has
+     * @param origin empty if the file has only values
+     */
+    public record Result(long keys, Optional<FileFormat.Origin> origin) {}
+
+    private static final int BATCH_KEYS = 4_096;
+    private static final long BATCH_BYTES = 8 << 20;
+
+    private final Keyspace keyspace;
+    private final Path file;
+    private final FileFormat format;
+    private final Progress progress;
+    private final Checkpoint checkpoint;
+    private Optional<FileFormat.Origin> origin;
+    private long records;
+    private long keys;
+    private boolean joins;
+
+    private Import(Keyspace keyspace, Path file, FileFormat format, Existing existing, Progress progress)
+            throws IOException {
+        this.keyspace = keyspace;
+        this.file = file;
+        this.format = format;
+        this.progress = progress;
+        this.checkpoint = new Checkpoint(
+                Checkpoint.beside(file, ".imported"),
+                "import into " + keyspace.settings().name() + " of " + Files.size(file) + " bytes from "
+                        + Files.getLastModifiedTime(file));
+        check(existing);
+    }
+
+    /**
+     * Imports a file. It notes its progress in {@code FILE.imported}, if the directory is writable.
+     *
+     * @throws IOException if the file is unreadable or invalid; the message names the place
+     * @throws IllegalStateException if {@code existing} does not allow it
+     * @throws AnnulusException if keys could not be written for a minute
+     */
+    public static Result run(Keyspace keyspace, Path file, FileFormat format, Existing existing, Progress progress)
+            throws IOException, InterruptedException {
+        Import work = new Import(keyspace, file, format, existing, progress);
+        work.admit(existing);
+        return work.write(0);
+    }
+
+    /**
+     * Continues an interrupted import of the same file into the same keyspace, in the same way.
+     *
+     * @throws IllegalStateException if there is none
+     */
+    public static Result resume(Keyspace keyspace, Path file, FileFormat format, Progress progress)
+            throws IOException, InterruptedException {
+        Import work = new Import(keyspace, file, format, Existing.REFUSE, progress);
+        List<String> saved = work.checkpoint
+                .load(2)
+                .orElseThrow(() -> new IllegalStateException("There is no interrupted import of " + file
+                        + " into keyspace '" + keyspace.settings().name() + "'. Start it again."));
+        work.joins = Boolean.parseBoolean(saved.get(1));
+        return work.write(Long.parseLong(saved.get(0)));
+    }
+
+    private void check(Existing existing) throws IOException {
+        KeyspaceSettings settings = keyspace.settings();
+        try (InputStream in = open()) {
+            FileFormat.Source source = format.read(in, keyspace.records());
+            origin = source.origin();
+            joins = existing != Existing.OVERWRITE
+                    && origin.filter(from -> from.mode().equals(settings.modeText()))
+                            .isPresent();
+            for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
+                Optional<String> problem = problemOf(next.get(), settings);
+                if (problem.isPresent()) {
+                    throw new IOException("The key at " + source.place() + " " + problem.get());
+                }
+                records++;
+                keys += next.get().values().isEmpty() ? 0 : 1;
+            }
+        }
+    }
+
+    private static Optional<String> problemOf(StoredRecord record, KeyspaceSettings settings) {
+        int longest = record.values().stream()
+                .mapToInt(value -> value.bytes().length)
+                .max()
+                .orElse(0);
+        if (record.key().length < 1 || record.key().length > KeyspaceSettings.MAX_KEY_BYTES) {
+            return Optional.of(
+                    "has " + record.key().length + " bytes. Use 1 to " + KeyspaceSettings.MAX_KEY_BYTES + ".");
+        }
+        if (longest > settings.maxValueBytes()) {
+            return Optional.of("has a value of " + longest + " bytes, but the limit is " + settings.maxValueBytes()
+                    + ". Raise maxValueBytes.");
+        }
+        return record.values().size() > 1 && settings.mode() != KeyspaceMode.CAUSAL
+                ? Optional.of("has siblings. Resolve them first, or import into a causal keyspace.")
+                : Optional.empty();
+    }
+
+    private void admit(Existing existing) throws InterruptedException {
+        String name = "Keyspace '" + keyspace.settings().name() + "'";
+        if (existing == Existing.OVERWRITE || isEmpty()) {
+            return;
+        }
+        if (existing == Existing.REFUSE || !joins) {
+            throw new IllegalStateException(
+                    name + " already has keys or tombstones. Choose overwrite to replace keys with the file's values"
+                            + (joins
+                                    ? ", or merge to keep later writes and deletes."
+                                    : ". Merging needs an exact export of the same mode."));
+        }
+        Duration age = Duration.ofMillis(
+                System.currentTimeMillis() - origin.orElseThrow().startMillis());
+        Duration retention = keyspace.records().tombstoneRetention();
+        if (existing == Existing.MERGE && age.compareTo(retention) > 0) {
+            throw new IllegalStateException(
+                    "The export is " + age.toHours() + " hours old, but deletes are remembered for "
+                            + retention.toHours()
+                            + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
+        }
+    }
+
+    private boolean isEmpty() throws InterruptedException {
+        for (Optional<Cursor> next = Optional.of(Cursor.start()); next.isPresent(); ) {
+            Cursor cursor = next.get();
+            Chunk<StoredRecord> page = Retries.call(
+                    progress, () -> Blocking.await(keyspace.records().read(cursor)));
+            if (!page.items().isEmpty()) {
+                return false;
+            }
+            next = page.next();
+        }
+        return true;
+    }
+
+    /** A key that comes again ends the batch, so that its later value wins. */
+    private Result write(long skipped) throws IOException, InterruptedException {
+        boolean isResumable = Files.isWritable(file.toAbsolutePath().getParent());
+        if (isResumable) {
+            checkpoint.save(skipped, joins);
+        }
+        Map<ByteBuffer, StoredRecord> batch = new LinkedHashMap<>();
+        long done = 0;
+        long bytes = 0;
+        try (InputStream in = open()) {
+            FileFormat.Source source = format.read(in, keyspace.records());
+            for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
+                ByteBuffer key = ByteBuffer.wrap(next.get().key());
+                if (batch.size() == BATCH_KEYS || bytes >= BATCH_BYTES || batch.containsKey(key)) {
+                    flush(batch);
+                    bytes = 0;
+                    if (isResumable && checkpoint.isDue()) {
+                        checkpoint.save(done, joins);
+                    }
+                    progress.at(done, (double) done / records);
+                }
+                if (done++ >= skipped) {
+                    batch.put(key, next.get());
+                    bytes += next.get().values().stream()
+                            .mapToLong(value -> value.bytes().length)
+                            .sum();
+                }
+            }
+        }
+        flush(batch);
+        progress.at(done, 1);
+        if (isResumable) {
+            checkpoint.delete();
+        }
+        return new Result(keys, origin);
+    }
+
+    private void flush(Map<ByteBuffer, StoredRecord> batch) throws InterruptedException {
+        Records target = keyspace.records();
+        Retries.batch(
+                progress,
+                List.copyOf(batch.values()),
+                some -> joins
+                        ? target.join(some.stream()
+                                .map(record -> Map.entry(record.key(), record.record()))
+                                .toList())
+                        : target.overwrite(some));
+        batch.clear();
+    }
+
+    private InputStream open() throws IOException {
+        return new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+    }
+}

@@ -1,0 +1,56 @@
+package io.annulus.api.transfer;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.LimitExceededException;
+import io.annulus.api.StoreClosedException;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.spi.health.Blocking;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+
+/** Repeats steps that can be repeated, through outages of up to a minute. */
+final class Retries {
+    private static final int TRIES = 60;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
+
+    private Retries() {}
+
+    /** @throws AnnulusException the last failure, or one that no retry can help */
+    static <T> T call(Progress progress, Supplier<T> step) throws InterruptedException {
+        for (int tries = 1; ; tries++) {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            try {
+                return step.get();
+            } catch (AnnulusException e) {
+                if (tries == TRIES || e instanceof LimitExceededException || e instanceof StoreClosedException) {
+                    throw e;
+                }
+            }
+            progress.pause(PAUSE);
+        }
+    }
+
+    /** Runs a batch, and again for the items that failed. */
+    static <I, T> void batch(
+            Progress progress, List<I> items, Function<List<I>, CompletionStage<List<KeyResult<T>>>> operation)
+            throws InterruptedException {
+        List<I> left = new ArrayList<>(items);
+        call(progress, () -> {
+            List<I> tried = List.copyOf(left);
+            List<KeyResult<T>> results = Blocking.await(operation.apply(tried));
+            left.clear();
+            IntStream.range(0, tried.size())
+                    .filter(i -> results.get(i).failure().isPresent())
+                    .forEach(i -> left.add(tried.get(i)));
+            results.forEach(KeyResult::orElseThrow);
+            return results;
+        });
+    }
+}

@@ -1,0 +1,20 @@
+package io.annulus.spi.scan;
+
+import io.annulus.api.message.ExtensionMessage;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.Token;
+
+/**
+ * Asks an owner for the first records of a range within one arc. Sent from feature level 2 on.
+ *
+ * @param afterKey the records of the first token up to this key are skipped; empty to skip none
+ * @param outlines whether the values are left out
+ */
+public record ScanRequest(
+        long requestId, long ringEpoch, String keyspace, Token first, byte[] afterKey, Token last, boolean outlines)
+        implements ExtensionMessage {
+    @Override
+    public Verb verb() {
+        return Verb.SCAN_REQUEST;
+    }
+}

@@ -1,0 +1,140 @@
+package io.annulus.jcache;
+
+import io.annulus.api.Keyspace;
+import java.net.URI;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Properties;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
+import java.util.function.Supplier;
+import javax.cache.CacheException;
+import javax.cache.CacheManager;
+import javax.cache.configuration.OptionalFeature;
+import javax.cache.spi.CachingProvider;
+
+/**
+ * Keeps caches in a linearizable keyspace. Nodes that create a cache with the same name and manager URI share its entries. Its configuration,
+ * listeners and statistics belong to each node. Any thread.
+ */
+public final class AnnulusCachingProvider implements CachingProvider {
+    /**
+     * The property of a manager, or else the system property, that lists the classes which may be serialized, as an {@link ObjectInputFilter} pattern such as
+     * {@code com.example.**;org.acme.Id}. The JDK's value types and a cache's configured key and value types need no entry.
+     */
+    public static final String ALLOW = "annulus.jcache.allow";
+
+    static final URI DEFAULT_URI = URI.create("annulus:default");
+    private static final AtomicReference<Keyspace> SHARED = new AtomicReference<>();
+
+    private record Scope(URI uri, ClassLoader loader) {}
+
+    private final Supplier<Keyspace> keyspace;
+
+    /** Guarded by this. */
+    private final Map<Scope, AnnulusCacheManager> managers = new HashMap<>();
+
+    /** A provider on the keyspace of {@link #use}, as {@link javax.cache.Caching} creates it. */
+    public AnnulusCachingProvider() {
+        this.keyspace = () -> Optional.ofNullable(SHARED.get())
+                .orElseThrow(
+                        () -> new CacheException(
+                                "The provider has no keyspace. Call AnnulusCachingProvider.use(node.keyspace(\"jcache\")) first, or in OSGi use the CachingProvider service."));
+    }
+
+    /** @throws IllegalArgumentException unless the keyspace is linearizable */
+    public AnnulusCachingProvider(Keyspace keyspace) {
+        check(keyspace);
+        this.keyspace = () -> keyspace;
+    }
+
+    /**
+     * Sets the keyspace of the managers that providers without a keyspace of their own create from now on.
+     *
+     * @throws IllegalArgumentException unless it is linearizable
+     */
+    public static void use(Keyspace keyspace) {
+        check(keyspace);
+        SHARED.set(keyspace);
+    }
+
+    @Override
+    public synchronized CacheManager getCacheManager(URI uri, ClassLoader classLoader, Properties properties) {
+        return managers.computeIfAbsent(
+                scope(uri, classLoader),
+                scope -> new AnnulusCacheManager(
+                        this,
+                        keyspace.get(),
+                        scope.uri(),
+                        scope.loader(),
+                        properties == null ? getDefaultProperties() : properties));
+    }
+
+    @Override
+    public CacheManager getCacheManager(URI uri, ClassLoader classLoader) {
+        return getCacheManager(uri, classLoader, null);
+    }
+
+    @Override
+    public CacheManager getCacheManager() {
+        return getCacheManager(null, null);
+    }
+
+    @Override
+    public ClassLoader getDefaultClassLoader() {
+        return getClass().getClassLoader();
+    }
+
+    @Override
+    public URI getDefaultURI() {
+        return DEFAULT_URI;
+    }
+
+    @Override
+    public Properties getDefaultProperties() {
+        return new Properties();
+    }
+
+    @Override
+    public void close() {
+        matching(scope -> true).forEach(CacheManager::close);
+    }
+
+    @Override
+    public void close(ClassLoader classLoader) {
+        matching(scope -> scope.loader() == scope(null, classLoader).loader()).forEach(CacheManager::close);
+    }
+
+    @Override
+    public void close(URI uri, ClassLoader classLoader) {
+        matching(scope(uri, classLoader)::equals).forEach(CacheManager::close);
+    }
+
+    @Override
+    public boolean isSupported(OptionalFeature feature) {
+        return false;
+    }
+
+    synchronized void closed(AnnulusCacheManager manager) {
+        managers.values().remove(manager);
+    }
+
+    private synchronized List<AnnulusCacheManager> matching(Predicate<Scope> test) {
+        return managers.keySet().stream().filter(test).map(managers::get).toList();
+    }
+
+    private Scope scope(URI uri, ClassLoader loader) {
+        return new Scope(uri == null ? DEFAULT_URI : uri, loader == null ? getDefaultClassLoader() : loader);
+    }
+
+    private static void check(Keyspace keyspace) {
+        if (!keyspace.settings().linearizable()) {
+            throw new IllegalArgumentException(
+                    "Keyspace '" + keyspace.settings().name() + "' has mode "
+                            + keyspace.settings().modeText()
+                            + ", but JCache needs atomic operations. Use a keyspace with mode = linearizable.");
+        }
+    }
+}

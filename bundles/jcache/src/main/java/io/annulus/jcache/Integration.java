@@ -1,0 +1,136 @@
+package io.annulus.jcache;
+
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+import javax.cache.Cache;
+import javax.cache.configuration.CompleteConfiguration;
+import javax.cache.configuration.Factory;
+import javax.cache.integration.CacheLoader;
+import javax.cache.integration.CacheLoaderException;
+import javax.cache.integration.CacheWriter;
+import javax.cache.integration.CacheWriterException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Calls a cache's loader and writer, if it has them, and wraps their failures as the specification says. Any thread. */
+final class Integration<K, V> {
+    private static final Logger LOG = LoggerFactory.getLogger(Integration.class);
+
+    private final Optional<CacheLoader<K, V>> loader;
+    private final Optional<CacheWriter<K, V>> writer;
+    private final boolean readsThrough;
+
+    Integration(CompleteConfiguration<K, V> configuration) {
+        this.loader = Optional.ofNullable(configuration.getCacheLoaderFactory()).map(Factory::create);
+        this.writer = Optional.ofNullable(configuration.getCacheWriterFactory())
+                .filter(any -> configuration.isWriteThrough())
+                .map(factory -> Casts.unchecked(factory.create()));
+        this.readsThrough = configuration.isReadThrough();
+    }
+
+    /** A failure is logged, so that the other resources are closed too. */
+    static void closeIfCloseable(Object resource) {
+        if (resource instanceof AutoCloseable closeable) {
+            try {
+                closeable.close();
+            } catch (Exception e) {
+                LOG.warn("Closing {} failed.", resource.getClass().getName(), e);
+            }
+        }
+    }
+
+    boolean isEmpty() {
+        return loader.isEmpty() && writer.isEmpty();
+    }
+
+    boolean hasLoader() {
+        return loader.isPresent();
+    }
+
+    boolean readsThrough() {
+        return readsThrough && hasLoader();
+    }
+
+    Optional<V> readThrough(K key) {
+        return readsThrough() ? Optional.ofNullable(loading(it -> it.load(key))) : Optional.empty();
+    }
+
+    /** The values that exist. */
+    Map<K, V> loadAll(List<K> keys) {
+        Map<K, V> loaded = new LinkedHashMap<>(
+                keys.isEmpty() ? Map.of() : Objects.requireNonNullElse(loading(it -> it.loadAll(keys)), Map.of()));
+        loaded.values().removeIf(Objects::isNull);
+        return loaded;
+    }
+
+    void write(K key, V value) {
+        writing(it -> it.write(new CacheEntry<>(key, value))).ifPresent(Integration::raise);
+    }
+
+    void delete(K key) {
+        writing(it -> it.delete(key)).ifPresent(Integration::raise);
+    }
+
+    /** Writes entries, passes on those that were written, and then throws the writer's failure. */
+    void writeAll(Map<? extends K, ? extends V> entries, BiConsumer<K, V> written) {
+        Collection<Cache.Entry<? extends K, ? extends V>> left = new ArrayList<>();
+        entries.forEach((key, value) -> left.add(new CacheEntry<>(key, value)));
+        Optional<CacheWriterException> failure =
+                entries.isEmpty() ? Optional.empty() : writing(it -> it.writeAll(left));
+        Set<Object> failed = left.stream()
+                .filter(any -> failure.isPresent())
+                .map(Cache.Entry::getKey)
+                .collect(Collectors.toSet());
+        entries.forEach((key, value) -> {
+            if (!failed.contains(key)) {
+                written.accept(key, value);
+            }
+        });
+        failure.ifPresent(Integration::raise);
+    }
+
+    /** Deletes keys as {@link #writeAll} writes them. */
+    void deleteAll(Collection<? extends K> keys, Consumer<K> deleted) {
+        Set<K> left = new HashSet<>(keys);
+        Optional<CacheWriterException> failure = keys.isEmpty() ? Optional.empty() : writing(it -> it.deleteAll(left));
+        keys.stream().filter(key -> failure.isEmpty() || !left.contains(key)).forEach(deleted);
+        failure.ifPresent(Integration::raise);
+    }
+
+    void close() {
+        loader.ifPresent(Integration::closeIfCloseable);
+        writer.ifPresent(Integration::closeIfCloseable);
+    }
+
+    private <T> T loading(Function<CacheLoader<K, V>, T> call) {
+        try {
+            return call.apply(loader.orElseThrow());
+        } catch (RuntimeException e) {
+            throw e instanceof CacheLoaderException known ? known : new CacheLoaderException(e);
+        }
+    }
+
+    private Optional<CacheWriterException> writing(Consumer<CacheWriter<K, V>> call) {
+        try {
+            writer.ifPresent(call);
+            return Optional.empty();
+        } catch (RuntimeException e) {
+            return Optional.of(e instanceof CacheWriterException known ? known : new CacheWriterException(e));
+        }
+    }
+
+    private static void raise(CacheWriterException failure) {
+        throw failure;
+    }
+}

@@ -1,0 +1,2 @@
+/** Offers the provider as a service. */
+package io.annulus.jcache.osgi;

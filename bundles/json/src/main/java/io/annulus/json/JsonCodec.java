@@ -1,0 +1,63 @@
+package io.annulus.json;
+
+import java.io.IOException;
+import java.util.Optional;
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
+import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
+import io.annulus.api.map.Codec;
+
+/** Codecs that store records and other objects as JSON. The stored text never chooses a class. Any thread. */
+public final class JsonCodec {
+    private JsonCodec() {}
+
+    /**
+     * A codec for a class. Times are ISO text and maps are sorted by key. Unknown fields are ignored, so that nodes can run different versions of the
+     * class. Keep the codec, because making one is slow.
+     */
+    public static <T> Codec<T> of(Class<T> type) {
+        // A shared mapper would keep the classes of uninstalled bundles.
+        ObjectMapper mapper = JsonMapper.builder().addModule(new JavaTimeModule()).addModule(new Jdk8Module())
+            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS).enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+        return new Mapped<>(mapper, mapper.constructType(type));
+    }
+
+    /** A codec with your own mapper, for any type such as a {@code List<Order>}. */
+    public static <T> Codec<T> of(ObjectMapper mapper, JavaType type) {
+        return new Mapped<>(mapper, type);
+    }
+
+    private record Mapped<T>(ObjectMapper mapper, JavaType type) implements Codec<T> {
+        @Override
+        public byte[] encode(T value) {
+            try {
+                return mapper.writerFor(type).writeValueAsBytes(value);
+            } catch (IOException e) {
+                throw new IllegalArgumentException("A " + type.toCanonical() + " cannot be written as JSON: " + e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public T decode(byte[] bytes) {
+            try {
+                return Optional.<T>ofNullable(mapper.readValue(bytes, type)).orElseThrow(() -> new IOException("it is null"));
+            } catch (IOException e) {
+                throw new IllegalArgumentException("The stored value is not the JSON of a " + type.toCanonical() + ". Read it with the codec that wrote it. Cause: " + e.getMessage(), e);
+            }
+        }
+
+        @Override
+        public ClassLoader classLoader() {
+            return loaderOf(type).orElse(JsonCodec.class.getClassLoader());
+        }
+
+        private static Optional<ClassLoader> loaderOf(JavaType type) {
+            return Optional.ofNullable(type.getRawClass().getClassLoader()).or(() -> type.getBindings().getTypeParameters().stream().flatMap(parameter -> loaderOf(parameter).stream()).findFirst());
+        }
+    }
+}

@@ -1,0 +1,40 @@
+package io.annulus.json;
+
+import org.junit.jupiter.api.Test;
+import java.nio.charset.StandardCharsets;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import java.util.Optional;
+import java.util.Map;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.annulus.api.map.Codec;
+import java.time.Instant;
+
+class JsonCodecTest {
+    record Order(String item, Instant placed, Optional<String> note, Map<String, Integer> parts) {}
+
+    private final Codec<Order> codec = JsonCodec.of(Order.class);
+
+    @Test
+    void aRecordIsStoredAsPlainSortedJson() {
+        Order order = new Order("tea", Instant.EPOCH, Optional.empty(), Map.of("b", 2, "a", 1));
+
+        assertEquals("{\"item\":\"tea\",\"placed\":\"1970-01-01T00:00:00Z\",\"note\":null,\"parts\":{\"a\":1,\"b\":2}}", new String(codec.encode(order), StandardCharsets.UTF_8));
+        assertEquals(order, codec.decode(codec.encode(order)));
+    }
+
+    @Test
+    void fieldsOfAnotherVersionOfTheClassAreIgnored() {
+        assertEquals("tea", codec.decode("{\"item\":\"tea\",\"added\":1}".getBytes(StandardCharsets.UTF_8)).item());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "null", "tea", "{} {}", "[]"})
+    void otherBytesAreRefusedWithTheType(String text) {
+        String message = assertThrows(IllegalArgumentException.class, () -> codec.decode(text.getBytes(StandardCharsets.UTF_8))).getMessage();
+
+        assertTrue(message.contains("Order"), message);
+    }
+}

@@ -1,0 +1,68 @@
+package io.annulus.replication.feed;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.feed.Changes;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.ring.Token;
+import io.annulus.replication.context.KeyspaceState;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Reads a change feed page by page for a listener, and drops recent repetitions. */
+public final class FeedFollower extends Listening {
+    private static final Logger LOG = LoggerFactory.getLogger(FeedFollower.class);
+    private static final int IDLE_MILLIS = 100;
+    private static final int REMEMBERED_KEYS = 4_096;
+
+    private final Keyspace keyspace;
+    private final boolean dropsRepeats;
+
+    /** Used by one callback at a time. */
+    private final Map<Token, Long> tags = new LinkedHashMap<>();
+
+    private FeedCursor cursor;
+
+    /** @param dropsRepeats whether equal tags mean equal results, as without a merge function */
+    public FeedFollower(Subscriber subscriber, Keyspace keyspace, FeedCursor cursor, boolean dropsRepeats) {
+        super(subscriber);
+        this.keyspace = keyspace;
+        this.cursor = cursor;
+        this.dropsRepeats = dropsRepeats;
+    }
+
+    @Override
+    void goOn(KeyspaceState state) {
+        FeedCursor from = cursor;
+        deliver(keyspace.changes(from), changes -> tell(changes, from), changes -> {
+            cursor = changes.map(Changes::next).orElse(from);
+            node.after(changes.map(page -> page.hasMore() ? 0 : IDLE_MILLIS).orElse(RETRY_MILLIS), this::step);
+        });
+    }
+
+    private void tell(Changes changes, FeedCursor from) {
+        changes.gap().ifPresent(reason -> {
+            LOG.warn("The change feed of keyspace '{}' has a gap. {}", subscriber.keyspace(), reason);
+            tags.clear();
+            tell(listener -> listener.onGap(reason));
+        });
+        for (Item item : changes.items()) {
+            if (isNew(item)) {
+                tell(listener -> listener.onChange(item.key(), item.result()));
+            }
+        }
+        if (!changes.next().equals(from)) {
+            tell(listener -> listener.onCursor(changes.next()));
+        }
+    }
+
+    private boolean isNew(Item item) {
+        Long before = tags.put(Token.of(item.key()), item.result().tag());
+        if (tags.size() > REMEMBERED_KEYS) {
+            tags.remove(tags.keySet().iterator().next());
+        }
+        return !dropsRepeats || before == null || before != item.result().tag();
+    }
+}

@@ -1,0 +1,196 @@
+package io.annulus.replication.feed;
+
+import io.annulus.api.Receipt;
+import io.annulus.api.StoreClosedException;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.version.Floor;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.Call;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Underway;
+import io.annulus.spi.scan.FeedRequest;
+import io.annulus.spi.scan.PageReply;
+import java.nio.ByteBuffer;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+
+/**
+ * Asks every member for the next page of its change log. The position of a member that does not reply stays where it is. Whatever may have made
+ * entries unreadable for good is reported as a gap, even if other owners have logged the same writes. Owned by the event loop.
+ */
+public final class FeedPoll extends Underway {
+    /** @param floors for each changed key, the least that a read must return */
+    public record Polled(Map<ByteBuffer, Floor> floors, FeedCursor next, boolean hasMore, Optional<String> gap) {}
+
+    private static final int REPLY_MILLIS = 1_000;
+
+    /** Keys beyond this are left for the next page. */
+    private static final int MOST_KEYS = 4_096;
+
+    /** In fewer ring changes no node can join and leave again. */
+    private static final int EPOCHS_OF_A_MEMBER = 4;
+
+    /** Of a member that has not replied yet. */
+    private static final FeedCursor.Position UNKNOWN = new FeedCursor.Position(0, 0);
+
+    private final NodeContext node;
+    private final Versioning versioning;
+    private final KeyspaceState keyspace;
+    private final FeedCursor cursor;
+    private final Completion<Polled> completion;
+    private final Map<String, FeedCursor.Position> positions;
+    private final Map<String, Endpoint> members = new TreeMap<>();
+    private final Map<ByteBuffer, Floor> floors = new LinkedHashMap<>();
+    private final Set<String> gaps = new TreeSet<>();
+    private final Set<String> withoutFeed = new TreeSet<>();
+
+    private long epoch;
+    private int awaited;
+    private int replies;
+    private boolean hasMore;
+
+    public FeedPoll(
+            NodeContext node,
+            Versioning versioning,
+            KeyspaceState keyspace,
+            FeedCursor cursor,
+            Completion<Polled> completion) {
+        this.node = node;
+        this.versioning = versioning;
+        this.keyspace = keyspace;
+        this.cursor = cursor;
+        this.completion = completion;
+        this.positions = new TreeMap<>(cursor.positions());
+    }
+
+    /** @throws AnnulusException if it cannot start */
+    public void start(int leftMillis) {
+        epoch = node.ring().place(keyspace, new Token(0, 0)).epoch();
+        node.ring().requireSecondLevel("The change feed");
+        if (epoch < cursor.ringEpoch()) {
+            throw new UnavailableException(
+                    "The feed cursor is from ring epoch " + cursor.ringEpoch() + ", but this node has epoch " + epoch
+                            + ". Retry, or start from FeedCursor.now() if the cursor is of another cluster.",
+                    Receipt.none(0));
+        }
+        if (!isNow() && epoch - cursor.ringEpoch() >= EPOCHS_OF_A_MEMBER) {
+            gaps.add("The ring changed " + (epoch - cursor.ringEpoch()) + " times since the cursor was made.");
+        }
+        node.ring()
+                .state()
+                .ring()
+                .orElseThrow()
+                .members()
+                .forEach(member -> members.put(member.node().name(), node.endpointOf(member)));
+        members.keySet().forEach(name -> positions.putIfAbsent(name, UNKNOWN));
+        node.begin(this);
+        awaited = positions.size() + 1;
+        List.copyOf(positions.keySet()).forEach(name -> ask(name, Math.min(leftMillis, REPLY_MILLIS)));
+        oneEnded();
+    }
+
+    @Override
+    public void abandon() {
+        if (awaited > 0) {
+            awaited = 0;
+            node.ended(this);
+            completion.onFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
+        }
+    }
+
+    private boolean isNow() {
+        return cursor.ringEpoch() == 0;
+    }
+
+    private void ask(String name, int millis) {
+        NodeId id = new NodeId(name);
+        Optional<Endpoint> endpoint = Optional.ofNullable(members.get(name))
+                .or(() -> node.membership().member(id).map(view -> view.member().endpoint()));
+        if (endpoint.isEmpty() || !id.equals(node.self()) && node.membership().statusOf(id) == MemberStatus.DOWN) {
+            if (!members.containsKey(name)) {
+                positions.remove(name);
+                gaps.add(name + " has left the ring and is down.");
+            }
+            oneEnded();
+            return;
+        }
+        long from = isNow() ? -1 : positions.get(name).offset();
+        Call.send(
+                node,
+                id,
+                endpoint.get(),
+                millis,
+                request -> new FeedRequest(request, keyspace.name(), from),
+                PageReply.class,
+                reply -> {
+                    reply.ifPresent(page -> take(name, page));
+                    oneEnded();
+                });
+    }
+
+    private void take(String name, PageReply page) {
+        if (page.status() == ReplicaStatus.UNKNOWN_KEYSPACE) {
+            withoutFeed.add(name);
+        }
+        if (page.status() != ReplicaStatus.DONE) {
+            return;
+        }
+        replies++;
+        hasMore |= page.more() || floors.size() >= MOST_KEYS;
+        if (floors.size() >= MOST_KEYS) {
+            return;
+        }
+        long storeId = positions.get(name).storeId();
+        if (storeId != UNKNOWN.storeId() && storeId != page.storeId()) {
+            gaps.add(name + " has lost its data directory.");
+        } else if (page.gap()) {
+            gaps.add(
+                    name
+                            + " no longer has part of its change log. The reader was more than max.feed.bytes behind, or the feed was off.");
+        }
+        page.entries()
+                .forEach(entry -> floors.merge(ByteBuffer.wrap(entry.key()), floorOf(entry.record()), Floor::join));
+        positions.put(name, new FeedCursor.Position(page.storeId(), page.next()));
+        if (!members.containsKey(name) && !page.more()) {
+            positions.remove(name);
+        }
+    }
+
+    private Floor floorOf(byte[] outline) {
+        return outline.length == 0 || keyspace.settings().linearizable() ? Floor.NONE : versioning.floor(outline);
+    }
+
+    private void oneEnded() {
+        if (--awaited != 0) {
+            return;
+        }
+        node.ended(this);
+        if (replies == 0 || isNow() && !withoutFeed.isEmpty()) {
+            completion.onFailure(new UnavailableException(
+                    withoutFeed.isEmpty()
+                            ? "No member replied with its change log. Retry with the same cursor."
+                            : "Keyspace '" + keyspace.name() + "' has no feed on " + withoutFeed
+                                    + ". Set feed = true on every node, and retry.",
+                    Receipt.none(0)));
+        } else {
+            completion.onResult(new Polled(
+                    floors,
+                    new FeedCursor(epoch, positions),
+                    hasMore,
+                    Optional.of(String.join(" ", gaps)).filter(text -> !text.isEmpty())));
+        }
+    }
+}

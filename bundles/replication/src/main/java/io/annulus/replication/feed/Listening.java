@@ -1,0 +1,139 @@
+package io.annulus.replication.feed;
+
+import io.annulus.api.LimitExceededException;
+import io.annulus.api.Receipt;
+import io.annulus.api.StoreClosedException;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.feed.Subscription;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Underway;
+import io.annulus.spi.health.ClassLoaders;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The life of a subscription. The methods of {@link Subscription} may be called by any thread; all else belongs to the event loop, unless it says otherwise. */
+abstract class Listening extends Underway implements Subscription {
+    /** The pause after a failure. */
+    static final int RETRY_MILLIS = 500;
+
+    private static final Logger LOG = LoggerFactory.getLogger(Listening.class);
+
+    final NodeContext node;
+    final Subscriber subscriber;
+    private final StoreStage<Void> ended;
+    private final AtomicBoolean isOver = new AtomicBoolean();
+    private boolean isFailing;
+
+    Listening(Subscriber subscriber) {
+        this.node = subscriber.node();
+        this.subscriber = subscriber;
+        this.ended = new StoreStage<>(subscriber.callbacks());
+    }
+
+    /** Takes the next step. */
+    abstract void goOn(KeyspaceState keyspace);
+
+    /**
+     * Begins on the event loop. Any thread.
+     *
+     * @throws AnnulusException if the node has too many subscriptions or does not take tasks
+     */
+    public final Subscription start() {
+        if (!subscriber.places().tryAcquire()) {
+            throw new LimitExceededException(
+                    "This node already has " + MOST
+                            + " watches and feeds. Close some, or follow one change feed instead of watching many keys.",
+                    Receipt.none(0));
+        }
+        if (!node.loop().tryExecute(() -> {
+            node.begin(this);
+            step();
+        })) {
+            subscriber.places().release();
+            throw Failures.notQueued(node.loop(), 0);
+        }
+        return this;
+    }
+
+    @Override
+    public final CompletionStage<Void> ended() {
+        return ended;
+    }
+
+    /** The event loop notices it at the next step. */
+    @Override
+    public final void close() {
+        if (end()) {
+            ended.complete(null);
+        }
+    }
+
+    @Override
+    public final void abandon() {
+        node.ended(this);
+        if (end()) {
+            ended.deliverFailure(new StoreClosedException(
+                    "Keyspace '" + subscriber.keyspace() + "' was closed, or the node is stopping. Subscribe again.",
+                    Receipt.none(0)));
+        }
+    }
+
+    final void step() {
+        Optional<KeyspaceState> keyspace = node.keyspaces().find(subscriber.keyspace());
+        if (isOver.get()
+                || node.isClosed()
+                || keyspace.isEmpty()
+                || subscriber.isClosed().getAsBoolean()) {
+            abandon();
+        } else {
+            goOn(keyspace.get());
+        }
+    }
+
+    /** Hands the result of a read to the listener on a callback thread, and then continues on the event loop with the result, if there was one. */
+    final <T> void deliver(CompletionStage<T> read, Consumer<T> delivery, Consumer<Optional<T>> next) {
+        read.thenApplyAsync(
+                        result -> {
+                            delivery.accept(result);
+                            return result;
+                        },
+                        subscriber.callbacks())
+                .whenComplete((result, failure) -> node.loop().execute(() -> {
+                    if (failure != null && !isFailing && !isOver.get()) {
+                        LOG.warn(
+                                "A subscription to keyspace '{}' cannot read, and keeps trying: {}",
+                                subscriber.keyspace(),
+                                failure.getMessage());
+                    }
+                    isFailing = failure != null;
+                    next.accept(Optional.ofNullable(result));
+                }));
+    }
+
+    /** Calls the listener, on a callback thread. */
+    final void tell(Consumer<KeyListener> call) {
+        if (isOver.get()) {
+            return;
+        }
+        try {
+            ClassLoaders.runAs(subscriber.listener(), () -> call.accept(subscriber.listener()));
+        } catch (RuntimeException e) {
+            LOG.error("A listener of keyspace '{}' failed. It will get later changes.", subscriber.keyspace(), e);
+        }
+    }
+
+    private boolean end() {
+        boolean isFirst = !isOver.getAndSet(true);
+        if (isFirst) {
+            subscriber.places().release();
+        }
+        return isFirst;
+    }
+}

@@ -1,0 +1,26 @@
+package io.annulus.replication.keyspace;
+
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.client.Clients;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.replication.read.Reads;
+import io.annulus.replication.write.Writes;
+import java.util.concurrent.Semaphore;
+
+/**
+ * What the handles of all keyspaces share.
+ *
+ * @param subscriptions one permit for each further watch or feed
+ * @param leases one permit for each further lease that is held or awaited
+ */
+public record KeyspaceParts(
+        NodeContext node,
+        Operations operations,
+        Clients clients,
+        Versioning versioning,
+        Reads reads,
+        Writes writes,
+        Retention retention,
+        Semaphore subscriptions,
+        Semaphore leases) {}

@@ -1,0 +1,275 @@
+package io.annulus.replication.keyspace;
+
+import io.annulus.api.ConditionalResult;
+import io.annulus.api.Expected;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.bulk.Records;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.version.CorruptRecordException;
+import io.annulus.api.version.RecordJoin;
+import io.annulus.api.version.RecordKind;
+import io.annulus.replication.client.Access;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.read.ReadResults;
+import io.annulus.replication.scan.PageScan;
+import io.annulus.replication.scan.ScanHandler;
+import io.annulus.replication.write.PutCommand;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.IntFunction;
+import java.util.function.UnaryOperator;
+
+/** The batches and iterations of one consumer's handle. Any thread; never blocks. */
+final class ManyKeys implements Records {
+    private final StoreKeyspace store;
+    private final KeyspaceParts parts;
+    private final Access access;
+
+    ManyKeys(StoreKeyspace store, KeyspaceParts parts, Access access) {
+        this.store = store;
+        this.parts = parts;
+        this.access = access;
+    }
+
+    /** Runs an operation for each key, which gets the key's index. */
+    <T> StoreStage<List<KeyResult<T>>> each(
+            List<byte[]> keys, int timeoutMillis, IntFunction<CompletionStage<T>> operation) {
+        if (keys.size() > KeyResult.MOST_KEYS) {
+            throw new IllegalArgumentException("The batch has " + keys.size() + " keys; the limit is "
+                    + KeyResult.MOST_KEYS + ". Nothing was applied. Split the batch.");
+        }
+        Set<ByteBuffer> distinct = new HashSet<>(2 * keys.size());
+        for (byte[] key : keys) {
+            Operations.checkKey(key);
+            if (!distinct.add(ByteBuffer.wrap(key))) {
+                throw new IllegalArgumentException("The key at index " + distinct.size()
+                        + " of the batch repeats an earlier one. Nothing was applied. List each key once.");
+            }
+        }
+        return new PacedBatch<>(parts.node(), access.callbacks(), keys, store.orDefault(timeoutMillis), operation)
+                .start();
+    }
+
+    CompletionStage<List<KeyResult<WriteResult>>> putAll(
+            List<Map.Entry<byte[], byte[]>> entries, WriteOptions options) {
+        ArgumentChecks.checkBatch(options);
+        List<byte[]> keys = entries.stream().map(Map.Entry::getKey).toList();
+        List<byte[]> values = entries.stream()
+                .map(entry -> Objects.requireNonNull(entry.getValue(), "value"))
+                .toList();
+        keys.stream().limit(1).forEach(key -> store.checks().checkWrite(key, options));
+        return each(keys, options.timeoutMillis(), index -> store.put(keys.get(index), values.get(index), options));
+    }
+
+    StoreStage<Chunk<Item>> iterate(Cursor cursor, ReadOptions options, UnaryOperator<ReadResult> merge) {
+        if (options.level() == ReadOptions.Level.ATOMIC
+                || options.level() == ReadOptions.Level.BOUNDED
+                || options.session().isPresent()
+                || options.fallback().isPresent()) {
+            throw new IllegalArgumentException(
+                    "An iteration cannot be atomic or bounded, or have a session or a fallback. Set only R and a timeout.");
+        }
+        return scan(cursor, options)
+                .mapped(page -> new Chunk<>(
+                        page.scanned().items().stream()
+                                .map(each -> new Item(
+                                        each.key(),
+                                        ReadResults.of(
+                                                parts.versioning().view(each.record()),
+                                                each.receipt(),
+                                                page.nowMillis())))
+                                .filter(item -> item.result() instanceof ReadResult.Found)
+                                .map(item ->
+                                        cursor.isKeysOnly() ? item : new Item(item.key(), merge.apply(item.result())))
+                                .toList(),
+                        page.scanned().next()));
+    }
+
+    @Override
+    public CompletionStage<Chunk<StoredRecord>> read(Cursor cursor) {
+        if (cursor.isKeysOnly()) {
+            throw new IllegalArgumentException(
+                    "Whole records cannot be read with a cursor for keys only. Use one without keysOnly().");
+        }
+        return scan(cursor, ReadOptions.quorum())
+                .mapped(page -> new Chunk<>(
+                        page.scanned().items().stream()
+                                .map(each -> open(
+                                        each.key(), parts.versioning().withoutExpired(each.record(), page.nowMillis())))
+                                .toList(),
+                        page.scanned().next()));
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records) {
+        List<StoredRecord> opened = records.stream()
+                .map(entry -> open(entry.getKey().clone(), entry.getValue()))
+                .toList();
+        opened.forEach(record -> checkMode(record.record()));
+        return each(opened.stream().map(StoredRecord::key).toList(), 0, index -> {
+            StoredRecord record = opened.get(index);
+            record.values().forEach(value -> store.checks().checkSize(value.bytes(), WriteOptions.defaults()));
+            return store.settings().linearizable() ? putIfAbsent(record) : replicate(record);
+        });
+    }
+
+    @Override
+    public StoredRecord open(byte[] key, byte[] record) {
+        try {
+            return new StoredRecord(
+                    key,
+                    record,
+                    parts.versioning().view(record).siblings().stream()
+                            .map(value -> new StoredValue(value.value(), value.expiryMillis()))
+                            .toList());
+        } catch (CorruptRecordException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records) {
+        List<StoredRecord> own = List.copyOf(records);
+        if (store.settings().mode() != KeyspaceMode.CAUSAL
+                && own.stream().anyMatch(record -> record.values().size() > 1)) {
+            throw new IllegalArgumentException(
+                    "A key has siblings, which keyspace '" + store.settings().name()
+                            + "' cannot hold. Nothing was applied. Resolve them first, or use a causal keyspace.");
+        }
+        return each(own.stream().map(StoredRecord::key).toList(), 0, index -> {
+            byte[] key = own.get(index).key();
+            CompletionStage<Receipt> last = CompletableFuture.completedStage(Receipt.none(0));
+            WriteOptions options = WriteOptions.overwriting();
+            for (StoredValue value : live(own.get(index))) {
+                WriteOptions timed = options.withTtlMillis(ttlOf(value));
+                last = last.thenCompose(before -> store.put(key, value.bytes(), timed))
+                        .thenApply(WriteResult::receipt);
+                options = WriteOptions.defaults();
+            }
+            return last;
+        });
+    }
+
+    private List<StoredValue> live(StoredRecord record) {
+        return record.values().stream()
+                .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > wallMillis())
+                .toList();
+    }
+
+    private long ttlOf(StoredValue value) {
+        return value.expiryMillis() == 0 ? 0 : Math.max(1, value.expiryMillis() - wallMillis());
+    }
+
+    private long wallMillis() {
+        return parts.node().runtime().time().wallMillis();
+    }
+
+    private void checkMode(byte[] record) {
+        boolean isCausal = parts.versioning().view(record).kind() == RecordKind.CAUSAL;
+        boolean isAcceptorState = !isCausal && parts.versioning().rank(record) == RecordJoin.NO_RANK;
+        if (isCausal != (store.settings().mode() == KeyspaceMode.CAUSAL)
+                || isAcceptorState != store.settings().linearizable()) {
+            throw new IllegalArgumentException("The record is not from a keyspace with mode "
+                    + store.settings().modeText() + ". Nothing was applied. Write its values as new ones instead.");
+        }
+    }
+
+    @Override
+    public Duration tombstoneRetention() {
+        return Duration.ofMillis(parts.retention().keepMillis());
+    }
+
+    private record Timed(Chunk<PageScan.Scanned> scanned, long nowMillis) {}
+
+    private StoreStage<Timed> scan(Cursor cursor, ReadOptions options) {
+        NodeContext node = parts.node();
+        return parts.operations()
+                .run(
+                        store.settings().name(),
+                        access,
+                        Operation.GET,
+                        ScanHandler.PAGE_BYTES,
+                        store.orDefault(options.timeoutMillis()),
+                        (keyspace, leftMillis, done) -> new PageScan(
+                                        node,
+                                        parts.reads(),
+                                        parts.versioning(),
+                                        keyspace,
+                                        options.withTimeoutMillis(leftMillis),
+                                        Completion.of(
+                                                page -> done.onResult(new Timed(
+                                                        page, node.clock().millis())),
+                                                done::onFailure))
+                                .start(cursor));
+    }
+
+    /** Ballots belong to their ring, so only the value can move. */
+    private CompletionStage<Receipt> putIfAbsent(StoredRecord record) {
+        return live(record).stream()
+                .findAny()
+                .map(value -> store.withoutDefaultTtl()
+                        .compareAndSet(
+                                record.key(),
+                                Expected.absent(),
+                                Optional.of(value.bytes()),
+                                WriteOptions.defaults().withTtlMillis(ttlOf(value)))
+                        .thenApply(ConditionalResult::receipt))
+                .orElseGet(() -> CompletableFuture.completedFuture(Receipt.none(0)));
+    }
+
+    /** The record's writes are not counted here, so with a bound on versions it must reach every owner. */
+    private CompletionStage<Receipt> replicate(StoredRecord record) {
+        return parts.operations()
+                .run(
+                        store.settings().name(),
+                        access,
+                        Operation.PUT,
+                        record.record().length,
+                        store.orDefault(0),
+                        (keyspace, leftMillis, done) -> {
+                            Token token = Token.of(record.key());
+                            PutCommand command = keyspace.rules().isBounded()
+                                    ? PutCommand.toAllOwners(token, record.key(), leftMillis)
+                                    : PutCommand.ofRecord(token, record.key(), leftMillis);
+                            parts.node()
+                                    .clock()
+                                    .observe(parts.versioning()
+                                            .floor(record.record())
+                                            .timestamp());
+                            if (!parts.writes()
+                                    .replicate(
+                                            keyspace,
+                                            parts.node().ring().place(keyspace, token),
+                                            command,
+                                            record.record(),
+                                            done)) {
+                                throw new UnavailableException(
+                                        "Too few owners of the key are reachable. The record was not applied. Start them, and retry.",
+                                        Receipt.none(0));
+                            }
+                        });
+    }
+}

@@ -1,0 +1,271 @@
+package io.annulus.replication.scan;
+
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.CorruptRecordException;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.Call;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
+import io.annulus.replication.context.Underway;
+import io.annulus.replication.quorum.ReadQuorum;
+import io.annulus.replication.quorum.Verdict;
+import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.read.Reads;
+import io.annulus.spi.scan.PageReply;
+import io.annulus.spi.scan.ScanRequest;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+
+/**
+ * Reads one page of an iteration, arc by arc. It joins the pages of R owners and cuts the result at the least of their last keys, so every key in
+ * it was seen by all of them. Owned by the event loop.
+ */
+public final class PageScan extends Underway {
+    /** A joined record, and the replies that it came from. */
+    public record Scanned(byte[] key, byte[] record, Receipt receipt) {}
+
+    private static final int MOST_RECORDS = 1_024;
+    private static final int PAUSE_MILLIS = 50;
+
+    /** An owner gets this share of the timeout before another one is asked. So much time is also spent on filling a page. */
+    private static final int TIMEOUT_SHARES = 4;
+
+    private static final Comparator<Entry> ORDER =
+            Comparator.comparing(Entry::token).thenComparing(Entry::key, Arrays::compareUnsigned);
+
+    private final NodeContext node;
+    private final Reads reads;
+    private final Versioning versioning;
+    private final KeyspaceState keyspace;
+    private final GetCommand level;
+    private final Completion<Chunk<Scanned>> completion;
+    private final List<Scanned> found = new ArrayList<>();
+    private final long startNanos;
+
+    private Cursor cursor;
+    private boolean hasAdvanced;
+    private long bytes;
+    private Attempt attempt;
+    private boolean isEnded;
+    private Cancellable deadline = () -> {};
+
+    /** @param options with the time that is left */
+    public PageScan(
+            NodeContext node,
+            Reads reads,
+            Versioning versioning,
+            KeyspaceState keyspace,
+            ReadOptions options,
+            Completion<Chunk<Scanned>> completion) {
+        this.node = node;
+        this.reads = reads;
+        this.versioning = versioning;
+        this.keyspace = keyspace;
+        this.level = new GetCommand(new Token(0, 0), new byte[0], options, options.timeoutMillis());
+        this.completion = completion;
+        this.startNanos = node.now();
+    }
+
+    /** @throws AnnulusException if it cannot start */
+    public void start(Cursor from) {
+        node.ring().place(keyspace, from.first()).check("R", level.options().replicas());
+        node.ring().requireSecondLevel("Iteration");
+        cursor = from;
+        node.begin(this);
+        deadline = node.after(level.timeoutMillis(), this::abandon);
+        ask();
+    }
+
+    /** What was read so far is a valid page. */
+    @Override
+    public void abandon() {
+        if (hasAdvanced) {
+            deliver(Optional.of(cursor));
+        } else if (end()) {
+            Receipt receipt = attempt.quorum.receipt(attempt.placement.epoch());
+            completion.onFailure(new UnavailableException(
+                    "The iteration requires R = " + receipt.required() + " owners of its next arc: " + receipt.summary()
+                            + ". " + Failures.advice(receipt, node.membership())
+                            + "Then continue with the same cursor.",
+                    receipt));
+        }
+    }
+
+    private void ask() {
+        if (!isEnded) {
+            node.ring()
+                    .placeAgain(keyspace, cursor.first())
+                    .ifPresentOrElse(
+                            placement -> {
+                                attempt = new Attempt(placement);
+                                attempt.start();
+                            },
+                            this::abandon);
+        }
+    }
+
+    private void deliver(Optional<Cursor> next) {
+        if (end()) {
+            completion.onResult(new Chunk<>(found, next));
+        }
+    }
+
+    private boolean end() {
+        boolean isFirst = !isEnded;
+        isEnded = true;
+        deadline.cancel();
+        node.ended(this);
+        return isFirst;
+    }
+
+    /** The rest of one arc under one ring. */
+    private final class Attempt {
+        private final Placement placement;
+        private final ReadQuorum quorum;
+        private final Token last;
+        private final Deque<Integer> unasked = new ArrayDeque<>();
+        private final List<PageReply> pages = new ArrayList<>();
+        private int awaited;
+        private boolean isOver;
+
+        Attempt(Placement placement) {
+            this.placement = placement;
+            this.quorum = level.quorum(keyspace, placement);
+            int arcBits = node.ring().state().ring().orElseThrow().finestArcBits();
+            this.last =
+                    Collections.min(List.of(new Token(cursor.first().high() | -1L >>> arcBits, -1L), cursor.last()));
+        }
+
+        void start() {
+            Arrays.stream(reads.order(placement.readers())).forEach(unasked::add);
+            IntStream.range(0, placement.readers().size())
+                    .filter(owner -> !unasked.contains(owner))
+                    .forEach(quorum::notAsked);
+            if (quorum.verdict() == Verdict.IMPOSSIBLE) {
+                abandon();
+                return;
+            }
+            IntStream.range(0, quorum.required()).forEach(any -> askNext());
+        }
+
+        private void askNext() {
+            int index = unasked.remove();
+            RingMember owner = placement.readers().get(index);
+            quorum.asked(index);
+            awaited++;
+            Call.send(
+                    node,
+                    owner.node(),
+                    node.endpointOf(owner),
+                    Math.max(1, level.timeoutMillis() / TIMEOUT_SHARES),
+                    id -> new ScanRequest(
+                            id,
+                            placement.epoch(),
+                            keyspace.name(),
+                            cursor.first(),
+                            cursor.afterKey(),
+                            last,
+                            cursor.isKeysOnly()),
+                    PageReply.class,
+                    reply -> onReply(index, reply));
+        }
+
+        private void onReply(int index, Optional<PageReply> reply) {
+            if (isOver || isEnded) {
+                return;
+            }
+            awaited--;
+            ReplicaStatus status = reply.map(PageReply::status).orElse(ReplicaStatus.FAILED);
+            if (status == ReplicaStatus.DONE) {
+                quorum.answered(index, true);
+            } else if (status == ReplicaStatus.IN_DOUBT) {
+                quorum.answeredInDoubt(index);
+            } else if (reply.isPresent()) {
+                quorum.refused(index);
+            }
+            if (status == ReplicaStatus.WRONG_EPOCH) {
+                node.ring().learnFrom(node.endpointOf(placement.readers().get(index)));
+            }
+            reply.filter(any -> ScanHandler.counts(status)).ifPresent(pages::add);
+            if (node.ring().epoch() != placement.epoch()
+                    || pages.size() + awaited + unasked.size() < quorum.required()) {
+                isOver = true;
+                node.after(PAUSE_MILLIS, PageScan.this::ask);
+            } else if (pages.size() == quorum.required()) {
+                isOver = true;
+                conclude();
+            } else if (pages.size() + awaited < quorum.required()) {
+                askNext();
+            }
+        }
+
+        private void conclude() {
+            Optional<Entry> cut;
+            try {
+                cut = join();
+            } catch (CorruptRecordException e) {
+                end();
+                completion.onFailure(Failures.notApplied(e, quorum.receipt(placement.epoch())));
+                return;
+            }
+            if (cut.isEmpty() && last.equals(cursor.last())) {
+                deliver(Optional.empty());
+                return;
+            }
+            hasAdvanced = true;
+            cursor = cut.map(entry -> cursor.at(entry.token(), entry.key()))
+                    .orElseGet(() -> cursor.at(new Token(last.high() + 1, 0), new byte[0]));
+            boolean isLate =
+                    TimeUnit.NANOSECONDS.toMillis(node.now() - startNanos) > level.timeoutMillis() / TIMEOUT_SHARES;
+            if (cut.isPresent() || isLate || found.size() >= MOST_RECORDS / 2 || bytes >= ScanHandler.PAGE_BYTES / 2) {
+                deliver(Optional.of(cursor));
+            } else {
+                ask();
+            }
+        }
+
+        /** Adds the joined records to the page. Returns the last one if the arc has more. */
+        private Optional<Entry> join() {
+            Optional<Entry> cut = pages.stream()
+                    .filter(PageReply::more)
+                    .map(page -> page.entries().get(page.entries().size() - 1))
+                    .min(ORDER);
+            NavigableMap<Entry, byte[]> joined = new TreeMap<>(ORDER);
+            pages.forEach(
+                    page -> page.entries().forEach(entry -> joined.merge(entry, entry.record(), versioning::join)));
+            Receipt receipt = node.sure(quorum.receipt(placement.epoch()));
+            for (Map.Entry<Entry, byte[]> each :
+                    cut.map(end -> joined.headMap(end, true)).orElse(joined).entrySet()) {
+                found.add(new Scanned(each.getKey().key(), each.getValue(), receipt));
+                bytes += each.getValue().length;
+                if (found.size() == MOST_RECORDS) {
+                    return Optional.of(each.getKey());
+                }
+            }
+            return cut;
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.annulus.replication.scan;
+
+import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.message.Verb;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Sender;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Routes;
+import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.repair.PageReader;
+import io.annulus.spi.repair.Span;
+import io.annulus.spi.scan.PageReply;
+import io.annulus.spi.scan.ScanRequest;
+import io.annulus.spi.version.Outlines;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+
+/** Answers a request for a page of an arc. A corrupt range or a replica that is not admitted gives no answer, never an empty one. Owned by the event loop. */
+public final class ScanHandler {
+    /** The size of a page, unless its first record is larger. */
+    public static final int PAGE_BYTES = 1 << 20;
+
+    private static final int MOST_READING = 32;
+
+    private final NodeContext node;
+    private final LocalReplica local;
+    private final Versioning versioning;
+    private int reading;
+
+    public ScanHandler(NodeContext node, LocalReplica local, Versioning versioning) {
+        this.node = node;
+        this.local = local;
+        this.versioning = versioning;
+    }
+
+    public void register(Routes routes) {
+        routes.on(Verb.SCAN_REQUEST, ScanRequest.class, this::onRequest);
+        routes.replies(Verb.PAGE_REPLY, PageReply.class, PageReply::requestId);
+    }
+
+    private void onRequest(Sender from, ScanRequest request) {
+        Optional<KeyspaceState> keyspace = node.keyspaces().find(request.keyspace());
+        if (keyspace.isEmpty()) {
+            reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, false, List.of());
+        } else if (reading >= MOST_READING || !local.whenChecked(() -> read(from, request, keyspace.get()))) {
+            reply(from, request, ReplicaStatus.OVERLOADED, false, List.of());
+        }
+    }
+
+    /** The status is checked before and after, because the range may be filled or dropped during the scan. */
+    private void read(Sender from, ScanRequest request, KeyspaceState keyspace) {
+        ReplicaStatus before = status(from, request, keyspace);
+        if (!counts(before)) {
+            reply(from, request, before, false, List.of());
+            return;
+        }
+        reading++;
+        Span span = new Span(
+                request.first(),
+                Optional.of(request.afterKey()).filter(key -> key.length > 0),
+                request.last(),
+                Optional.empty());
+        PageReader.read(
+                node.loop(),
+                keyspace.table()::scan,
+                span,
+                PAGE_BYTES,
+                Completion.of(
+                        page -> {
+                            reading--;
+                            ReplicaStatus after = status(from, request, keyspace);
+                            if (page.entries().stream().allMatch(entry -> local.isSound(entry.record()))) {
+                                reply(
+                                        from,
+                                        request,
+                                        after == ReplicaStatus.DONE ? before : after,
+                                        !page.isWhole(),
+                                        page.entries());
+                            } else {
+                                reply(from, request, ReplicaStatus.CORRUPT, false, List.of());
+                            }
+                        },
+                        failure -> {
+                            reading--;
+                            reply(from, request, LocalReplica.statusOf(failure), false, List.of());
+                        }));
+    }
+
+    /** Whether a reply with this status counts toward R. */
+    static boolean counts(ReplicaStatus status) {
+        return status == ReplicaStatus.DONE || status == ReplicaStatus.IN_DOUBT;
+    }
+
+    private ReplicaStatus status(Sender from, ScanRequest request, KeyspaceState keyspace) {
+        boolean isAnswered = Stream.of(request.first(), request.last())
+                .allMatch(token -> node.ring().answers(from.endpoint(), keyspace, token, request.ringEpoch()));
+        return isAnswered
+                ? local.statusOf(
+                        new KeyspaceRange(keyspace.name(), request.first(), request.last()), request.ringEpoch())
+                : ReplicaStatus.WRONG_EPOCH;
+    }
+
+    private void reply(Sender to, ScanRequest request, ReplicaStatus status, boolean more, List<Entry> entries) {
+        List<Entry> sent = !request.outlines()
+                ? entries
+                : entries.stream()
+                        .map(entry ->
+                                new Entry(entry.token(), entry.key(), ((Outlines) versioning).outline(entry.record())))
+                        .toList();
+        node.send(
+                to.endpoint(),
+                new PageReply(
+                        request.requestId(), status, node.membership().self().storeId(), 0, more, false, sent));
+    }
+}

@@ -1,0 +1,65 @@
+package io.annulus.shell.command;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.transfer.FileFormat;
+import io.annulus.api.transfer.Import;
+import io.annulus.shell.Node;
+import io.annulus.shell.json.JsonLines;
+import java.io.PrintStream;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.stream.Stream;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+
+/** {@code kv:import}. */
+@Service
+@Command(
+        scope = "kv",
+        name = "import",
+        description = "Writes the keys of an export or a JSON Lines file to a keyspace, in a cluster of any size."
+                + " It checks the whole file before it writes anything.")
+public final class ImportCommand extends KeyspaceAction {
+
+    @Option(
+            name = "--existing",
+            description =
+                    "What to do if the keyspace has keys or tombstones: refuse; merge, which keeps later writes and deletes;"
+                            + " merge-any-age, which also accepts an export older than tombstone.hours; or overwrite.",
+            valueToShowInHelp = "refuse")
+    String existing = "refuse";
+
+    @Option(name = "--resume", description = "Continue an interrupted import of this file.")
+    boolean resume;
+
+    @Argument(name = "file", required = true, description = "File on this node.")
+    String file;
+
+    @Override
+    protected void run(Node node, PrintStream out) throws Exception {
+        Import.Existing policy = Stream.of(Import.Existing.values())
+                .filter(each -> each.name().replace('_', '-').equalsIgnoreCase(existing))
+                .findAny()
+                .orElseThrow(() -> new IllegalArgumentException(
+                        "Invalid --existing '" + existing + "'. Use refuse, merge, merge-any-age or overwrite."));
+        Keyspace keyspace = node.keyspace(keyspaceName);
+        Path path = Path.of(file).toAbsolutePath();
+        Import.Result result = withProgress(node, out, "Continue it with --resume.", progress -> {
+            FileFormat format = FileFormat.isExact(path) ? FileFormat.EXACT : new JsonLines();
+            try {
+                return resume
+                        ? Import.resume(keyspace, path, format, progress)
+                        : Import.run(keyspace, path, format, policy, progress);
+            } catch (IllegalStateException e) {
+                throw new IllegalStateException(e.getMessage() + " Nothing was changed. See the option --existing.", e);
+            }
+        });
+        out.println("Imported " + result.keys() + " keys"
+                + result.origin()
+                        .map(origin -> ", as they were at " + Instant.ofEpochMilli(origin.startMillis()))
+                        .orElse("")
+                + ".");
+    }
+}

@@ -1,0 +1,48 @@
+package io.annulus.shell.command;
+
+import io.annulus.shell.Bytes;
+import io.annulus.shell.Node;
+import io.annulus.shell.json.Json;
+import java.io.PrintStream;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.concurrent.atomic.AtomicLong;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+
+/** {@code kv:keys}. */
+@Service
+@Command(
+        scope = "kv",
+        name = "keys",
+        description = "Lists the keys of a keyspace that have a value, in no meaningful order.")
+public final class KeysCommand extends KeyspaceAction {
+
+    @Option(
+            name = "-n",
+            aliases = "--limit",
+            description = "Stop after this many keys. 0 lists all.",
+            valueToShowInHelp = "0")
+    long limit;
+
+    @Option(name = "--hex", description = "Print keys as hexadecimal digits.")
+    boolean hex;
+
+    @Option(name = "-j", aliases = "--json", description = "Print one line of JSON for each key.")
+    boolean json;
+
+    @Override
+    protected void run(Node node, PrintStream out) throws Exception {
+        if (limit < 0) {
+            throw new IllegalArgumentException("Invalid --limit " + limit + ". Use 1 or more, or 0 for all keys.");
+        }
+        AtomicLong listed = new AtomicLong();
+        forKeys(node.keyspace(keyspaceName), key -> {
+            Map<String, Object> fields = new LinkedHashMap<>();
+            Bytes.addTo(fields, "key", key, hex);
+            out.println(json ? Json.of(fields) : Bytes.show(key, hex));
+            return listed.incrementAndGet() != limit && !out.checkError();
+        });
+    }
+}

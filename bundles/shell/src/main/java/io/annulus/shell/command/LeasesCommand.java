@@ -1,0 +1,65 @@
+package io.annulus.shell.command;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.LeaseHolder;
+import io.annulus.shell.Answers;
+import io.annulus.shell.Node;
+import io.annulus.shell.json.Json;
+import io.annulus.shell.osgi.KeyspaceCompleter;
+import java.io.PrintStream;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+
+/** {@code kv:leases}. */
+@Service
+@Command(
+        scope = "kv",
+        name = "leases",
+        description = "Lists the leases of the linearizable keyspaces with their holders and fencing tokens."
+                + " A holder that has died is listed until another one takes over.")
+public final class LeasesCommand extends ListAction {
+
+    private static final long LIMIT_MILLIS = 600_000;
+
+    @Option(name = "-k", aliases = "--keyspace", description = "List only this keyspace.", valueToShowInHelp = "")
+    @Completion(KeyspaceCompleter.class)
+    String keyspaceName;
+
+    @Override
+    protected void run(Node node, PrintStream out) throws Exception {
+        List<String> names = keyspaceName != null
+                ? List.of(keyspaceName)
+                : node.annulus().keyspaces().stream()
+                        .filter(KeyspaceSettings::linearizable)
+                        .map(KeyspaceSettings::name)
+                        .toList();
+        List<Map<String, Object>> all = new ArrayList<>();
+        for (String name : names) {
+            for (LeaseHolder lease : Answers.await(node.keyspace(name).leases().list(), LIMIT_MILLIS)) {
+                Map<String, Object> fields = new LinkedHashMap<>();
+                fields.put("keyspace", name);
+                fields.put("name", lease.name());
+                fields.put("holder", lease.holder());
+                fields.put("token", lease.token());
+                fields.put("durationMillis", lease.duration().toMillis());
+                fields.put("version", lease.version());
+                all.add(fields);
+            }
+        }
+        if (json) {
+            out.println(Json.of(all));
+        } else {
+            Tables.print(
+                    out,
+                    !noFormat,
+                    List.of("Keyspace", "Lease", "Holder", "Token", "Duration, ms", "Version"),
+                    all.stream().map(fields -> List.copyOf(fields.values())).toList());
+        }
+    }
+}

@@ -1,0 +1,206 @@
+package io.annulus.testkit;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.map.Codecs;
+import io.annulus.api.map.Siblings;
+import io.annulus.api.map.TypedMap;
+import io.annulus.api.transfer.Export;
+import io.annulus.api.transfer.FileFormat;
+import io.annulus.api.transfer.Import;
+import io.annulus.api.transfer.Progress;
+import io.annulus.api.transfer.Truncation;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CancellationException;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Export, import and truncation between clusters of whole nodes. */
+class TransferTest {
+    private static final List<KeyspaceSettings> KEYSPACES = List.of(
+            KeyspaceSettings.of("causal", KeyspaceMode.CAUSAL, 3),
+            KeyspaceSettings.of("latest", KeyspaceMode.LAST_WRITE_WINS, 3),
+            KeyspaceSettings.ofLinearizable("agreed", 3));
+    private static final Map<String, Long> ENTRIES =
+            LongStream.range(0, 1_500).boxed().collect(Collectors.toMap(i -> "key" + i, i -> i));
+
+    private final TestCluster source = TestCluster.start(3, KEYSPACES, 1);
+    private final TestCluster target = TestCluster.start(4, KEYSPACES, 2);
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void close() {
+        source.close();
+        target.close();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"causal", "latest", "agreed"})
+    void anInterruptedExportAndImportContinue(String name) throws IOException, InterruptedException {
+        Path file = directory.resolve("backup");
+        map(source, name).putAll(ENTRIES);
+        Progress interrupts = (keys, share) -> {
+            throw new CancellationException();
+        };
+
+        assertThrows(
+                CancellationException.class,
+                () -> Export.run(source.keyspace(name), file, FileFormat.EXACT, interrupts));
+        assertFalse(Files.exists(file));
+        List<Long> counts = new ArrayList<>();
+        assertEquals(
+                ENTRIES.size(),
+                Export.run(source.keyspace(name, 2), file, FileFormat.EXACT, (keys, share) -> counts.add(keys)));
+        assertThrows(
+                CancellationException.class,
+                () -> Import.run(target.keyspace(name), file, FileFormat.EXACT, Import.Existing.REFUSE, interrupts));
+        assertEquals(
+                ENTRIES.size(),
+                Import.resume(target.keyspace(name), file, FileFormat.EXACT, Progress.NONE)
+                        .keys());
+
+        assertTrue(counts.get(0) > 1_000, "began anew: " + counts);
+        assertEquals(ENTRIES, contents(target, name));
+        try (Stream<Path> files = Files.list(directory)) {
+            assertEquals(List.of(file), files.toList());
+        }
+    }
+
+    @Test
+    void aMergeKeepsLaterWritesAndAnOverwriteReplacesThem() throws IOException, InterruptedException {
+        map(source, "causal").putAll(Map.of("changed", 1L, "deleted", 1L));
+        Path file = export("causal");
+        map(source, "causal").put("changed", 2L);
+        map(source, "causal").remove("deleted");
+
+        assertThrows(IllegalStateException.class, () -> importInto(source, "causal", file, Import.Existing.REFUSE));
+        importInto(source, "causal", file, Import.Existing.MERGE);
+        assertEquals(Map.of("changed", 2L), contents(source, "causal"));
+        importInto(source, "causal", file, Import.Existing.OVERWRITE);
+        assertEquals(Map.of("changed", 1L, "deleted", 1L), contents(source, "causal"));
+    }
+
+    @Test
+    void anOldExportIsMergedOnlyOnRequest() throws IOException, InterruptedException {
+        map(source, "causal").put("old", 1L);
+        Path file = directory.resolve("old");
+        try (OutputStream out = Files.newOutputStream(file)) {
+            FileFormat.EXACT.begin(out, new FileFormat.Origin("causal", 0));
+            FileFormat.EXACT.write(
+                    out,
+                    source.keyspace("causal")
+                            .records()
+                            .read(Cursor.start())
+                            .toCompletableFuture()
+                            .join()
+                            .items());
+            FileFormat.EXACT.end(out);
+        }
+        map(target, "causal").put("new", 2L);
+
+        String refusal = assertThrows(
+                        IllegalStateException.class, () -> importInto(target, "causal", file, Import.Existing.MERGE))
+                .getMessage();
+        assertTrue(refusal.contains("could bring deleted keys back"), refusal);
+        importInto(target, "causal", file, Import.Existing.MERGE_ANY_AGE);
+        assertEquals(Map.of("old", 1L, "new", 2L), contents(target, "causal"));
+    }
+
+    @Test
+    void anyChangedOrMissingByteIsFoundBeforeAnythingIsWritten() throws IOException, InterruptedException {
+        map(source, "causal").putAll(Map.of("a", 1L, "b", 2L));
+        Path file = export("causal");
+        byte[] whole = Files.readAllBytes(file);
+
+        for (int at = 0; at < whole.length; at++) {
+            byte[] changed = whole.clone();
+            changed[at] ^= 1;
+            for (byte[] bytes : List.of(changed, Arrays.copyOf(whole, at))) {
+                Files.write(file, bytes);
+                assertThrows(
+                        IOException.class,
+                        () -> importInto(target, "causal", file, Import.Existing.OVERWRITE),
+                        "byte " + at);
+            }
+        }
+        assertEquals(Map.of(), contents(target, "causal"));
+    }
+
+    @Test
+    void valuesMoveBetweenModesButSiblingsAreNotPickedSilently() throws IOException, InterruptedException {
+        map(source, "latest").put("a", 1L);
+        source.plantSiblings("causal", new byte[] {'s'}, new byte[] {'1'}, new byte[] {'2'});
+
+        importInto(target, "agreed", export("latest"), Import.Existing.REFUSE);
+        Path siblings = export("causal");
+        importInto(target, "causal", siblings, Import.Existing.OVERWRITE);
+
+        assertEquals(Map.of("a", 1L), contents(target, "agreed"));
+        assertEquals(
+                2,
+                target.keyspace("causal")
+                        .get(new byte[] {'s'})
+                        .toCompletableFuture()
+                        .join()
+                        .values()
+                        .size());
+        assertThrows(IOException.class, () -> importInto(target, "latest", siblings, Import.Existing.REFUSE));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"causal", "latest", "agreed"})
+    void aNodeThatWasDownDuringATruncationBringsNothingBack(String name) throws InterruptedException {
+        map(source, name).putAll(ENTRIES);
+        source.crash(3);
+        source.awaitDown(3);
+
+        assertEquals(ENTRIES.size(), Truncation.run(source.keyspace(name), Progress.NONE));
+        source.restart(3);
+        source.awaitAllUp();
+        source.crash(2);
+
+        assertEquals(Map.of(), contents(source, name));
+    }
+
+    private Path export(String name) throws IOException, InterruptedException {
+        Export.run(source.keyspace(name), directory.resolve(name), FileFormat.EXACT, Progress.NONE);
+        return directory.resolve(name);
+    }
+
+    private static void importInto(TestCluster cluster, String name, Path file, Import.Existing existing)
+            throws IOException, InterruptedException {
+        Import.run(cluster.keyspace(name), file, FileFormat.EXACT, existing, Progress.NONE);
+    }
+
+    private static TypedMap<String, Long> map(TestCluster cluster, String name) {
+        return TypedMap.of(cluster.keyspace(name), Codecs.STRING, Codecs.LONG, Siblings.error());
+    }
+
+    private static Map<String, Long> contents(TestCluster cluster, String name) {
+        Map<String, Long> all = new HashMap<>();
+        map(cluster, name).forEach(all::put);
+        return all;
+    }
+}
