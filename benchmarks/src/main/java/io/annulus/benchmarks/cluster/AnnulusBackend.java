@@ -57,7 +57,8 @@ public final class AnnulusBackend implements Backend {
     private static AnnulusNode start(ClusterSpec cluster, int number) {
         KeyspaceSettings keyspace =
                 switch (cluster.contender()) {
-                    case ANNULUS_CAUSAL -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, REPLICAS);
+                    case ANNULUS_CAUSAL, ANNULUS_OVERWRITE ->
+                        KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, REPLICAS);
                     case ANNULUS_CAS -> KeyspaceSettings.ofLinearizable(KEYSPACE, REPLICAS);
                     default -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS);
                 };

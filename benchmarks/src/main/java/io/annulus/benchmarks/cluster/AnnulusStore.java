@@ -19,7 +19,11 @@ final class AnnulusStore implements Store {
     AnnulusStore(Keyspace keyspace, Contender contender) {
         this.keyspace = keyspace;
         read = contender == Contender.ANNULUS_ONE ? ReadOptions.one() : ReadOptions.quorum();
-        write = contender == Contender.ANNULUS_ONE ? WriteOptions.acks(1) : WriteOptions.quorum();
+        write = switch (contender) {
+            case ANNULUS_ONE -> WriteOptions.acks(1);
+            case ANNULUS_OVERWRITE -> WriteOptions.overwriting().withLevel(WriteOptions.Level.QUORUM);
+            default -> WriteOptions.quorum();
+        };
         isCausal = contender == Contender.ANNULUS_CAUSAL;
     }
 

@@ -35,10 +35,11 @@ record ClusterOptions(
                                  scaling  CPU per operation for each cluster size in --nodes
                                  (default: rates,kill,idle)
               --variants A,B     configurations of Annulus, each on a cluster of its own (default: all)
-                                 quorum   quorum reads and writes, last-write-wins; also for 'kill' and 'scaling'
-                                 one      the step 'reads' at R = 1
-                                 causal   the step 'writes' with update() on a causal keyspace
-                                 cas      the step 'uncontended' with compare-and-set on a linearizable keyspace
+                                 quorum     quorum reads and writes, last-write-wins; also for 'kill' and 'scaling'
+                                 one        the step 'reads' at R = 1
+                                 causal     the step 'writes' with update() on a causal keyspace
+                                 overwrite  the step 'writes' with overwriting puts on a causal keyspace
+                                 cas        the step 'uncontended' with compare-and-set on a linearizable keyspace
               --steps A,B        mix, writes, reads, mix-serial, mix-1000, uncontended; Cassandra runs the last with
                                  lightweight transactions, and the part 'scaling' has only mix and mix-1000 (default: all)
               --nodes A,B        cluster sizes of the part 'scaling', 3 to 9 (default: 3,5,7,9)
@@ -81,6 +82,8 @@ record ClusterOptions(
         ONE(Contender.ANNULUS_ONE),
         /** Updates in a causal keyspace. */
         CAUSAL(Contender.ANNULUS_CAUSAL),
+        /** Overwriting puts in a causal keyspace. */
+        OVERWRITE(Contender.ANNULUS_OVERWRITE),
         /** Compare-and-set in a linearizable keyspace. */
         CAS(Contender.ANNULUS_CAS);
 

@@ -50,6 +50,9 @@ final class ClusterReport {
         double updates = median(Contender.ANNULUS_CAUSAL, Step.WRITES, RATE);
         addWithoutPeers(
                 table, "Causal update(), ops/s", updates, updates / median(Contender.ANNULUS, Step.WRITES, RATE));
+        double overwrites = median(Contender.ANNULUS_OVERWRITE, Step.WRITES, RATE);
+        addWithoutPeers(
+                table, "Overwriting put, ops/s", overwrites, overwrites / median(Contender.ANNULUS, Step.WRITES, RATE));
         double sets = median(Contender.ANNULUS_CAS, Step.UNCONTENDED, RATE);
         addWithoutPeers(
                 table, "Compare-and-set, ops/s", sets, sets / median(Contender.ANNULUS, Step.UNCONTENDED, RATE));

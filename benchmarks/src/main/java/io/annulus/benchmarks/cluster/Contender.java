@@ -8,6 +8,8 @@ public enum Contender {
     ANNULUS_ONE(Product.ANNULUS),
     /** Annulus with a causal keyspace, where every write is an {@code update()}. */
     ANNULUS_CAUSAL(Product.ANNULUS),
+    /** Annulus with a causal keyspace, where every write is an overwriting put. */
+    ANNULUS_OVERWRITE(Product.ANNULUS),
     /** Annulus with a linearizable keyspace, where every write is a compare-and-set by version. */
     ANNULUS_CAS(Product.ANNULUS),
     /** Hazelcast with one synchronous and one asynchronous backup. */

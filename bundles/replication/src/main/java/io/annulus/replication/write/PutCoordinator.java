@@ -84,6 +84,10 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     private WriteOperation write;
     private RecordComposer.Composed composed;
     private Optional<byte[]> fetched = Optional.empty();
+
+    /** Whether the count of unsettled writes came from a range in doubt, where it may be too low. */
+    private boolean isCountInDoubt;
+
     private Cancellable deadline = () -> {};
 
     PutCoordinator(
@@ -163,6 +167,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         Completion<Receipt> copied = Completion.of(
                 receipt -> {
                     fetched = Optional.of(composer.tallies().settled(record));
+                    isCountInDoubt = false;
                     enterChain();
                 },
                 cause -> refuse(WriteErrors.ownerBehind(
@@ -185,8 +190,9 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             }
             if (keyspace.rules().isBounded()
                     && base.isPresent()
-                    && composer.tallies().unsettled(base.get())
-                            >= keyspace.rules().maxVersionsBehind()) {
+                    && (isCountInDoubt
+                            || composer.tallies().unsettled(base.get())
+                                    >= keyspace.rules().maxVersionsBehind())) {
                 settle(base.get());
                 return latest;
             }
@@ -311,6 +317,8 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                 Completion.of(
                         outcome -> {
                             fetched = outcome.record();
+                            isCountInDoubt = outcome.receipt().admittedOwners()
+                                    < outcome.receipt().required();
                             enterChain();
                         },
                         this::refuse));

@@ -5,6 +5,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Receipt;
+import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.storage.Durability;
 import io.annulus.repair.RepairConfig;
@@ -23,6 +24,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -41,6 +43,7 @@ final class FaultyWorld {
     final Cluster cluster;
     final List<String> violations = new ArrayList<>();
     private final RunConfig config;
+    private final Map<String, Long> destroyedNanos = new HashMap<>();
     private boolean isQuiet;
 
     /** @param keys gives further configuration keys, with {@code KEYSPACE/} for those of the keyspace */
@@ -89,7 +92,11 @@ final class FaultyWorld {
 
     /** Runs the clients under faults and ring changes, and then ends those. */
     void runFaults() {
-        RandomFaults faults = new RandomFaults(world, world.nodes(), config.faults(), incident -> {});
+        RandomFaults faults = new RandomFaults(world, world.nodes(), config.faults(), incident -> {
+            if (incident.kind().equals("records destroyed")) {
+                destroyedNanos.put(incident.node(), incident.nanos());
+            }
+        });
         Optional<Reshaping> reshaping = Optional.of(config.ring())
                 .filter(RingLife.CHANGING::equals)
                 .map(any -> new Reshaping(world, cluster, config.workload(), false));
@@ -99,6 +106,13 @@ final class FaultyWorld {
         cluster.restartUnserving();
         reshaping.ifPresent(Reshaping::letGoOn);
         isQuiet = true;
+    }
+
+    /** Whether every node that acknowledged a write has had records destroyed since, so that no guarantee covers the write. */
+    boolean mayBeLost(Receipt receipt, long startNanos) {
+        return receipt.replicas().stream()
+                .filter(ReplicaAnswer::isDone)
+                .allMatch(holder -> destroyedNanos.getOrDefault(holder.node(), -1L) >= startNanos);
     }
 
     /** Whether the faults are over. */

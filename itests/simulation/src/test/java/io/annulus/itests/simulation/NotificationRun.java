@@ -119,10 +119,9 @@ final class NotificationRun {
                     .isEmpty()) {
                 hasLostData = true;
                 node.node().run(() -> node.repairs()
-                        .orElseThrow()
-                        .acceptLoss(Completion.of(
+                        .ifPresent(repairs -> repairs.acceptLoss(Completion.of(
                                 report -> {},
-                                failure -> faulty.violations.add("accepting the loss failed with " + failure))));
+                                failure -> faulty.violations.add("accepting the loss failed with " + failure)))));
             }
         }
     }

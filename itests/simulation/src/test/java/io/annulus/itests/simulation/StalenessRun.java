@@ -4,7 +4,7 @@ import io.annulus.api.Context;
 import io.annulus.api.Guarantee;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.version.Dot;
+import io.annulus.api.WriteResult;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Versioning;
 import io.annulus.testkit.wiring.Seams;
@@ -19,7 +19,7 @@ import java.util.concurrent.CompletionStage;
 
 /**
  * One run that checks a bound of k versions. A read has missed the writes that were acknowledged before it began and that its context does not
- * cover. No more than k of those may follow each other in time.
+ * cover. No more than k of those may follow each other in time. Writes that all their holders may have lost to corruption do not count.
  */
 final class StalenessRun {
     private static final List<String> KEYS = List.of("a", "b");
@@ -29,7 +29,7 @@ final class StalenessRun {
     /** @param mostBehind the most successive writes that a read missed */
     record Result(List<String> violations, int readsOfOne, int mostBehind) {}
 
-    private record Write(long start, long end, Dot dot) {}
+    private record Write(long start, long end, long startNanos, WriteResult result) {}
 
     private final Versioning versioning = new RecordVersioning();
     private final FaultyWorld faulty;
@@ -64,6 +64,7 @@ final class StalenessRun {
         String key = KEYS.get(faulty.random.nextInt(KEYS.size()));
         byte[] name = FaultyWorld.bytes(key);
         long start = ++clock;
+        long startNanos = faulty.world.nanos();
         WriteOptions overwriting = WriteOptions.overwriting().withTimeoutMillis(TIMEOUT_MILLIS);
         return faulty.onAnyNode(keyspace -> switch (faulty.random.nextInt(8)) {
                     case 0 -> keyspace.delete(name, overwriting);
@@ -74,7 +75,7 @@ final class StalenessRun {
                                 overwriting.withContext(Context.NONE).withWriteId(keyspace.newWriteId(name)));
                     default -> keyspace.put(name, name, overwriting);
                 })
-                .thenAccept(result -> acknowledged.get(key).add(new Write(start, ++clock, result.dot())));
+                .thenAccept(result -> acknowledged.get(key).add(new Write(start, ++clock, startNanos, result)));
     }
 
     private CompletionStage<?> read() {
@@ -89,7 +90,11 @@ final class StalenessRun {
                     byte[] context = result.context().toBytes();
                     for (Write write : before) {
                         if (write.start() > lastEnd
-                                && !versioning.covers(Optional.empty(), context, new Floor(0, List.of(write.dot())))) {
+                                && !versioning.covers(
+                                        Optional.empty(),
+                                        context,
+                                        new Floor(0, List.of(write.result().dot())))
+                                && !faulty.mayBeLost(write.result().receipt(), write.startNanos())) {
                             behind++;
                             lastEnd = write.end();
                         }

@@ -36,6 +36,11 @@ class StalenessTest {
     }
 
     @Test
+    void theBoundHoldsAfterTwoOwnersHaveLostTheCount() {
+        assertEquals(List.of(), StalenessRun.of(3764, 5, Seams.NONE).violations());
+    }
+
+    @Test
     void theCheckerFindsWritesThatAreSettledByAMajority() {
         assertTrue(LongStream.range(FIRST, FIRST + 100)
                 .anyMatch(seed -> StalenessRun.of(seed, 1, ConsistencyBugs.settledByAMajority()).violations().stream()
