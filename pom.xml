@@ -562,6 +562,8 @@
               </bundledSignatures>
               <excludes>
                 <exclude>io/annulus/transport/sbe/**</exclude>
+                <!-- A library that the shell embeds. -->
+                <exclude>com/fasterxml/**</exclude>
               </excludes>
             </configuration>
           </execution>
@@ -611,6 +613,8 @@
                 <exclude>io/annulus/testkit/Rescuer*.class</exclude>
                 <!-- Generated. -->
                 <exclude>io/annulus/transport/sbe/**</exclude>
+                <!-- A library that the shell embeds. -->
+                <exclude>com/fasterxml/**</exclude>
               </excludes>
             </configuration>
           </execution>

@@ -158,6 +158,8 @@
                 <feature>annulus-http</feature>
                 <feature>annulus-health</feature>
                 <feature>annulus-demo</feature>
+                <feature>annulus-json</feature>
+                <feature>annulus-jcache</feature>
               </features>
             </configuration>
           </execution>

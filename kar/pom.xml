@@ -66,6 +66,8 @@
                 <feature>annulus-watch</feature>
                 <feature>annulus</feature>
                 <feature>annulus-demo</feature>
+                <feature>annulus-json</feature>
+                <feature>annulus-jcache</feature>
               </features>
               <addTransitiveFeatures>false</addTransitiveFeatures>
               <repository>${kar.content}/repository</repository>

@@ -21,6 +21,16 @@
   <dependencies>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-json</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-jcache</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-api</artifactId>
       <scope>test</scope>
     </dependency>

@@ -15,6 +15,9 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Leases {
+    /** What the key of a lease begins with. */
+    String KEY_PREFIX = "lease/";
+
     /** The most leases that one node holds or waits for. Further acquisitions fail with a {@link LimitExceededException}. */
     int MOST = 10_000;
 

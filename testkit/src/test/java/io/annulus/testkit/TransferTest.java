@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Leases;
+import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
@@ -20,6 +22,7 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -182,6 +185,39 @@ class TransferTest {
         source.crash(2);
 
         assertEquals(Map.of(), contents(source, name));
+    }
+
+    @Test
+    void aLinearizableKeyspaceRefusesAMergeAndKeepsItsLeases() throws IOException, InterruptedException {
+        map(source, "agreed").put("a", 1L);
+        Leases leases = source.keyspace("agreed").leases();
+        leases.acquire("job", "me", Duration.ofMinutes(10), Duration.ZERO)
+                .toCompletableFuture()
+                .join();
+        Path file = export("agreed");
+
+        assertEquals(1, Truncation.run(source.keyspace("agreed"), Progress.NONE));
+
+        assertEquals(1, leases.list().toCompletableFuture().join().size());
+        assertThrows(IllegalStateException.class, () -> importInto(source, "agreed", file, Import.Existing.MERGE));
+        importInto(target, "agreed", file, Import.Existing.REFUSE);
+        assertEquals(Map.of("a", 1L), contents(target, "agreed"));
+    }
+
+    @Test
+    void aTruncationDeletesWhatOnlyOneOwnerHolds() throws InterruptedException {
+        for (int i = 0; i < 20; i++) {
+            source.keyspace("causal")
+                    .firstOwners(1)
+                    .put(new byte[] {(byte) ('a' + i)}, new byte[] {'1'}, WriteOptions.acks(1))
+                    .toCompletableFuture()
+                    .join();
+        }
+
+        assertEquals(20, Truncation.run(source.keyspace("causal"), Progress.NONE));
+        source.advance(Duration.ofMinutes(1));
+
+        assertEquals(Map.of(), contents(source, "causal"));
     }
 
     private Path export(String name) throws IOException, InterruptedException {

@@ -15,7 +15,7 @@ public interface Records {
 
     /**
      * Joins records into the keyspace as repair does, so later writes and deletes win and a repetition changes nothing. A linearizable keyspace
-     * takes only the values of keys that it lacks, under new versions. The batch paces itself.
+     * takes the values of keys that have none, even deleted ones, under new versions. The batch paces itself.
      *
      * @param records by key, from a keyspace of the same mode in any cluster
      * @return for each key, the receipt of its write
@@ -25,7 +25,7 @@ public interface Records {
 
     /**
      * Writes the values of records as new, {@linkplain io.annulus.api.WriteOptions#overwriting overwriting} ones. Several values of a key become
-     * siblings, and expired ones are left out. The batch paces itself.
+     * siblings, and expired ones are left out. A default TTL applies only where the record itself is not known. The batch paces itself.
      *
      * @throws IllegalArgumentException if a key has several values and the keyspace is not causal
      */

@@ -25,7 +25,7 @@ public final class FeedCursor {
         this.positions = Collections.unmodifiableMap(new TreeMap<>(positions));
     }
 
-    /** Stands for the end of the feed at the time of the call that gets it. */
+    /** Stands for the end of the feed at the time when it is first read successfully. */
     public static FeedCursor now() {
         return NOW;
     }

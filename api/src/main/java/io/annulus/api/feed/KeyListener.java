@@ -13,7 +13,7 @@ public interface KeyListener {
     /** The service property with the key to watch, as UTF-8 text. */
     String WATCH = "kv.watch";
 
-    /** The service property that follows the change feed from the time of the registration, if it is {@code true}. */
+    /** The service property that follows the change feed, if it is {@code true}. Each start is reported as a gap. */
     String FEED = "kv.feed";
 
     /** @param now never older than in an earlier call for the key */

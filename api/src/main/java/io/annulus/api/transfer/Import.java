@@ -26,7 +26,7 @@ public final class Import {
     public enum Existing {
         /** Refuse to import. */
         REFUSE,
-        /** Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention. */
+        /** Keep later writes and deletes. It needs an exact export that is younger than the tombstone retention, and a keyspace that is not linearizable. */
         MERGE,
         /** The same with an export of any age, although keys that were deleted and purged since then come back. */
         MERGE_ANY_AGE,
@@ -35,7 +35,7 @@ public final class Import {
     }
 
     /**
-     * @param keys the number of keys with a value that the file has
+     * @param keys the number of keys in the file, without deleted and expired ones and leases
      * @param origin empty if the file has only values
      */
     public record Result(long keys, Optional<FileFormat.Origin> origin) {}
@@ -52,6 +52,9 @@ public final class Import {
     private long records;
     private long keys;
     private boolean joins;
+
+    /** The wall time until which every delete that the file does not know is still remembered. */
+    private long safeUntilMillis = Long.MAX_VALUE;
 
     private Import(Keyspace keyspace, Path file, FileFormat format, Existing existing, Progress progress)
             throws IOException {
@@ -89,10 +92,15 @@ public final class Import {
             throws IOException, InterruptedException {
         Import work = new Import(keyspace, file, format, Existing.REFUSE, progress);
         List<String> saved = work.checkpoint
-                .load(2)
+                .load(3)
                 .orElseThrow(() -> new IllegalStateException("There is no interrupted import of " + file
                         + " into keyspace '" + keyspace.settings().name() + "'. Start it again."));
         work.joins = Boolean.parseBoolean(saved.get(1));
+        work.safeUntilMillis = Long.parseLong(saved.get(2));
+        if (System.currentTimeMillis() > work.safeUntilMillis) {
+            throw new IllegalStateException(
+                    "The import was interrupted for so long that it could now bring deleted keys back. Start it again.");
+        }
         return work.write(Long.parseLong(saved.get(0)));
     }
 
@@ -110,9 +118,16 @@ public final class Import {
                     throw new IOException("The key at " + source.place() + " " + problem.get());
                 }
                 records++;
-                keys += next.get().values().isEmpty() ? 0 : 1;
+                keys += isImported(next.get()) ? 1 : 0;
             }
         }
+    }
+
+    private boolean isImported(StoredRecord record) {
+        return !Truncation.isLease(keyspace, record.key())
+                && record.values().stream()
+                        .anyMatch(value ->
+                                value.expiryMillis() == 0 || value.expiryMillis() > System.currentTimeMillis());
     }
 
     private static Optional<String> problemOf(StoredRecord record, KeyspaceSettings settings) {
@@ -135,7 +150,12 @@ public final class Import {
 
     private void admit(Existing existing) throws InterruptedException {
         String name = "Keyspace '" + keyspace.settings().name() + "'";
-        if (existing == Existing.OVERWRITE || isEmpty()) {
+        Duration retention = keyspace.records().tombstoneRetention();
+        if (existing == Existing.OVERWRITE || existing == Existing.MERGE_ANY_AGE && joins) {
+            return;
+        }
+        if (isEmpty()) {
+            safeUntilMillis = System.currentTimeMillis() + retention.toMillis();
             return;
         }
         if (existing == Existing.REFUSE || !joins) {
@@ -145,10 +165,15 @@ public final class Import {
                                     ? ", or merge to keep later writes and deletes."
                                     : ". Merging needs an exact export of the same mode."));
         }
+        if (keyspace.settings().linearizable()) {
+            throw new IllegalStateException(
+                    name
+                            + " is linearizable, so a merge could bring deleted keys back. Choose merge-any-age to accept that, or overwrite.");
+        }
+        safeUntilMillis = origin.orElseThrow().startMillis() + retention.toMillis();
         Duration age = Duration.ofMillis(
                 System.currentTimeMillis() - origin.orElseThrow().startMillis());
-        Duration retention = keyspace.records().tombstoneRetention();
-        if (existing == Existing.MERGE && age.compareTo(retention) > 0) {
+        if (age.compareTo(retention) > 0) {
             throw new IllegalStateException(
                     "The export is " + age.toHours() + " hours old, but deletes are remembered for "
                             + retention.toHours()
@@ -173,7 +198,7 @@ public final class Import {
     private Result write(long skipped) throws IOException, InterruptedException {
         boolean isResumable = Files.isWritable(file.toAbsolutePath().getParent());
         if (isResumable) {
-            checkpoint.save(skipped, joins);
+            checkpoint.save(skipped, joins, safeUntilMillis);
         }
         Map<ByteBuffer, StoredRecord> batch = new LinkedHashMap<>();
         long done = 0;
@@ -186,11 +211,12 @@ public final class Import {
                     flush(batch);
                     bytes = 0;
                     if (isResumable && checkpoint.isDue()) {
-                        checkpoint.save(done, joins);
+                        checkpoint.save(done, joins, safeUntilMillis);
                     }
                     progress.at(done, (double) done / records);
                 }
-                if (done++ >= skipped) {
+                if (done++ >= skipped
+                        && !Truncation.isLease(keyspace, next.get().key())) {
                     batch.put(key, next.get());
                     bytes += next.get().values().stream()
                             .mapToLong(value -> value.bytes().length)

@@ -1,6 +1,7 @@
 package io.annulus.api.transfer;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.Leases;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
@@ -8,32 +9,57 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
 import io.annulus.spi.health.Blocking;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Optional;
 
 /** Deletes all keys of a keyspace, one by one. The tombstones keep a node that was down from bringing any back, and compaction frees the values' space. */
 public final class Truncation {
+    private static final int IN_FLIGHT = 128;
+
     private Truncation() {}
 
     /**
-     * Deletes every key that any owner holds or, while one is down, that a quorum holds. Keys that are written meanwhile may stay.
+     * Deletes every key that any owner holds or, while one is down, that a quorum holds. Leases stay, and so may keys that are written meanwhile.
      *
      * @return the number of deleted keys
      * @throws AnnulusException if an arc had no quorum for a minute; run it again
      */
     public static long run(Keyspace keyspace, Progress progress) throws InterruptedException {
-        WriteOptions strict =
-                WriteOptions.overwriting().withLevel(WriteOptions.Level.QUORUM).withSloppy(false);
         long deleted = 0;
         for (Optional<Cursor> next = Optional.of(Cursor.start().keysOnly()); next.isPresent(); ) {
             Cursor cursor = next.get();
             Chunk<Item> page = Retries.call(progress, () -> read(keyspace, cursor));
-            Retries.batch(
-                    progress, page.items().stream().map(Item::key).toList(), keys -> keyspace.deleteAll(keys, strict));
-            deleted += page.items().size();
+            List<Item> items = page.items().stream()
+                    .filter(item -> !isLease(keyspace, item.key()))
+                    .toList();
+            for (int from = 0; from < items.size(); from += IN_FLIGHT) {
+                List<Item> some = items.subList(from, Math.min(items.size(), from + IN_FLIGHT));
+                deleted += Retries.call(progress, () -> delete(keyspace, some));
+            }
             next = page.next();
             progress.at(deleted, next.map(Cursor::position).orElse(1.0));
         }
         return deleted;
+    }
+
+    /** Deleting or replacing the key of a lease would give it a second holder. */
+    static boolean isLease(Keyspace keyspace, byte[] key) {
+        return keyspace.settings().linearizable()
+                && new String(key, StandardCharsets.ISO_8859_1).startsWith(Leases.KEY_PREFIX);
+    }
+
+    /** Each delete names the versions that the iteration saw, because a quorum may not know all of them. */
+    private static int delete(Keyspace keyspace, List<Item> items) {
+        items.stream()
+                .map(item -> keyspace.delete(
+                        item.key(),
+                        WriteOptions.quorum()
+                                .withSloppy(false)
+                                .withContext(item.result().context())))
+                .toList()
+                .forEach(Blocking::await);
+        return items.size();
     }
 
     private static Chunk<Item> read(Keyspace keyspace, Cursor cursor) {

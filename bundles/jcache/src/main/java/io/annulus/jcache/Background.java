@@ -5,10 +5,12 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import javax.cache.CacheException;
 
 /** Runs a cache's asynchronous listeners and loads in order, on a thread that exists only while there is work. When its queue is full, callers wait. */
 final class Background implements Executor {
     private static final int MOST_QUEUED = 10_000;
+    private static final int WAIT_SECONDS = 10;
 
     private final Semaphore places = new Semaphore(MOST_QUEUED);
     private final ThreadLocal<Boolean> isOwnThread = ThreadLocal.withInitial(() -> false);
@@ -40,11 +42,25 @@ final class Background implements Executor {
                 task.run();
                 return;
             }
-            places.acquireUninterruptibly();
+            awaitPlace();
         }
         thread.execute(() -> {
             places.release();
             task.run();
         });
+    }
+
+    /** The wait is limited, because the thread may itself be waiting for the caller's key. */
+    private void awaitPlace() {
+        String problem = MOST_QUEUED
+                + " asynchronous events and loads are waiting, so one more was dropped. Make the listeners faster.";
+        try {
+            if (!places.tryAcquire(WAIT_SECONDS, TimeUnit.SECONDS)) {
+                throw new CacheException(problem);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new CacheException(problem, e);
+        }
     }
 }

@@ -86,6 +86,15 @@ final class CacheStore {
                 .iterator();
     }
 
+    void checkSize(byte[] key, byte[] value) {
+        int bytes = HEADER_BYTES + (isTooLong(key) ? key.length : 0) + value.length;
+        if (bytes > keyspace.settings().maxValueBytes()) {
+            throw new CacheException("The entry has " + bytes + " bytes, but the limit is "
+                    + keyspace.settings().maxValueBytes() + ". It was not stored. Raise maxValueBytes of keyspace '"
+                    + keyspace.settings().name() + "'.");
+        }
+    }
+
     /** Replaces or removes an entry unless it has changed, and returns whether it did. */
     boolean write(Stored before, Optional<byte[]> value, long expiryMillis) {
         byte[] key = keyOf(before.key());

@@ -116,17 +116,26 @@ final class Entries<K, V> {
 
     private <R> R apply(K key, CacheStore.Stored first, Kind kind, Function<Slot<K, V>, R> operation) {
         long startNanos = System.nanoTime();
+        boolean hasLostAWrite = false;
         for (CacheStore.Stored stored = first; ; stored = store.read(first.key())) {
             Slot<K, V> slot = new Slot<>(this, key, stored);
             R result = operation.apply(slot);
+            boolean writes = slot.change() == Slot.Change.WRITE || slot.change() == Slot.Change.REMOVE;
             Optional<Runnable> announce = commit(slot, kind, startNanos);
             if (announce.isPresent()) {
+
+                if (hasLostAWrite && !writes) {
+                    // The writer has a value that the cache never had.
+                    Optional.ofNullable(slot.peek())
+                            .ifPresentOrElse(winner -> integration.write(key, winner), () -> integration.delete(key));
+                }
                 if (kind == Kind.READS) {
                     statistics.read(slot.existed, System.nanoTime() - startNanos);
                 }
                 announce.get().run();
                 return result;
             }
+            hasLostAWrite |= writes;
             if (System.nanoTime() - startNanos > CONTENTION_NANOS) {
                 throw new CacheException(
                         "Other writes kept changing key " + key + " for 30 s. The operation was not applied; retry.");
@@ -162,6 +171,7 @@ final class Entries<K, V> {
 
     private Optional<Runnable> put(Slot<K, V> slot, Kind kind, long startNanos, Runnable expired) {
         byte[] value = serializer.encode(slot.peek());
+        store.checkSize(slot.stored.key(), value);
         boolean isLoaded = slot.change() == Slot.Change.LOAD;
         if (!isLoaded && kind != Kind.WRITTEN) {
             integration.write(slot.getKey(), slot.peek());

@@ -13,8 +13,11 @@ import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.function.Function;
 import javax.cache.CacheException;
 
 /**
@@ -23,7 +26,7 @@ import javax.cache.CacheException;
  */
 final class Serializer {
     private static final String VALUE_TYPES = "java.lang.*;java.math.*;java.time.*;java.util.*";
-    private static final int MOST_DEPTH = 100;
+
     private static final byte STRING = 's';
     private static final byte BYTES = 'b';
     private static final byte INT = 'i';
@@ -75,13 +78,18 @@ final class Serializer {
     private Object deserialize(byte[] bytes) {
         try (ObjectInputStream in = new Input(new ByteArrayInputStream(bytes))) {
             // Hash tables have up to eight slots for each element.
-            in.setObjectInputFilter(info -> info.depth() > MOST_DEPTH || info.arrayLength() > 16 + 8L * bytes.length
-                    ? ObjectInputFilter.Status.REJECTED
-                    : ObjectInputFilter.Status.UNDECIDED);
+            ObjectInputFilter own = ObjectInputFilter.merge(
+                    info -> info.arrayLength() > 16 + 8L * bytes.length
+                            ? ObjectInputFilter.Status.REJECTED
+                            : ObjectInputFilter.Status.UNDECIDED,
+                    patterns);
+            in.setObjectInputFilter(ObjectInputFilter.merge(own, in.getObjectInputFilter()));
             return in.readObject();
         } catch (IOException | ClassNotFoundException e) {
             throw new CacheException(
-                    "A stored object cannot be deserialized with the cache manager's class loader: " + e, e);
+                    "A stored object cannot be deserialized. Check the cache manager's class loader, and the limits in "
+                            + AnnulusCachingProvider.ALLOW + " and jdk.serialFilter. Cause: " + e,
+                    e);
         }
     }
 
@@ -110,8 +118,22 @@ final class Serializer {
     }
 
     private final class Output extends ObjectOutputStream {
+        private final Map<Object, Object> values = new HashMap<>();
+
         Output(OutputStream out) throws IOException {
             super(out);
+            enableReplaceObject(true);
+        }
+
+        /** Equal keys must give equal bytes, whether or not their strings and numbers are the same instances. */
+        @Override
+        protected Object replaceObject(Object object) {
+            boolean isValue = object instanceof String
+                    || object instanceof Boolean
+                    || object instanceof Character
+                    || object instanceof Number
+                            && object.getClass().getPackageName().equals("java.lang");
+            return isValue ? values.computeIfAbsent(object, Function.identity()) : object;
         }
 
         @Override

@@ -1,7 +1,5 @@
 package io.annulus.json;
 
-import java.io.IOException;
-import java.util.Optional;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
@@ -10,6 +8,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.datatype.jdk8.Jdk8Module;
 import com.fasterxml.jackson.datatype.jsr310.JavaTimeModule;
 import io.annulus.api.map.Codec;
+import java.io.IOException;
+import java.util.Optional;
 
 /** Codecs that store records and other objects as JSON. The stored text never chooses a class. Any thread. */
 public final class JsonCodec {
@@ -21,9 +21,18 @@ public final class JsonCodec {
      */
     public static <T> Codec<T> of(Class<T> type) {
         // A shared mapper would keep the classes of uninstalled bundles.
-        ObjectMapper mapper = JsonMapper.builder().addModule(new JavaTimeModule()).addModule(new Jdk8Module())
-            .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES).enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
-            .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS, SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS).enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS).build();
+        ObjectMapper mapper = JsonMapper.builder()
+                .addModule(new JavaTimeModule())
+                .addModule(new Jdk8Module())
+                .disable(
+                        DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES,
+                        DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+                .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+                .disable(
+                        SerializationFeature.WRITE_DATES_AS_TIMESTAMPS,
+                        SerializationFeature.WRITE_DURATIONS_AS_TIMESTAMPS)
+                .enable(SerializationFeature.ORDER_MAP_ENTRIES_BY_KEYS, SerializationFeature.WRITE_DATES_WITH_ZONE_ID)
+                .build();
         return new Mapped<>(mapper, mapper.constructType(type));
     }
 
@@ -38,16 +47,21 @@ public final class JsonCodec {
             try {
                 return mapper.writerFor(type).writeValueAsBytes(value);
             } catch (IOException e) {
-                throw new IllegalArgumentException("A " + type.toCanonical() + " cannot be written as JSON: " + e.getMessage(), e);
+                throw new IllegalArgumentException(
+                        "A " + type.toCanonical() + " cannot be written as JSON: " + e.getMessage(), e);
             }
         }
 
         @Override
         public T decode(byte[] bytes) {
             try {
-                return Optional.<T>ofNullable(mapper.readValue(bytes, type)).orElseThrow(() -> new IOException("it is null"));
+                return Optional.<T>ofNullable(mapper.readValue(bytes, type))
+                        .orElseThrow(() -> new IOException("it is null"));
             } catch (IOException e) {
-                throw new IllegalArgumentException("The stored value is not the JSON of a " + type.toCanonical() + ". Read it with the codec that wrote it. Cause: " + e.getMessage(), e);
+                throw new IllegalArgumentException(
+                        "The stored value is not the JSON of a " + type.toCanonical()
+                                + ". Read it with the codec that wrote it. Cause: " + e.getMessage(),
+                        e);
             }
         }
 
@@ -57,7 +71,10 @@ public final class JsonCodec {
         }
 
         private static Optional<ClassLoader> loaderOf(JavaType type) {
-            return Optional.ofNullable(type.getRawClass().getClassLoader()).or(() -> type.getBindings().getTypeParameters().stream().flatMap(parameter -> loaderOf(parameter).stream()).findFirst());
+            return Optional.ofNullable(type.getRawClass().getClassLoader())
+                    .or(() -> type.getBindings().getTypeParameters().stream()
+                            .flatMap(parameter -> loaderOf(parameter).stream())
+                            .findFirst());
         }
     }
 }

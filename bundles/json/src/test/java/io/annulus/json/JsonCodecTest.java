@@ -1,16 +1,19 @@
 package io.annulus.json;
 
-import org.junit.jupiter.api.Test;
-import java.nio.charset.StandardCharsets;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
-import java.util.Optional;
-import java.util.Map;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.annulus.api.map.Codec;
+import java.nio.charset.StandardCharsets;
 import java.time.Instant;
+import java.time.OffsetDateTime;
+import java.time.ZonedDateTime;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonCodecTest {
     record Order(String item, Instant placed, Optional<String> note, Map<String, Integer> parts) {}
@@ -21,20 +24,39 @@ class JsonCodecTest {
     void aRecordIsStoredAsPlainSortedJson() {
         Order order = new Order("tea", Instant.EPOCH, Optional.empty(), Map.of("b", 2, "a", 1));
 
-        assertEquals("{\"item\":\"tea\",\"placed\":\"1970-01-01T00:00:00Z\",\"note\":null,\"parts\":{\"a\":1,\"b\":2}}", new String(codec.encode(order), StandardCharsets.UTF_8));
+        assertEquals(
+                "{\"item\":\"tea\",\"placed\":\"1970-01-01T00:00:00Z\",\"note\":null,\"parts\":{\"a\":1,\"b\":2}}",
+                new String(codec.encode(order), StandardCharsets.UTF_8));
         assertEquals(order, codec.decode(codec.encode(order)));
     }
 
     @Test
     void fieldsOfAnotherVersionOfTheClassAreIgnored() {
-        assertEquals("tea", codec.decode("{\"item\":\"tea\",\"added\":1}".getBytes(StandardCharsets.UTF_8)).item());
+        assertEquals(
+                "tea",
+                codec.decode("{\"item\":\"tea\",\"added\":1}".getBytes(StandardCharsets.UTF_8))
+                        .item());
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"", "null", "tea", "{} {}", "[]"})
     void otherBytesAreRefusedWithTheType(String text) {
-        String message = assertThrows(IllegalArgumentException.class, () -> codec.decode(text.getBytes(StandardCharsets.UTF_8))).getMessage();
+        String message = assertThrows(
+                        IllegalArgumentException.class, () -> codec.decode(text.getBytes(StandardCharsets.UTF_8)))
+                .getMessage();
 
         assertTrue(message.contains("Order"), message);
+    }
+
+    record Times(OffsetDateTime offset, ZonedDateTime zoned) {}
+
+    @Test
+    void offsetsAndZonesAreKept() {
+        Times times = new Times(
+                OffsetDateTime.parse("2026-07-01T12:00+02:00"),
+                ZonedDateTime.parse("2026-07-01T12:00+02:00[Europe/Berlin]"));
+        Codec<Times> own = JsonCodec.of(Times.class);
+
+        assertEquals(times, own.decode(own.encode(times)));
     }
 }

@@ -141,16 +141,7 @@ final class RequestPath {
                 new Operations.Resolvers(outcomes, consensus),
                 writeIds);
 
-        parts = new KeyspaceParts(
-                node,
-                operations,
-                clients,
-                versioning,
-                reads,
-                writes,
-                retention,
-                new Semaphore(Subscription.MOST),
-                new Semaphore(Leases.MOST));
+        parts = newParts(retention);
         writers = new WriterStore(storage, runtime.random(), retention.keepMillis());
         drain = new Drain(node, clients, writes, hints, storage);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
@@ -160,16 +151,33 @@ final class RequestPath {
         HintStore held = openHints(HeldHints.TABLE, 0);
         BooleanSupplier mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
-        handoff = new HintedHandoff(
+        handoff = newHandoff(held);
+        annulus.connect(forgetter::status, handoff.held());
+        catchUp = newCatchUp(journal);
+    }
+
+    private KeyspaceParts newParts(Retention retention) {
+        return new KeyspaceParts(
+                node,
+                operations,
+                clients,
+                environment.versioning(),
+                reads,
+                writes,
+                retention,
+                new Semaphore(Subscription.MOST),
+                new Semaphore(Leases.MOST));
+    }
+
+    private HintedHandoff newHandoff(HintStore held) {
+        return new HintedHandoff(
                 node,
                 new HintedHandoff.Stores(hints, held, horizon),
-                versioning,
+                environment.versioning(),
                 local,
                 age,
                 reads,
-                config.hintBytesPerSecond());
-        annulus.connect(forgetter::status, handoff.held());
-        catchUp = newCatchUp(journal);
+                environment.config().hintBytesPerSecond());
     }
 
     private HintStore openHints(String name, long keepMillis) {

@@ -268,8 +268,12 @@ public final class RecordVersioning implements Versioning, ContextUpkeep, Outlin
     @Override
     public byte[] retired(byte[] record) {
         CausalRecord opened = openCausal(record);
-        return RecordCodec.encode(
-                new CausalRecord(opened.timestamp(), ContextMarks.visible(opened.context()), opened.siblings()));
+        return RecordCodec.encode(new CausalRecord(
+                opened.timestamp(),
+                ContextMarks.visible(opened.context())
+                        .join(CausalContext.of(
+                                Tallies.onlyUnsettled(opened.context().vector()), List.of())),
+                opened.siblings()));
     }
 
     @Override

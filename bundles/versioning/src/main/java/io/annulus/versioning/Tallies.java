@@ -49,6 +49,15 @@ final class Tallies {
         return settled;
     }
 
+    /** The entries whose count is not 0. */
+    static VersionVector onlyUnsettled(VersionVector vector) {
+        VersionVector kept = VersionVector.EMPTY;
+        for (int i = 0; i < vector.size(); i++) {
+            kept = countOf(vector.sequence(i)) == 0 ? kept : kept.with(vector.origin(i), vector.sequence(i));
+        }
+        return kept;
+    }
+
     private static int countOf(long sequence) {
         return isTally(sequence) ? (int) (NONE - (sequence & NONE)) : 0;
     }

@@ -27,6 +27,9 @@ final class SampleCluster implements AutoCloseable {
     static final String LWW = "lww";
     static final String LINEARIZABLE = "linearizable";
 
+    /** It has a bound on versions and a change feed. */
+    static final String BOUNDED = "bounded";
+
     /** One keyspace per compression. Each has N=1, so no other replica can hide a record that its owner failed to read. */
     static final List<String> UNREPLICATED = List.of("none", "lz4", "zstd");
 
@@ -62,7 +65,9 @@ final class SampleCluster implements AutoCloseable {
                         KeyspaceSettings.ofLinearizable(LINEARIZABLE, 3),
                         keyspace("none", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.NONE),
                         keyspace("lz4", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.LZ4),
-                        keyspace("zstd", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.ZSTD));
+                        keyspace("zstd", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.ZSTD))
+                .with("annulus.keyspace-" + BOUNDED, "maxVersionsBehind", "2")
+                .with("annulus.keyspace-" + BOUNDED, "feed", "true");
     }
 
     private static KeyspaceSettings keyspace(String name, KeyspaceMode mode, int copies, Compression compression) {

@@ -14,7 +14,13 @@ import io.annulus.api.Session;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.type.Increment;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
@@ -64,6 +70,7 @@ final class SampleRecords {
         keepWriteIds(causal, cluster.keyspace(1, LWW));
         writeLargeSet(causal);
         writeLinearizable(cluster.keyspace(1, SampleCluster.LINEARIZABLE));
+        writeBounded(cluster.keyspace(1, SampleCluster.BOUNDED));
         Session session = Session.begin();
         put(causal, "session", bytes("seen"), ALL.withSession(session));
         put(cluster.keyspace(2, LWW), "session", bytes("seen"), ALL.withSession(session));
@@ -148,6 +155,24 @@ final class SampleRecords {
         kept.put(
                 "causal-session-token",
                 Base64.getEncoder().encodeToString(Session.causal().token()));
+    }
+
+    private void writeBounded(Keyspace keyspace) {
+        kept.put("feed-cursor", await(keyspace.changes(FeedCursor.now())).next().toString());
+        kept.put("iteration-cursor", Cursor.start().keysOnly().toString());
+        for (String value : List.of("first", "second", "third")) {
+            await(keyspace.put(bytes("counted"), bytes(value), WriteOptions.overwriting()));
+        }
+        ByteArrayOutputStream export = new ByteArrayOutputStream();
+        try {
+            FileFormat.EXACT.begin(export, new FileFormat.Origin("causal", System.currentTimeMillis()));
+            FileFormat.EXACT.write(
+                    export, await(keyspace.records().read(Cursor.start())).items());
+            FileFormat.EXACT.end(export);
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        kept.put("export", Base64.getEncoder().encodeToString(export.toByteArray()));
     }
 
     /** Large enough that its last elements are stored as deltas. */

@@ -27,10 +27,15 @@ import io.annulus.api.Session;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.feed.Changes;
+import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Stage;
+import io.annulus.api.transfer.FileFormat;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.embedded.ShiftedClock;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,6 +44,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
@@ -85,6 +91,9 @@ class StoredDataTest {
             useKeptWriteIds(cluster);
             if (sample.format() >= 6) {
                 useKeptVersions(cluster);
+            }
+            if (sample.format() >= 7) {
+                useKeptCursorsAndExport(cluster);
             }
             writeOnTop(cluster);
         }
@@ -295,6 +304,27 @@ class StoredDataTest {
         assertTrue(lease.token() > Long.parseLong(sample.kept("lease-token")));
         Session causal = Session.of(Base64.getDecoder().decode(sample.kept("causal-session-token")));
         assertTrue(causal.floors().isCausal());
+    }
+
+    private void useKeptCursorsAndExport(SampleCluster cluster) throws IOException {
+        Keyspace keyspace = cluster.keyspace(3, SampleCluster.BOUNDED);
+        Changes changes = await(keyspace.changes(FeedCursor.parse(sample.kept("feed-cursor"))));
+        assertEquals(
+                List.of("third"),
+                changes.items().stream()
+                        .map(item -> Entry.describe(item.result()))
+                        .toList());
+        assertEquals(Cursor.start().keysOnly(), Cursor.parse(sample.kept("iteration-cursor")));
+
+        await(keyspace.put(bytes("counted"), bytes("fourth"), WriteOptions.overwriting()));
+        assertEquals("fourth", Entry.describe(await(keyspace.get(bytes("counted")))));
+
+        FileFormat.Source export = FileFormat.EXACT.read(
+                new ByteArrayInputStream(Base64.getDecoder().decode(sample.kept("export"))), keyspace.records());
+        assertEquals(
+                "third",
+                Entry.describe(export.next().orElseThrow().values().get(0).bytes()));
+        assertEquals(Optional.empty(), export.next());
     }
 
     private CompletionStage<?> putWithKeptId(Keyspace keyspace, String key) throws IOException {

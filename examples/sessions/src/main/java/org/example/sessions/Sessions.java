@@ -1,10 +1,12 @@
 package org.example.sessions;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.annulus.api.Keyspace;
+import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.WriteResult;
+import io.annulus.api.map.Codecs;
+import io.annulus.api.map.Outcome;
+import io.annulus.api.map.Siblings;
+import io.annulus.api.map.TypedMap;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.UUID;
@@ -20,11 +22,11 @@ import org.osgi.service.component.annotations.Reference;
 @Requirement(namespace = "osgi.extender", name = "osgi.configurator", version = "1.0")
 public final class Sessions {
 
-    private final Keyspace sessions;
+    private final TypedMap<String, String> users;
 
     @Activate
     public Sessions(@Reference(target = "(kv.keyspace=sessions)") Keyspace sessions) {
-        this.sessions = sessions;
+        this.users = TypedMap.of(sessions, Codecs.STRING, Codecs.STRING, Siblings.newest());
     }
 
     /** Begins a session that lasts so long; gives its secret name. */
@@ -34,19 +36,18 @@ public final class Sessions {
     }
 
     /** Lets a session last so long from now on. */
-    public CompletionStage<WriteResult> keep(String session, String user, Duration life) {
+    public CompletionStage<Receipt> keep(String session, String user, Duration life) {
         WriteOptions mortal = WriteOptions.defaults().withTtlMillis(life.toMillis());
-        return sessions.put(session.getBytes(UTF_8), user.getBytes(UTF_8), mortal);
+        return users.with(mortal).async().put(session, user);
     }
 
     /** Whose session it is; empty when it is over. */
     public CompletionStage<Optional<String>> user(String session) {
-        return sessions.get(session.getBytes(UTF_8))
-                .thenApply(found -> found.value().map(user -> new String(user, UTF_8)));
+        return users.async().get(session).thenApply(Outcome::value);
     }
 
     /** Ends a session before its time. */
-    public CompletionStage<WriteResult> end(String session) {
-        return sessions.delete(session.getBytes(UTF_8), WriteOptions.defaults());
+    public CompletionStage<Receipt> end(String session) {
+        return users.async().remove(session);
     }
 }

@@ -4,29 +4,42 @@ import io.annulus.api.Keyspace;
 import io.annulus.jcache.AnnulusCachingProvider;
 import javax.cache.spi.CachingProvider;
 import org.osgi.annotation.bundle.Capability;
+import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceFactory;
 import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
 
-/** Offers a {@link CachingProvider} while the keyspace {@code jcache} is served. */
-@Component
+/** Offers each bundle a {@link CachingProvider} that closes with it, while the keyspace {@code jcache} is served. */
+@Component(service = {})
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"javax.cache.spi.CachingProvider\"")
-public final class ProviderComponent {
-    private final CachingProvider provider;
+public final class ProviderComponent implements ServiceFactory<CachingProvider> {
+    private final Keyspace keyspace;
     private final ServiceRegistration<CachingProvider> registration;
 
+    /** @throws IllegalArgumentException unless the keyspace is linearizable */
     @Activate
     public ProviderComponent(BundleContext context, @Reference(target = "(kv.keyspace=jcache)") Keyspace keyspace) {
-        provider = new AnnulusCachingProvider(keyspace);
-        registration = context.registerService(CachingProvider.class, provider, null);
+        new AnnulusCachingProvider(keyspace).close();
+        this.keyspace = keyspace;
+        this.registration = context.registerService(CachingProvider.class, this, null);
+    }
+
+    @Override
+    public CachingProvider getService(Bundle bundle, ServiceRegistration<CachingProvider> service) {
+        return new AnnulusCachingProvider(keyspace);
+    }
+
+    @Override
+    public void ungetService(Bundle bundle, ServiceRegistration<CachingProvider> service, CachingProvider provider) {
+        provider.close();
     }
 
     @Deactivate
     void close() {
         registration.unregister();
-        provider.close();
     }
 }

@@ -28,7 +28,11 @@ import java.util.stream.Collectors;
 
 /** Answers with a page of this node's change log, and the outline of each key's record. Owned by the event loop. */
 public final class FeedHandler {
-    private static final int PAGE_ENTRIES = 256;
+    private static final int MOST_ENTRIES = 256;
+
+    /** The reader fetches the value of every key, so a page has no more keys than fit into this at their greatest size. */
+    private static final int VALUE_BYTES = 64 << 20;
+
     private static final int MOST_READING = 256;
 
     private final NodeContext node;
@@ -48,6 +52,11 @@ public final class FeedHandler {
         routes.on(Verb.FEED_REQUEST, FeedRequest.class, this::onRequest);
     }
 
+    static int pageKeys(KeyspaceState keyspace) {
+        return Math.min(
+                MOST_ENTRIES, VALUE_BYTES / Math.max(1, keyspace.settings().maxValueBytes()));
+    }
+
     private void onRequest(Sender from, FeedRequest request) {
         Optional<KeyspaceState> keyspace = node.keyspaces()
                 .find(request.keyspace())
@@ -63,7 +72,7 @@ public final class FeedHandler {
         reading++;
         log.read(
                 request.from() < 0 ? log.end() : request.from(),
-                PAGE_ENTRIES,
+                pageKeys(keyspace),
                 Completion.of(batch -> new Reply(from, request, keyspace, batch).addNext(), failure -> {
                     reading--;
                     refuse(from, request, LocalReplica.statusOf(failure));

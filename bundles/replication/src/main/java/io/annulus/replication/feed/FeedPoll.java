@@ -37,8 +37,8 @@ public final class FeedPoll extends Underway {
 
     private static final int REPLY_MILLIS = 1_000;
 
-    /** Keys beyond this are left for the next page. */
-    private static final int MOST_KEYS = 4_096;
+    /** Once so many full pages have arrived, further replies are left for the next poll. */
+    private static final int MOST_PAGES = 3;
 
     /** In fewer ring changes no node can join and leave again. */
     private static final int EPOCHS_OF_A_MEMBER = 4;
@@ -149,8 +149,9 @@ public final class FeedPoll extends Underway {
             return;
         }
         replies++;
-        hasMore |= page.more() || floors.size() >= MOST_KEYS;
-        if (floors.size() >= MOST_KEYS) {
+        boolean isFull = floors.size() >= MOST_PAGES * FeedHandler.pageKeys(keyspace);
+        hasMore |= page.more() || isFull;
+        if (isFull) {
             return;
         }
         long storeId = positions.get(name).storeId();

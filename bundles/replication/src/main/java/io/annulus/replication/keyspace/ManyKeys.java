@@ -4,6 +4,7 @@ import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.Operation;
+import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
@@ -38,7 +39,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
@@ -57,6 +60,26 @@ final class ManyKeys implements Records {
     /** Runs an operation for each key, which gets the key's index. */
     <T> StoreStage<List<KeyResult<T>>> each(
             List<byte[]> keys, int timeoutMillis, IntFunction<CompletionStage<T>> operation) {
+        return each(keys, timeoutMillis, KeyResult.MOST_READ_BYTES, operation);
+    }
+
+    /** The stage of several steps, which ends even if their callbacks cannot run. */
+    <T> StoreStage<T> compound(CompletionStage<T> steps, int timeoutMillis) {
+        StoreStage<T> stage = new StoreStage<>(access.callbacks());
+        long endNanos = parts.node().now() + TimeUnit.MILLISECONDS.toNanos(3L * store.orDefault(timeoutMillis));
+        PacedBatch.failWhenStarved(stage, () -> parts.node().now() - endNanos > 0);
+        steps.whenComplete((result, failure) -> {
+            if (failure == null) {
+                stage.complete(result);
+            } else {
+                stage.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
+            }
+        });
+        return stage;
+    }
+
+    <T> StoreStage<List<KeyResult<T>>> each(
+            List<byte[]> keys, int timeoutMillis, long mostReadBytes, IntFunction<CompletionStage<T>> operation) {
         if (keys.size() > KeyResult.MOST_KEYS) {
             throw new IllegalArgumentException("The batch has " + keys.size() + " keys; the limit is "
                     + KeyResult.MOST_KEYS + ". Nothing was applied. Split the batch.");
@@ -69,7 +92,13 @@ final class ManyKeys implements Records {
                         + " of the batch repeats an earlier one. Nothing was applied. List each key once.");
             }
         }
-        return new PacedBatch<>(parts.node(), access.callbacks(), keys, store.orDefault(timeoutMillis), operation)
+        return new PacedBatch<>(
+                        parts.node(),
+                        access.callbacks(),
+                        keys,
+                        store.orDefault(timeoutMillis),
+                        mostReadBytes,
+                        operation)
                 .start();
     }
 
@@ -159,18 +188,33 @@ final class ManyKeys implements Records {
                     "A key has siblings, which keyspace '" + store.settings().name()
                             + "' cannot hold. Nothing was applied. Resolve them first, or use a causal keyspace.");
         }
-        return each(own.stream().map(StoredRecord::key).toList(), 0, index -> {
-            byte[] key = own.get(index).key();
-            CompletionStage<Receipt> last = CompletableFuture.completedStage(Receipt.none(0));
-            WriteOptions options = WriteOptions.overwriting();
-            for (StoredValue value : live(own.get(index))) {
-                WriteOptions timed = options.withTtlMillis(ttlOf(value));
-                last = last.thenCompose(before -> store.put(key, value.bytes(), timed))
-                        .thenApply(WriteResult::receipt);
-                options = WriteOptions.defaults();
-            }
-            return last;
-        });
+        StoreKeyspace exact = store.withoutDefaultTtl();
+        return each(
+                own.stream().map(StoredRecord::key).toList(),
+                0,
+                index -> overwrite(own.get(index).record().length == 0 ? store : exact, own.get(index)));
+    }
+
+    private CompletionStage<Receipt> overwrite(StoreKeyspace target, StoredRecord record) {
+        List<StoredValue> values = live(record);
+        if (values.isEmpty()) {
+            return CompletableFuture.completedStage(Receipt.none(0));
+        }
+        CompletionStage<WriteResult> last = target.put(
+                record.key(), values.get(0).bytes(), WriteOptions.overwriting().withTtlMillis(ttlOf(values.get(0))));
+        for (StoredValue sibling : values.subList(1, values.size())) {
+            last = last.thenCompose(before -> target.put(
+                            record.key(),
+                            sibling.bytes(),
+                            WriteOptions.defaults().withTtlMillis(ttlOf(sibling)))
+                    .exceptionally(failure -> {
+                        throw new OutcomeUnknownException(
+                                "The key has only some of its siblings now. Write it again. Cause: "
+                                        + failure.getMessage(),
+                                before.receipt());
+                    }));
+        }
+        return last.thenApply(WriteResult::receipt);
     }
 
     private List<StoredValue> live(StoredRecord record) {

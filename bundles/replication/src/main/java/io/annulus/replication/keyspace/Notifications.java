@@ -23,7 +23,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
@@ -80,15 +79,7 @@ final class Notifications {
                         (keyspace, leftMillis, done) -> new FeedPoll(
                                         parts.node(), parts.versioning(), keyspace, cursor, done)
                                 .start(leftMillis));
-        StoreStage<Changes> stage = new StoreStage<>(access.callbacks());
-        polled.thenCompose(page -> read(page, batches)).whenComplete((changes, failure) -> {
-            if (failure == null) {
-                stage.complete(changes);
-            } else {
-                stage.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
-            }
-        });
-        return stage;
+        return batches.compound(polled.thenCompose(page -> read(page, batches)), 0);
     }
 
     private CompletionStage<Changes> read(FeedPoll.Polled page, ManyKeys batches) {
@@ -97,6 +88,7 @@ final class Notifications {
         return batches.each(
                         keys,
                         0,
+                        Long.MAX_VALUE,
                         index -> store.get(
                                 keys.get(index),
                                 atLeast(keys.get(index), page.floors().get(ByteBuffer.wrap(keys.get(index))))))

@@ -2,6 +2,7 @@ package io.annulus.replication.keyspace;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.LimitExceededException;
+import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
@@ -23,6 +24,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 
 /**
@@ -40,6 +42,7 @@ final class PacedBatch<T> {
     private final List<byte[]> keys;
     private final IntFunction<CompletionStage<T>> operation;
     private final long patienceNanos;
+    private final long mostReadBytes;
     private final StoreStage<List<KeyResult<T>>> stage;
     private final AtomicInteger pumps = new AtomicInteger();
 
@@ -61,7 +64,9 @@ final class PacedBatch<T> {
             Callbacks callbacks,
             List<byte[]> keys,
             int timeoutMillis,
+            long mostReadBytes,
             IntFunction<CompletionStage<T>> operation) {
+        this.mostReadBytes = mostReadBytes;
         this.node = node;
         this.keys = keys;
         this.operation = operation;
@@ -73,8 +78,24 @@ final class PacedBatch<T> {
     }
 
     StoreStage<List<KeyResult<T>>> start() {
+        failWhenStarved(stage, this::isOverdue);
         pump();
         return stage;
+    }
+
+    /** The steps of a compound operation need callback threads. A thread that waits for it must not wait for ever when all of those are blocked. */
+    static void failWhenStarved(StoreStage<?> stage, BooleanSupplier isOverdue) {
+        stage.whileStarved(() -> {
+            if (isOverdue.getAsBoolean()) {
+                stage.completeExceptionally(new OutcomeUnknownException(
+                        "All callback threads of this consumer are blocked, so the operation cannot go on. Some of its writes may be applied. Use thenCompose instead of waiting in callbacks.",
+                        Receipt.none(0)));
+            }
+        });
+    }
+
+    private synchronized boolean isOverdue() {
+        return node.now() - successNanos > 2 * patienceNanos;
     }
 
     /** One thread pumps at a time, so operations that end at once do not deepen the stack. */
@@ -120,9 +141,9 @@ final class PacedBatch<T> {
     }
 
     private Optional<AnnulusException> refusal() {
-        if (readBytes > KeyResult.MOST_READ_BYTES) {
+        if (readBytes > mostReadBytes) {
             return Optional.of(new LimitExceededException(
-                    "The batch has read more than " + KeyResult.MOST_READ_BYTES
+                    "The batch has read more than " + mostReadBytes
                             + " bytes, so this key was not read. Use smaller batches.",
                     Receipt.none(0)));
         }
@@ -169,16 +190,24 @@ final class PacedBatch<T> {
     /** It also ends when the node stops, so that the remaining keys fail. Owned by the event loop. */
     private final class Pause extends Underway {
         private Cancellable timer = () -> {};
+        private Cancellable faults = () -> {};
 
         void start(long millis) {
             node.begin(this);
             timer = node.after(millis, this::abandon);
+            faults = node.loop().onFault(fault -> resume());
         }
 
         @Override
         public void abandon() {
             timer.cancel();
+            faults.cancel();
             node.ended(this);
+            resume();
+        }
+
+        /** Any thread. */
+        private void resume() {
             synchronized (PacedBatch.this) {
                 isPaused = false;
             }

@@ -356,10 +356,12 @@ public final class StoreKeyspace implements Keyspace, DeltaStore {
             return Keyspace.super.getIfChanged(key, tag, options);
         }
         GetCommand command = command(key, options).outlined();
-        return getOnLoop(command)
-                .thenCompose(outline -> outline.tag() == tag
-                        ? CompletableFuture.completedStage(Optional.empty())
-                        : Keyspace.super.getIfChanged(command.key(), tag, options));
+        return many.compound(
+                getOnLoop(command)
+                        .thenCompose(outline -> outline.tag() == tag
+                                ? CompletableFuture.completedStage(Optional.empty())
+                                : Keyspace.super.getIfChanged(command.key(), tag, options)),
+                options.timeoutMillis());
     }
 
     CompletionStage<ReadResult> getUnmerged(byte[] key, ReadOptions options) {

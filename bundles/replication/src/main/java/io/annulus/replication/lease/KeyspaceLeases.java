@@ -28,7 +28,7 @@ import java.util.function.BooleanSupplier;
 
 /** The leases of one consumer's handle of a linearizable keyspace. Any thread. */
 public final class KeyspaceLeases implements Leases {
-    private static final String PREFIX = "lease/";
+
     private static final int MOST_CHARACTERS = 200;
     private static final Duration LEAST_DURATION = Duration.ofMillis(100);
     private static final Duration MOST_DURATION = Duration.ofHours(12);
@@ -64,7 +64,7 @@ public final class KeyspaceLeases implements Leases {
         check("duration", duration, LEAST_DURATION, MOST_DURATION);
         check("wait", wait, Duration.ZERO, MOST_WAIT);
         LeaseKey key =
-                new LeaseKey(node, keyspace, callbacks, places, (PREFIX + name).getBytes(StandardCharsets.UTF_8));
+                new LeaseKey(node, keyspace, callbacks, places, (KEY_PREFIX + name).getBytes(StandardCharsets.UTF_8));
         long deadlineNanos = node.now() + wait.toNanos();
         StoreStage<Optional<Lease>> stage = key.newStage();
         Runnable start = () -> new Acquisition(
@@ -110,7 +110,7 @@ public final class KeyspaceLeases implements Leases {
         return keyspace.iterate(cursor, ReadOptions.quorum()).thenCompose(page -> {
             page.items().stream()
                     .map(item -> new String(item.key(), StandardCharsets.UTF_8))
-                    .filter(key -> key.startsWith(PREFIX))
+                    .filter(key -> key.startsWith(KEY_PREFIX))
                     .forEach(keys::add);
             return page.next()
                     .map(next -> namesFrom(next, keys))
@@ -123,7 +123,7 @@ public final class KeyspaceLeases implements Leases {
         return result.value()
                 .flatMap(Claim::decode)
                 .map(claim -> new LeaseHolder(
-                        new String(key, StandardCharsets.UTF_8).substring(PREFIX.length()),
+                        new String(key, StandardCharsets.UTF_8).substring(KEY_PREFIX.length()),
                         claim.holder(),
                         claim.storedAs(version).token(),
                         Duration.ofMillis(claim.durationMillis()),

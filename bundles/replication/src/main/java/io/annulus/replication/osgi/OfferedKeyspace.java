@@ -259,7 +259,7 @@ final class OfferedKeyspace {
                     "Set either " + KeyListener.WATCH + " to a key, or " + KeyListener.FEED + " to true.");
         }
         Subscription subscription = isFeed
-                ? handle.follow(FeedCursor.now(), listener)
+                ? handle.follow(FeedCursor.now(), new RegisteredFeed(listener))
                 : handle.watch(properties.get(KeyListener.WATCH).getBytes(StandardCharsets.UTF_8), listener);
         return subscription::close;
     }

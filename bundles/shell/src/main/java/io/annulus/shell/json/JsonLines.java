@@ -41,6 +41,8 @@ public final class JsonLines implements FileFormat {
                     .maxStringLength(MOST_LINE_CHARS)
                     .build())
             .build();
+    private static final long EARLIEST_EXPIRY_MILLIS =
+            Instant.parse("2001-01-01T00:00:00Z").toEpochMilli();
     private static final long LATEST_EXPIRY_MILLIS =
             Instant.parse("2126-01-01T00:00:00Z").toEpochMilli();
 
@@ -101,8 +103,9 @@ public final class JsonLines implements FileFormat {
             require(parser.nextToken() == null, "it has more than one JSON value");
             require(bytes.size() == 2, "it has no " + (bytes.containsKey("key") ? "value" : "key"));
             require(
-                    expiryMillis >= 0 && expiryMillis < LATEST_EXPIRY_MILLIS,
-                    "expiresMillis " + expiryMillis + " is not a time in milliseconds before the year 2126");
+                    expiryMillis == 0 || expiryMillis >= EARLIEST_EXPIRY_MILLIS && expiryMillis < LATEST_EXPIRY_MILLIS,
+                    "expiresMillis " + expiryMillis
+                            + " is not in milliseconds since 1970, or not in the years 2001 to 2125");
             return new Line(bytes.get("key"), new StoredValue(bytes.get("value"), expiryMillis), isSibling, number);
         } catch (JsonProcessingException | IllegalArgumentException e) {
             String why = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();

@@ -49,6 +49,7 @@ class JsonLinesTest {
     @ValueSource(
             strings = {
                 "[1]",
+                "{\"key\":\"a\",\"value\":1,\"expiresMillis\":1893456000}",
                 "{\"key\":\"a\"}",
                 "{\"key\":\"a\",\"value\":null}",
                 "{\"key\":\"a\",\"value\":1} {}",
@@ -86,7 +87,7 @@ class JsonLinesTest {
         List<StoredRecord> records = Stream.generate(() -> new StoredRecord(
                         bytes.get(),
                         new byte[0],
-                        Stream.generate(() -> new StoredValue(bytes.get(), random.nextInt(2)))
+                        Stream.generate(() -> new StoredValue(bytes.get(), random.nextInt(2) * 1_893_456_000_000L))
                                 .limit(1 + random.nextInt(3))
                                 .toList()))
                 .limit(500)

@@ -1,16 +1,16 @@
 package io.annulus.itests.jcache;
 
-import java.util.ArrayList;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.UncheckedIOException;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Starts real nodes on the loopback address, with their data in the build directory. */
 final class Nodes {
@@ -25,11 +25,17 @@ final class Nodes {
             while (sockets.size() < count) {
                 sockets.add(new DatagramSocket(0, InetAddress.getByName("127.0.0.1")));
             }
-            String[] seeds = sockets.stream().map(socket -> "127.0.0.1:" + socket.getLocalPort()).toArray(String[]::new);
+            String[] seeds = sockets.stream()
+                    .map(socket -> "127.0.0.1:" + socket.getLocalPort())
+                    .toArray(String[]::new);
             for (DatagramSocket socket : sockets) {
                 int port = socket.getLocalPort();
                 socket.close();
-                nodes.add(AnnulusConfig.in(Files.createTempDirectory(Path.of("target"), "node")).withAddress("127.0.0.1", port).withSeeds(seeds).withKeyspaces(KeyspaceSettings.ofLinearizable(KEYSPACE, count)).start());
+                nodes.add(AnnulusConfig.in(Files.createTempDirectory(Path.of("target"), "node"))
+                        .withAddress("127.0.0.1", port)
+                        .withSeeds(seeds)
+                        .withKeyspaces(KeyspaceSettings.ofLinearizable(KEYSPACE, count))
+                        .start());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);

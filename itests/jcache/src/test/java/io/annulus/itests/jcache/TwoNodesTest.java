@@ -1,24 +1,25 @@
 package io.annulus.itests.jcache;
 
-import org.junit.jupiter.api.Test;
-import java.util.List;
-import java.util.stream.IntStream;
-import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.jcache.AnnulusCachingProvider;
 import java.io.Serializable;
+import java.util.List;
+import java.util.Map;
 import java.util.Properties;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
 import org.springframework.cache.annotation.CacheEvict;
 import org.springframework.cache.annotation.Cacheable;
 import org.springframework.cache.annotation.EnableCaching;
@@ -60,7 +61,8 @@ class TwoNodesTest {
 
     @Test
     void whatSpringCachesOnOneNodeIsAHitOnTheOther() {
-        try (AnnotationConfigApplicationContext one = spring(0); AnnotationConfigApplicationContext other = spring(1)) {
+        try (AnnotationConfigApplicationContext one = spring(0);
+                AnnotationConfigApplicationContext other = spring(1)) {
             Price computed = one.getBean(Prices.class).of("tea");
 
             assertEquals(computed, other.getBean(Prices.class).of("tea"));
@@ -74,10 +76,14 @@ class TwoNodesTest {
     @Test
     void entryProcessorsAreAtomicAcrossNodes() {
         List<Cache<Object, Object>> caches = List.of(cache(0, "counts", ""), cache(1, "counts", ""));
-        caches.stream().map(cache -> CompletableFuture.runAsync(() -> IntStream.range(0, 50).forEach(any -> cache.invoke("n", (entry, arguments) -> {
-            entry.setValue(entry.exists() ? (Integer) entry.getValue() + 1 : 1);
-            return null;
-        })))).toList().forEach(CompletableFuture::join);
+        caches.stream()
+                .map(cache -> CompletableFuture.runAsync(() -> IntStream.range(0, 50)
+                        .forEach(any -> cache.invoke("n", (entry, arguments) -> {
+                            entry.setValue(entry.exists() ? (Integer) entry.getValue() + 1 : 1);
+                            return null;
+                        }))))
+                .toList()
+                .forEach(CompletableFuture::join);
 
         assertEquals(100, caches.get(0).get("n"));
     }
@@ -87,9 +93,13 @@ class TwoNodesTest {
         cache(0, "filtered", Price.class.getName()).put("tea", List.of(new Price("tea", 1)));
         Cache<Object, Object> strict = cache(1, "filtered", "");
 
-        for (Runnable call : List.<Runnable>of(() -> strict.get("tea"), () -> strict.put("milk", new Price("milk", 1)))) {
+        for (Runnable call :
+                List.<Runnable>of(() -> strict.get("tea"), () -> strict.put("milk", new Price("milk", 1)))) {
             String message = assertThrows(CacheException.class, call::run).getMessage();
-            assertTrue(message.contains(Price.class.getName() + " is not allowed. Add it to the property annulus.jcache.allow"), message);
+            assertTrue(
+                    message.contains(
+                            Price.class.getName() + " is not allowed. Add it to the property annulus.jcache.allow"),
+                    message);
         }
     }
 
@@ -103,10 +113,19 @@ class TwoNodesTest {
         assertEquals(Map.entry(key, 1L), Map.entry(entry.getKey(), entry.getValue()));
     }
 
+    @Test
+    void equalKeysAreOneEntryWhateverInstancesTheyShare() {
+        cache(0, "equal", "").put(List.of("same", "same"), 1L);
+
+        assertEquals(1L, cache(1, "equal", "").get(List.of("same", new StringBuilder("same").toString())));
+    }
+
     private static Cache<Object, Object> cache(int node, String name, String allowed) {
         Properties properties = new Properties();
         properties.setProperty(AnnulusCachingProvider.ALLOW, allowed);
-        return new AnnulusCachingProvider(nodes.get(node).keyspace(Nodes.KEYSPACE)).getCacheManager(null, null, properties).createCache(name, new MutableConfiguration<>());
+        return new AnnulusCachingProvider(nodes.get(node).keyspace(Nodes.KEYSPACE))
+                .getCacheManager(null, null, properties)
+                .createCache(name, new MutableConfiguration<>());
     }
 
     private static AnnotationConfigApplicationContext spring(int node) {

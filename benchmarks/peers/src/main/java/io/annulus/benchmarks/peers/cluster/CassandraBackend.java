@@ -1,8 +1,8 @@
 package io.annulus.benchmarks.peers.cluster;
 
-import io.annulus.benchmarks.cluster.Contender;
 import io.annulus.benchmarks.cluster.Backend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
+import io.annulus.benchmarks.cluster.Contender;
 import io.annulus.benchmarks.cluster.Store;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.JavaCommand;
@@ -112,7 +112,7 @@ public final class CassandraBackend implements Backend {
     @Override
     public Store connect(ClusterSpec cluster) {
         CassandraStore store = CassandraStore.connect(cluster);
-return cluster.contender() == Contender.CASSANDRA_LWT ? store.conditional() : store;
+        return cluster.contender() == Contender.CASSANDRA_LWT ? store.conditional() : store;
     }
 
     /** Spaces the nodes evenly over the range of the Murmur3 partitioner. The arithmetic wraps around on purpose. */

@@ -1,6 +1,5 @@
 package io.annulus.benchmarks.peers.cluster;
 
-import io.annulus.benchmarks.cluster.ConditionalStore;
 import com.datastax.dse.driver.api.core.config.DseDriverOption;
 import com.datastax.oss.driver.api.core.CqlSession;
 import com.datastax.oss.driver.api.core.config.DefaultDriverOption;
@@ -11,6 +10,7 @@ import com.datastax.oss.driver.api.core.cql.Row;
 import com.datastax.oss.driver.api.core.cql.SimpleStatement;
 import com.datastax.oss.driver.api.core.data.ByteUtils;
 import io.annulus.benchmarks.cluster.ClusterSpec;
+import io.annulus.benchmarks.cluster.ConditionalStore;
 import io.annulus.benchmarks.cluster.Store;
 import java.nio.ByteBuffer;
 import java.time.Duration;
@@ -49,18 +49,28 @@ record CassandraStore(CqlSession session, PreparedStatement insert, PreparedStat
     }
 
     /** Another table, with a version column on which every write has a condition. */
-Store conditional() {
-    session.execute(SimpleStatement.newInstance("CREATE TABLE bench.versioned (key blob PRIMARY KEY, version bigint, value blob)").setTimeout(SETUP_TIMEOUT));
-    PreparedStatement update = session.prepare("UPDATE bench.versioned SET version = ?, value = ? WHERE key = ? IF version = ?");
-    return new ConditionalStore((key, version, value) -> session.executeAsync(update.bind(version + 1, ByteBuffer.wrap(value), ByteBuffer.wrap(key), version == 0 ? null : version).setIdempotent(false))
-        .thenApply(rows -> rows.wasApplied() ? new ConditionalStore.Outcome(true, version + 1) : new ConditionalStore.Outcome(false, versionOf(rows.one()))));
-}
+    Store conditional() {
+        session.execute(SimpleStatement.newInstance(
+                        "CREATE TABLE bench.versioned (key blob PRIMARY KEY, version bigint, value blob)")
+                .setTimeout(SETUP_TIMEOUT));
+        PreparedStatement update =
+                session.prepare("UPDATE bench.versioned SET version = ?, value = ? WHERE key = ? IF version = ?");
+        return new ConditionalStore((key, version, value) -> session.executeAsync(update.bind(
+                                version + 1,
+                                ByteBuffer.wrap(value),
+                                ByteBuffer.wrap(key),
+                                version == 0 ? null : version)
+                        .setIdempotent(false))
+                .thenApply(rows -> rows.wasApplied()
+                        ? new ConditionalStore.Outcome(true, version + 1)
+                        : new ConditionalStore.Outcome(false, versionOf(rows.one()))));
+    }
 
-private static long versionOf(Row refusal) {
-    return refusal.getColumnDefinitions().contains("version") ? refusal.getLong("version") : 0;
-}
+    private static long versionOf(Row refusal) {
+        return refusal.getColumnDefinitions().contains("version") ? refusal.getLong("version") : 0;
+    }
 
-private static byte[] value(AsyncResultSet rows) {
+    private static byte[] value(AsyncResultSet rows) {
         Row row = rows.one();
         return row == null ? null : ByteUtils.getArray(row.getByteBuffer(0));
     }
