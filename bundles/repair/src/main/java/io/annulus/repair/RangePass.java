@@ -109,10 +109,11 @@ final class RangePass {
         });
     }
 
+    /** A scan can succeed on a corrupt file, thanks to what is in memory. A repair keeps only the remains, so it must not claim to hold more. */
     private void readOwn(int maxBytes) {
         PageReader.read(
                 environment.loop(),
-                keyspace.table()::scan,
+                purpose == Purpose.HEAL ? copier.remainsOf(keyspace.table()) : keyspace.table()::scan,
                 source.rest(),
                 maxBytes,
                 Completion.of(
