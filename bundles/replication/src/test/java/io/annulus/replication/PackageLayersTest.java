@@ -29,7 +29,7 @@ class PackageLayersTest {
             Set.of("hint", "health", "journal", "lease"),
             Set.of("replica"),
             Set.of("read", "tombstone", "cas"),
-            Set.of("write", "handoff", "catchup"),
+            Set.of("write", "handoff", "catchup", "feed", "scan"),
             Set.of("outcome", "retire"),
             Set.of("keyspace"),
             Set.of("admin"),
