@@ -4,7 +4,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.JsonLines;
+import io.annulus.shell.transfer.JsonLines;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;

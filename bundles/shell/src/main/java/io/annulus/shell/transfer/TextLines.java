@@ -1,4 +1,4 @@
-package io.annulus.shell.json;
+package io.annulus.shell.transfer;
 
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;

@@ -1,4 +1,4 @@
-package io.annulus.shell.json;
+package io.annulus.shell.transfer;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
@@ -12,6 +12,7 @@ import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.shell.Bytes;
+import io.annulus.shell.json.Json;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;

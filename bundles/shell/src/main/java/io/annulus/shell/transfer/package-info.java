@@ -1,0 +1,2 @@
+/** File formats of exports and imports for other tools. */
+package io.annulus.shell.transfer;
