@@ -26,8 +26,8 @@ record ClusterOptions(
             Measures three-node clusters of Annulus and other stores on this machine, one after another, and prints the results with
             their ratios to Hazelcast. Takes about 50 minutes with the defaults. docs/performance.md describes the method.
 
-              --short            only Annulus and Hazelcast, only the part 'rates', no step 'mix-serial', and half
-                                 the warm-up: about 8 minutes
+              --short            only Annulus and Hazelcast, only the part 'rates', no step 'mix-serial', only the
+                                 first three variants, and half the warm-up: about 8 minutes
               --stores A,B       annulus, hazelcast, cassandra, ignite (default: all)
               --parts A,B        rates    throughput, latency and CPU per operation
                                  kill     failures and latency when a node is killed at 300 operations per second
@@ -133,7 +133,10 @@ record ClusterOptions(
         List<Product> all = List.of(Product.values());
         List<Product> products =
                 arguments.choices("--stores", all, isShort ? List.of(Product.ANNULUS, Product.HAZELCAST) : all);
-        List<Variant> variants = arguments.choices("--variants", List.of(Variant.values()), List.of(Variant.values()));
+        List<Variant> variants = arguments.choices(
+                "--variants",
+                List.of(Variant.values()),
+                isShort ? List.of(Variant.QUORUM, Variant.ONE, Variant.CAUSAL) : List.of(Variant.values()));
         return Stream.of(Contender.values())
                 .filter(contender -> products.contains(contender.product()))
                 .filter(contender -> contender.product() != Product.ANNULUS
