@@ -33,7 +33,7 @@ import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
 /**
- * One run that checks causal consistency across keys. Each writer has one key, whose versions it numbers. It reads other keys in its session at
+ * One run that checks causal consistency across keys. Each writer has one key, whose versions it numbers, and may share its session. It reads other keys in its session at
  * R = 1, and writes at W = 1 a value that lists the latest version of every key in its causal past. Readers without a session read one key at a
  * quorum and then all keys at a quorum, and must find at least the listed versions.
  */
@@ -86,19 +86,25 @@ final class CausalRun {
 
     /** @param sessions makes each writer's session */
     static Result of(long seed, Supplier<Session> sessions) {
-        return of(seed, sessions, Seams.NONE);
+        return new CausalRun(seed, Seams.NONE).run(sessions, 1);
     }
 
-    static Result of(long seed, Supplier<Session> sessions, Seams seams) {
-        return new CausalRun(seed, seams).run(sessions);
+    /** Each causal session writes two keys, so its own write of one is a cause of its next write of the other. */
+    static Result ofSharedSessions(long seed, Seams seams) {
+        return new CausalRun(seed, seams).run(Session::causal, 2);
     }
 
-    private Result run(Supplier<Session> sessions) {
+    private Result run(Supplier<Session> sessions, int keysPerSession) {
         if (!world.runUntil(cluster::allServe, Duration.ofMinutes(2))) {
             return new Result(List.of("no ring was formed"), 0);
         }
-        for (int key = 0; key < KEYS.size(); key++) {
-            repeat(new Writer(key, sessions.get())::step);
+        int sessionCount = KEYS.size() / keysPerSession;
+        for (int first = 0; first < sessionCount; first++) {
+            Session session = sessions.get();
+            int[] past = new int[KEYS.size()];
+            for (int key = first; key < KEYS.size(); key += sessionCount) {
+                repeat(new Writer(key, session, past)::step);
+            }
         }
         for (int reader = 0; reader < READERS; reader++) {
             repeat(this::check);
@@ -184,12 +190,13 @@ final class CausalRun {
     private final class Writer {
         private final int own;
         private final Session session;
-        private final int[] past = new int[KEYS.size()];
+        private final int[] past;
         private Context replaced = Context.NONE;
         private int issued;
         private boolean isInDoubt;
 
-        Writer(int own, Session session) {
+        Writer(int own, Session session, int[] past) {
+            this.past = past;
             this.own = own;
             this.session = session;
         }

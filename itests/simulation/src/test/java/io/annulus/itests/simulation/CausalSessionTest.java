@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Session;
 import io.annulus.itests.mutants.ConsistencyBugs;
+import io.annulus.testkit.wiring.Seams;
 import java.util.List;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
@@ -21,6 +22,10 @@ class CausalSessionTest {
             CausalRun.Result result = CausalRun.of(seed, Session::causal);
             assertEquals(List.of(), result.violations(), "seed " + seed);
             checks += result.checks();
+            assertEquals(
+                    List.of(),
+                    CausalRun.ofSharedSessions(seed, Seams.NONE).violations(),
+                    "shared sessions, seed " + seed);
         }
         assertTrue(checks > 20 * RUNS, checks + " checks");
     }
@@ -36,9 +41,7 @@ class CausalSessionTest {
     void theCheckerFindsSessionsThatRelyOnAWeakAcknowledgement() {
         assertTrue(LongStream.range(FIRST, FIRST + 100)
                 .anyMatch(seed ->
-                        CausalRun.of(seed, Session::causal, ConsistencyBugs.floorDroppedOnAWeakAck())
-                                .violations()
-                                .stream()
+                        CausalRun.ofSharedSessions(seed, ConsistencyBugs.floorDroppedOnAWeakAck()).violations().stream()
                                 .anyMatch(text -> text.contains("follows version"))));
     }
 }
