@@ -153,6 +153,7 @@ timeout = 6000
   <feature name="annulus-jcache" version="${project.version}" description="A JCache (JSR 107) provider on the keyspace jcache">
     <feature version="${project.version}">annulus</feature>
     <config name="annulus.keyspace-jcache">
+# JCache needs atomic operations on a key. annulus.keyspace-default.cfg describes the other settings.
 mode = linearizable
     </config>
     <bundle dependency="true">mvn:javax.cache/cache-api/${jcache.version}</bundle>

@@ -47,6 +47,7 @@ class ShippedConfigurationIT {
                         .sorted()
                         .toList(),
                 List.copyOf(declared.keySet()));
+        assertEquals(Map.of("mode", "linearizable"), shipped.remove("annulus.keyspace-jcache"));
         assertEquals(declared, shipped);
     }
 
