@@ -84,7 +84,7 @@ class TransferTest {
                 Import.resume(target.keyspace(name), file, FileFormat.EXACT, Progress.NONE)
                         .keys());
 
-        assertTrue(counts.get(0) > 1_000, "began anew: " + counts);
+        assertTrue(counts.get(0) > 1_000, "the export restarted from the beginning: " + counts);
         assertEquals(ENTRIES, contents(target, name));
         try (Stream<Path> files = Files.list(directory)) {
             assertEquals(List.of(file), files.toList());
