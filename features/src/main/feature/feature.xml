@@ -105,6 +105,7 @@ watch = admin
 export = admin
 import = admin
 truncate = admin
+keyspace-drop = admin
     </config>
     <bundle>mvn:io.annulus/annulus-shell/${project.version}</bundle>
     <conditional>

@@ -166,4 +166,24 @@ public interface Annulus {
      * @param timeoutMillis how long to wait, 1 to 600000
      */
     CompletionStage<Set<NodeId>> awaitHints(int timeoutMillis);
+
+    /**
+     * Deletes all data of a keyspace in the whole cluster, leases included, and frees its disk space. It needs a majority of the voters and feature
+     * level 2. A node that is down deletes its data when it returns, and brings nothing back. Operations on the keyspace fail for a moment.
+     *
+     * @return the members that have not confirmed it yet; fails with an {@link IllegalStateException} if nothing was changed
+     */
+    default CompletionStage<Set<NodeId>> truncate(String keyspace) {
+        throw new UnsupportedOperationException("This implementation of Annulus cannot truncate keyspaces.");
+    }
+
+    /** As {@link #truncate}, and no node serves the keyspace afterwards, whatever its configuration says. */
+    default CompletionStage<Set<NodeId>> dropKeyspace(String keyspace) {
+        throw new UnsupportedOperationException("This implementation of Annulus cannot drop keyspaces.");
+    }
+
+    /** Releases the name of a dropped keyspace. Nodes that have it in their configuration serve it again, empty. */
+    default CompletionStage<Set<NodeId>> reuseKeyspace(String keyspace) {
+        throw new UnsupportedOperationException("This implementation of Annulus cannot drop keyspaces.");
+    }
 }

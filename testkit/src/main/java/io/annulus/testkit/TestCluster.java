@@ -1,5 +1,6 @@
 package io.annulus.testkit;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -17,7 +18,10 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 
 /**
  * Nodes 1 to n of a test, in memory and on virtual time, with the faults that a test brings about. It is handed out when all
@@ -207,6 +211,34 @@ public final class TestCluster implements AutoCloseable {
             CompletableFuture<WriteResult> put = faultless.put(key, values[i]).toCompletableFuture();
             driven.await(put::isDone);
             put.getNow(null);
+        }
+    }
+
+    /** Empties a keyspace as {@link Annulus#truncate} does, through the first node that runs. */
+    public void truncate(String keyspace) {
+        operate(annulus -> annulus.truncate(keyspace));
+    }
+
+    /** Drops a keyspace as {@link Annulus#dropKeyspace} does, through the first node that runs. */
+    public void dropKeyspace(String keyspace) {
+        operate(annulus -> annulus.dropKeyspace(keyspace));
+    }
+
+    private void operate(Function<Annulus, CompletionStage<?>> command) {
+        complete(node -> command.apply(node.annulus().orElseThrow()).thenApply(any -> true));
+    }
+
+    /** Starts something on the first node that runs, and runs the cluster until it has ended. */
+    <T> T complete(Function<SimulatedAnnulus, CompletionStage<T>> command) {
+        List<Integer> serving = driven.ask(world -> nodes.running());
+        require(!serving.isEmpty(), "all nodes are down; restart one first");
+        CompletableFuture<T> result =
+                driven.ask(world -> command.apply(nodes.get(serving.get(0))).toCompletableFuture());
+        await(result::isDone, "the command did not end");
+        try {
+            return result.join();
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 

@@ -3,6 +3,7 @@ package io.annulus.api.ring;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
@@ -20,6 +21,11 @@ public interface Ring {
     /** The {@link FeatureLevel} of the cluster: nodes use no message or record kind above it. */
     default int featureLevel() {
         return FeatureLevel.FIRST;
+    }
+
+    /** For the store: what else the cluster has voted on. */
+    default AgreedValues agreed() {
+        return AgreedValues.NONE;
     }
 
     /** The members, in order of name. */

@@ -2,8 +2,11 @@ package io.annulus.api.ring;
 
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
 import io.annulus.spi.identity.DirectoryCheck;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** The ring that this node uses. */
@@ -22,5 +25,15 @@ public interface RingService {
     /** Tells a replica when its data directory has been checked. */
     default DirectoryCheck directoryCheck() {
         return DirectoryCheck.NONE;
+    }
+
+    /**
+     * For the store: has the cluster vote on a ring with other {@linkplain Ring#agreed agreed values}. On the event loop.
+     *
+     * @param change gets the ring before, perhaps more than once; it refuses with an {@link IllegalArgumentException} or {@link IllegalStateException}
+     * @param completion gets the new ring once this node uses it
+     */
+    default void agree(Function<Ring, AgreedValues> change, Completion<Ring> completion) {
+        completion.onFailure(new UnsupportedOperationException(getClass() + " cannot change the ring."));
     }
 }

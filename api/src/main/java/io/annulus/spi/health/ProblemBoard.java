@@ -26,6 +26,9 @@ public final class ProblemBoard {
 
     /** What the sources report now. */
     public List<Problem> current() {
-        return sources.stream().flatMap(source -> source.get().stream()).toList();
+        return sources.stream()
+                .flatMap(source -> source.get().stream())
+                .distinct()
+                .toList();
     }
 }

@@ -134,7 +134,7 @@ final class Comparison {
         }
         requests.ask(
                 pair.other(),
-                id -> new SumsRequest(id, keyspace.name(), pair.arcBits(), pair.arc(), group, sum(own)),
+                id -> new SumsRequest(id, keyspace.wireName(), pair.arcBits(), pair.arc(), group, sum(own)),
                 LIMIT_NANOS,
                 reply -> {
                     if (reply.isEmpty() && repeats < MOST_REPEATS) {
@@ -152,7 +152,7 @@ final class Comparison {
         }
         requests.ask(
                 pair.other(),
-                id -> new SumsRequest(id, keyspace.name(), pair.arcBits(), NO_ARC, group, 0),
+                id -> new SumsRequest(id, keyspace.wireName(), pair.arcBits(), NO_ARC, group, 0),
                 Backoff.limitNanos(0),
                 probe -> {
                     if (probe.isPresent()) {

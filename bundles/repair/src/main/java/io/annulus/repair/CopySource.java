@@ -60,7 +60,7 @@ final class CopySource {
         if (isOld) {
             environment.rings().askFor(from.endpoint());
         }
-        Optional<Served> keyspace = keyspaces.named(request.keyspace());
+        Optional<Served> keyspace = keyspaces.onWire(request.keyspace());
         if (isOld || state.standing() == Standing.CONFLICT) {
             refuse(from, request, ReplicaStatus.WRONG_EPOCH);
         } else if (keyspace.isEmpty()) {
@@ -173,7 +173,7 @@ final class CopySource {
 
     private boolean hasAll(CopyRequest request) {
         return keyspaces
-                .named(request.keyspace())
+                .onWire(request.keyspace())
                 .filter(keyspace -> Ownership.isAdmitted(
                         environment.rings().state(),
                         environment.self(),
@@ -186,7 +186,13 @@ final class CopySource {
     private boolean isInDoubt(CopyRequest request, Page page) {
         Span covered = page.covered();
         return covered.first().compareTo(covered.last()) <= 0
-                && !environment.doubts().within(covered.in(request.keyspace())).isEmpty();
+                && keyspaces
+                        .onWire(request.keyspace())
+                        .filter(keyspace -> !environment
+                                .doubts()
+                                .within(covered.in(keyspace.name()))
+                                .isEmpty())
+                        .isPresent();
     }
 
     private void answer(Sender to, CopyRequest request, ReplicaStatus whenRead, Page page) {

@@ -14,6 +14,7 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.repair.Span;
+import io.annulus.spi.ring.Generation;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -179,12 +180,13 @@ final class Healer {
         if (lifting.isEmpty()) {
             Table table = environment.storage().openTable(new TableSpec(range.table(), environment.versioning()));
             Copier copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
-            lifting = Optional.of(new QuarantineEnd(copier, table, Span.of(range.from(), range.to()), lifted -> {
-                lifting = Optional.empty();
-                if (lifted) {
-                    oneHealed();
-                }
-            }));
+            lifting = Optional.of(
+                    new QuarantineEnd(copier, table, Generation.FIRST, Span.of(range.from(), range.to()), lifted -> {
+                        lifting = Optional.empty();
+                        if (lifted) {
+                            oneHealed();
+                        }
+                    }));
             lifting.get().start();
         }
     }

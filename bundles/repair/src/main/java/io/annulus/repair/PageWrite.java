@@ -4,6 +4,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
+import io.annulus.spi.ring.Generation;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -15,6 +16,7 @@ final class PageWrite {
 
     private final RepairEnvironment environment;
     private final Table table;
+    private final Generation generation;
     private final Runnable done;
     private List<Entry> refused = List.of();
     private int underway;
@@ -24,13 +26,16 @@ final class PageWrite {
     private boolean closed;
 
     /** @param done runs when all records are durable */
-    PageWrite(RepairEnvironment environment, Table table, Runnable done) {
+    PageWrite(RepairEnvironment environment, Table table, Generation generation, Runnable done) {
         this.environment = environment;
         this.table = table;
+        this.generation = generation;
         this.done = done;
     }
 
-    void write(List<Entry> entries) {
+    /** Records that were read before a truncation are left out. */
+    void write(List<Entry> page) {
+        List<Entry> entries = environment.isCurrent(table.name(), generation) ? page : List.of();
         refused = new ArrayList<>();
         underway = entries.size() + 1;
         for (Entry entry : entries) {

@@ -8,6 +8,7 @@ import io.annulus.api.storage.Table;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.PageReader;
 import io.annulus.spi.repair.Span;
+import io.annulus.spi.ring.Generation;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -22,6 +23,7 @@ final class QuarantineEnd {
     private final Copier copier;
     private final Integrity integrity;
     private final Table table;
+    private final Generation generation;
     private final Span range;
     private final List<QuarantinedRange> known;
     private final Consumer<Boolean> ended;
@@ -30,14 +32,15 @@ final class QuarantineEnd {
     private boolean closed;
 
     /** @param ended is told whether the quarantine was lifted, unless it is closed before */
-    QuarantineEnd(Copier copier, Table table, Span range, Consumer<Boolean> ended) {
+    QuarantineEnd(Copier copier, Table table, Generation generation, Span range, Consumer<Boolean> ended) {
         this.copier = copier;
         this.integrity = copier.environment().storage().integrity();
         this.table = table;
+        this.generation = generation;
         this.range = range;
         this.known = damages();
         this.ended = ended;
-        this.write = new PageWrite(copier.environment(), table, () -> written.run());
+        this.write = new PageWrite(copier.environment(), table, generation, () -> written.run());
     }
 
     void start() {
@@ -94,7 +97,9 @@ final class QuarantineEnd {
     }
 
     private void lift(List<Entry> first) {
-        if (!closed) {
+        if (!copier.environment().isCurrent(table.name(), generation)) {
+            end(false);
+        } else if (!closed) {
             integrity.heal(
                     table.name(),
                     range.first(),

@@ -42,7 +42,7 @@ final class RangeHealing {
         this.healed = healed;
         this.startNanos = environment.nanos()
                 + (keyspace.settings().linearizable() ? TimeUnit.MILLISECONDS.toNanos(Votes.REPAIR_DELAY_MILLIS) : 0);
-        this.end = new QuarantineEnd(copier, keyspace.table(), Span.of(task.range()), lifted -> {
+        this.end = new QuarantineEnd(copier, keyspace.table(), keyspace.generation(), Span.of(task.range()), lifted -> {
             over = true;
             if (lifted) {
                 healed.accept(task.range());

@@ -57,7 +57,7 @@ final class RangePass {
         this.keyspace = keyspace;
         this.source = source;
         this.ended = ended;
-        this.write = new PageWrite(environment, keyspace.table(), () -> written.run());
+        this.write = new PageWrite(environment, keyspace.table(), keyspace.generation(), () -> written.run());
     }
 
     void start() {
@@ -163,7 +163,7 @@ final class RangePass {
                         id -> new CopyRequest(
                                 id,
                                 copier.epoch(),
-                                keyspace.name(),
+                                keyspace.wireName(),
                                 span.first(),
                                 span.afterKey(),
                                 span.last(),

@@ -21,6 +21,8 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Versioning;
 import io.annulus.spi.repair.Doubts;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -72,6 +74,15 @@ public record RepairEnvironment(
 
     NodeId self() {
         return storage.identity().node();
+    }
+
+    AgreedValues agreed() {
+        return AgreedValues.of(rings.state());
+    }
+
+    /** Whether the keyspace's table holds this generation, and the ring has begun no later one. */
+    boolean isCurrent(String keyspace, Generation generation) {
+        return Generation.of(agreed(), keyspace).equals(generation) && generation.isStored(storage.system(), keyspace);
     }
 
     Doubts doubts() {

@@ -3,6 +3,8 @@ package io.annulus.repair;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.storage.Table;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -18,7 +20,11 @@ final class ServedKeyspaces {
      * @param settings what holds for it now, but for compression, filters and tuning
      * @param table its records
      */
-    record Served(KeyspaceSettings settings, Table table) {
+    record Served(KeyspaceSettings settings, Table table, Generation generation) {
+        /** The name in requests for records and hashes. */
+        String wireName() {
+            return generation.wireName(name());
+        }
 
         String name() {
             return settings.name();
@@ -29,6 +35,7 @@ final class ServedKeyspaces {
     private final KnownKeyspaces ever;
     private final Map<String, Served> served = new TreeMap<>();
     private List<KeyspaceSettings> known = List.of();
+    private AgreedValues knownAgreed = AgreedValues.NONE;
 
     ServedKeyspaces(RepairEnvironment environment) {
         this.environment = environment;
@@ -42,9 +49,16 @@ final class ServedKeyspaces {
 
     /** All, in order of name. */
     Collection<Served> all() {
+        AgreedValues agreed = environment.agreed();
         List<KeyspaceSettings> now = environment.keyspaces().get();
-        if (!now.equals(known)) {
+        if (!agreed.all().isEmpty()) {
+            now = now.stream()
+                    .filter(settings -> environment.isCurrent(settings.name(), Generation.of(agreed, settings.name())))
+                    .toList();
+        }
+        if (!now.equals(known) || agreed != knownAgreed) {
             known = List.copyOf(now);
+            knownAgreed = agreed;
             served.keySet().retainAll(known.stream().map(KeyspaceSettings::name).toList());
             known.forEach(this::open);
         }
@@ -54,19 +68,42 @@ final class ServedKeyspaces {
     /** All that were ever served, as they were configured last, in order of name. */
     Collection<KeyspaceQuorum> ever() {
         ever.look(environment.keyspaces().get());
-        return ever.all();
+        return ever.all().stream()
+                .filter(keyspace -> !isGone(keyspace.keyspace()))
+                .toList();
     }
 
     Optional<Served> named(String name) {
         return all().stream().filter(keyspace -> keyspace.name().equals(name)).findAny();
     }
 
+    /** The keyspace that a request names; empty also if that is of another generation. */
+    Optional<Served> onWire(String wireName) {
+        return all().stream()
+                .filter(keyspace -> keyspace.wireName().equals(wireName))
+                .findAny();
+    }
+
+    /** A topology change does not wait for a dropped keyspace, nor for its released name. */
+    private boolean isGone(String name) {
+        Generation generation = Generation.of(environment.agreed(), name);
+        return generation.cause() != Generation.Cause.TRUNCATED
+                && environment.keyspaces().get().stream()
+                        .noneMatch(settings -> settings.name().equals(name));
+    }
+
     private void open(KeyspaceSettings settings) {
+        Generation generation = Generation.of(knownAgreed, settings.name());
         Served before = served.get(settings.name());
-        if (before == null || !before.settings().servesAs(settings)) {
+        if (before == null
+                || !before.settings().servesAs(settings)
+                || !before.generation().equals(generation)) {
             served.put(
                     settings.name(),
-                    new Served(settings, environment.storage().openTable(settings.table(environment.versioning()))));
+                    new Served(
+                            settings,
+                            environment.storage().openTable(settings.table(environment.versioning())),
+                            generation));
         }
     }
 }

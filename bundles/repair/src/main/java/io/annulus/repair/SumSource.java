@@ -31,7 +31,7 @@ final class SumSource {
     void onRequest(Sender from, SumsRequest request) {
         RingState state = environment.rings().state();
         Optional<Ring> ring = state.ring().filter(now -> state.standing() != Standing.CONFLICT);
-        Optional<Served> keyspace = served.named(request.keyspace());
+        Optional<Served> keyspace = served.onWire(request.keyspace());
         Optional<TokenPrefix> prefix = prefixOf(request);
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, List.of());

@@ -26,7 +26,9 @@ import io.annulus.replication.keyspace.MergeFunctions;
 import io.annulus.replication.keyspace.Merging;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.load.TailTimes;
+import io.annulus.replication.truncate.GenerationChange;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.ring.Generation;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.ClientKeys;
 import java.util.HashSet;
@@ -58,6 +60,8 @@ public final class Replication {
         this.annulus = path.annulus;
         this.modes = new KeyspaceModes(environment.storage().system());
         this.histories = new KeyspaceHistories(environment.storage().system(), modes::modeOf, modes::isOfAProgram);
+        annulus.connect((keyspace, cause, done) -> new GenerationChange(node, path.generations, keyspace, cause, done)
+                .start(environment.rings(), modes.modeOf(keyspace).isPresent()));
     }
 
     /** Begins to handle messages and to replay hints. */
@@ -93,10 +97,9 @@ public final class Replication {
     private CompletableFuture<ConfiguredKeyspace> record(String instance, ConfiguredKeyspace keyspace, String source) {
         String name = keyspace.settings().name();
         boolean isRefused =
-                modes.objectionTo(KeyspaceDefinition.of(keyspace, source)).isPresent()
-                        && !modes.isNew(name, node.now());
+                modes.objectionTo(KeyspaceDefinition.of(keyspace, source)).isPresent() && !isNew(name);
         // A file that will be refused, for its mode or as a duplicate, must not rewrite the history.
-        return isRefused || node.keyspaces().find(name).isPresent() && histories.isOfAnotherFile(name, instance)
+        return isRefused || node.keyspaces().configured(name).isPresent() && histories.isOfAnotherFile(name, instance)
                 ? CompletableFuture.completedFuture(keyspace)
                 : histories.record(instance, keyspace);
     }
@@ -118,7 +121,7 @@ public final class Replication {
                 node.now(),
                 Completion.of(
                         name -> {
-                            if (node.keyspaces().find(claimed).isPresent()) {
+                            if (node.keyspaces().configured(claimed).isPresent()) {
                                 claimedAll.onResult(name);
                             } else {
                                 path.changes.prepare(claimed, definition.rules().hasFeed(), claimedAll);
@@ -129,7 +132,7 @@ public final class Replication {
 
     /** Not while somebody serves it as it is, or is about to. */
     private boolean mayChangeMode(String name) {
-        return modes.isNew(name, node.now()) && node.keyspaces().find(name).isEmpty() && !claiming.contains(name);
+        return isNew(name) && node.keyspaces().configured(name).isEmpty() && !claiming.contains(name);
     }
 
     /** A file that was copied, and edited then, has made it as it was before the edit: that holds only once there is a record. */
@@ -187,7 +190,7 @@ public final class Replication {
 
     private boolean retune(StoreKeyspace served, KeyspaceDefinition next) {
         KeyspaceSettings settings = next.settings();
-        Optional<KeyspaceState> state = node.keyspaces().find(settings.name());
+        Optional<KeyspaceState> state = node.keyspaces().configured(settings.name());
         if (state.isEmpty() || !served.mayBeRetunedTo(settings, next.rules(), next.merge())) {
             return false;
         }
@@ -304,13 +307,19 @@ public final class Replication {
         path.close();
     }
 
+    /** Whether no other node is likely to hold records of the keyspace in its former mode. */
+    private boolean isNew(String name) {
+        return modes.isNew(name, node.now())
+                || Generation.of(node.ring().agreed(), name).cause() != Generation.Cause.TRUNCATED;
+    }
+
     private void open(KeyspaceDefinition definition, StoreStage<Keyspace> stage) {
         KeyspaceSettings settings = definition.settings();
         if (node.isClosed()) {
             stage.deliverFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
             return;
         }
-        if (node.keyspaces().find(settings.name()).isPresent()) {
+        if (node.keyspaces().configured(settings.name()).isPresent()) {
             stage.deliverFailure(new IllegalArgumentException("Keyspace '" + settings.name()
                     + "' is configured twice. Remove one of its annulus.keyspace-*.cfg files."));
             return;

@@ -50,6 +50,7 @@ import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.replication.retire.Retirer;
 import io.annulus.replication.scan.ScanHandler;
 import io.annulus.replication.tombstone.Forgetter;
+import io.annulus.replication.truncate.Generations;
 import io.annulus.replication.type.WriterStore;
 import io.annulus.replication.write.RecordComposer;
 import io.annulus.replication.write.Writes;
@@ -76,6 +77,7 @@ final class RequestPath {
     final StoreAnnulus annulus;
     final ChangeLog changes;
     final KeyspaceParts parts;
+    final Generations generations;
 
     private final Environment environment;
     private final Routes routes;
@@ -116,6 +118,7 @@ final class RequestPath {
         age = new DirectoryAge(node, storage.system(), versioning, retention);
         intake = new Intake(versioning, storage.system(), runtime.time(), this::resolve);
         changes = new ChangeLog(runtime.loop(), storage, config.feedBytes());
+        generations = new Generations(node, storage, versioning, intake, changes);
         Journal journal = new Journal(node, storage, versioning, config.journalBytes(), changes);
         local = new LocalReplica(node, environment.rings(), storage, versioning, intake, journal, age);
 
@@ -217,6 +220,7 @@ final class RequestPath {
         writes.register(routes);
         annulus.register(routes);
         routes.add(node.loop().onFault(operations::onLoopFault));
+        routes.add(node.runtime().problems().add(generations::problems));
         onRing(node.ring().state());
         handoff.start();
         catchUp.start();
@@ -254,6 +258,7 @@ final class RequestPath {
     }
 
     private void onRing(RingState state) {
+        generations.onRing();
         composer.onRing(state);
         horizon.onRing(state);
         node.ringChanged();

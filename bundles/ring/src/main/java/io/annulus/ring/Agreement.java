@@ -1,14 +1,17 @@
 package io.annulus.ring;
 
+import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.ring.vote.Decision;
 import io.annulus.ring.vote.Election;
 import io.annulus.ring.vote.Proposal;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -19,6 +22,7 @@ final class Agreement {
 
     private static final int MAX_WAITING = 64;
     private static final long LOOK_NANOS = 5_000_000L;
+    private static final long CHANGE_NANOS = 10_000_000_000L;
 
     /** Long enough for the votes that wait before it to time out. */
     private static final long IMPOSE_NANOS = 60_000_000_000L;
@@ -60,6 +64,14 @@ final class Agreement {
      */
     void take(UnaryOperator<RingValue> next, long timeoutNanos, Completion<RingValue> completion) {
         add(new Step(next, true, runtime.time().nanos() + timeoutNanos, completion));
+    }
+
+    /** See {@link io.annulus.api.ring.RingService#agree}. */
+    void change(Function<Ring, AgreedValues> change, Completion<Ring> completion) {
+        take(
+                ring -> RingSteps.agreed(ring, change.apply(new EvenRing(ring))),
+                CHANGE_NANOS,
+                Completion.of(ring -> completion.onResult(new EvenRing(ring)), completion::onFailure));
     }
 
     /** Takes a step without a vote, after those that wait: only for {@link Recovery}. */

@@ -10,6 +10,7 @@ import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -46,6 +47,11 @@ final class EvenRing implements Ring {
     @Override
     public int featureLevel() {
         return value.level();
+    }
+
+    @Override
+    public AgreedValues agreed() {
+        return value.agreed();
     }
 
     @Override

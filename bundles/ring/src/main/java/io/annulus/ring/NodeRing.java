@@ -37,6 +37,7 @@ public final class NodeRing {
         formation.alsoTell(elector::trouble);
         election = new Election(runtime, messenger);
         agreement = new Agreement(runtime, formation, election);
+        formation.voteBy(agreement);
         mover = new RingMover(runtime, messenger, membership, formation, agreement);
         Upgrade upgrade = new Upgrade(runtime, membership, formation, agreement);
         operator = new RingOperator(

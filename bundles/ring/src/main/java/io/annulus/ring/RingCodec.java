@@ -3,6 +3,7 @@ package io.annulus.ring;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.spi.ring.AgreedValues;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -78,6 +79,13 @@ final class RingCodec {
             });
             out.changes(ended.changes());
         });
+        if (!ring.agreed().all().isEmpty()) {
+            out.integer(ring.agreed().all().size());
+            ring.agreed().all().forEach((name, value) -> {
+                out.text(name);
+                out.text(value);
+            });
+        }
         return out.sealed();
     }
 
@@ -127,7 +135,16 @@ final class RingCodec {
         Layout layout = in.layout();
         Optional<Move> move = move(in, format == WITH_DIFFERENCE ? () -> in.difference(layout) : in::layout);
         return new RingValue(
-                epoch, origin, level, writesSince, readsSince, layout, move, in.changes(), in.list(() -> ended(in)));
+                epoch,
+                origin,
+                level,
+                writesSince,
+                readsSince,
+                layout,
+                move,
+                in.changes(),
+                in.list(() -> ended(in)),
+                format >= FORMAT ? in.agreed() : AgreedValues.NONE);
     }
 
     private static int level(RingReader in) {

@@ -10,6 +10,7 @@ import io.annulus.api.message.Message;
 import io.annulus.api.message.RingReply;
 import io.annulus.api.message.RingRequest;
 import io.annulus.api.message.Verb;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
@@ -26,6 +27,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.ring.witness.DirectoryGuard;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -38,6 +40,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -98,6 +101,7 @@ final class RingFormation implements RingService {
     private final Set<Long> foreign = new HashSet<>();
 
     private Supplier<Optional<String>> voting = Optional::empty;
+    private Optional<Agreement> agreement = Optional.empty();
     private Cancellable timer = () -> {};
 
     /** Written by the loop, read by any thread that takes a snapshot. */
@@ -174,6 +178,15 @@ final class RingFormation implements RingService {
         }
         fetchedNanos = OptionalLong.of(now);
         compareWith(node);
+    }
+
+    @Override
+    public void agree(Function<Ring, AgreedValues> change, Completion<Ring> completion) {
+        agreement.orElseThrow().change(change, completion);
+    }
+
+    void voteBy(Agreement votes) {
+        agreement = Optional.of(votes);
     }
 
     /** Tells a node this node's epoch. Whichever of the two has the older ring gets the other's. */

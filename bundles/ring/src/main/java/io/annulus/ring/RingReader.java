@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
+import io.annulus.spi.ring.AgreedValues;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -13,6 +14,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Supplier;
 
 /**
@@ -98,6 +101,18 @@ final class RingReader {
             throw new IllegalArgumentException("index " + index + " is out of range for " + size + " elements");
         }
         return index;
+    }
+
+    /** A ring without agreed values ends before them. */
+    AgreedValues agreed() {
+        SortedMap<String, String> all = new TreeMap<>();
+        if (in.hasRemaining()) {
+            list(() -> Map.entry(text(), text())).forEach(value -> all.put(value.getKey(), value.getValue()));
+            if (all.isEmpty()) {
+                throw new IllegalArgumentException("empty list of agreed values");
+            }
+        }
+        return new AgreedValues(all);
     }
 
     List<RingChange> changes() {

@@ -3,6 +3,7 @@ package io.annulus.ring;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -129,7 +130,8 @@ final class RingSteps {
                 ring.ended().stream()
                         .filter(ended -> ended.id() != job)
                         .map(EndedMove::givenUp)
-                        .toList());
+                        .toList(),
+                ring.agreed());
     }
 
     /** The new owners hold all: they are read from. */
@@ -156,7 +158,8 @@ final class RingSteps {
                 move.target(),
                 Optional.empty(),
                 ring.waiting(),
-                ended(ring, new EndedMove(move.job(), false, move.changes())));
+                ended(ring, new EndedMove(move.job(), false, move.changes())),
+                ring.agreed());
     }
 
     /**
@@ -219,7 +222,27 @@ final class RingSteps {
                 ring.layout(),
                 ring.move(),
                 ring.waiting(),
-                ring.ended());
+                ring.ended(),
+                ring.agreed());
+    }
+
+    /** Replaces the agreed values. No data moves, and a running movement goes on. */
+    static RingValue agreed(RingValue ring, AgreedValues values) {
+        if (ring.level() < FeatureLevel.SECOND) {
+            throw new IllegalStateException(
+                    "This operation needs feature level 2. Nothing was changed. Upgrade every node, then run kv:upgrade --commit.");
+        }
+        return new RingValue(
+                ring.epoch() + 1,
+                ring.origin(),
+                ring.level(),
+                ring.writesSince(),
+                ring.readsSince(),
+                ring.layout(),
+                ring.move(),
+                ring.waiting(),
+                ring.ended(),
+                values);
     }
 
     /** Gives the members of a ring at rest other addresses. */
@@ -248,7 +271,8 @@ final class RingSteps {
                 ring.layout(),
                 ring.move(),
                 ring.waiting(),
-                ring.ended());
+                ring.ended(),
+                ring.agreed());
         return changes.isEmpty() ? skipped : committed(skipped, changes);
     }
 
@@ -282,7 +306,8 @@ final class RingSteps {
                 layout,
                 move,
                 waiting,
-                ended);
+                ended,
+                ring.agreed());
     }
 
     private static List<EndedMove> ended(RingValue ring, EndedMove last) {

@@ -4,6 +4,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.ring.vote.Electorate;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -23,6 +24,7 @@ import java.util.TreeSet;
  * @param move the movement under way
  * @param waiting changes that were agreed on and begin after it
  * @param ended the last movements, eldest first
+ * @param agreed the generations of keyspaces and the links to other regions
  */
 record RingValue(
         long epoch,
@@ -33,7 +35,8 @@ record RingValue(
         Layout layout,
         Optional<Move> move,
         List<RingChange> waiting,
-        List<EndedMove> ended) {
+        List<EndedMove> ended,
+        AgreedValues agreed) {
 
     RingValue {
         Objects.requireNonNull(layout, "layout");
@@ -50,7 +53,7 @@ record RingValue(
 
     /** The same epoch with other jobs; only for a ring that has not been proposed yet. */
     RingValue with(Optional<Move> running, List<RingChange> queued, List<EndedMove> past) {
-        return new RingValue(epoch, origin, level, writesSince, readsSince, layout, running, queued, past);
+        return new RingValue(epoch, origin, level, writesSince, readsSince, layout, running, queued, past, agreed);
     }
 
     /** The layout when all that was agreed on is done. */
@@ -92,7 +95,7 @@ record RingValue(
     }
 
     private static RingValue first(long origin, int level, Layout layout) {
-        return new RingValue(1, origin, level, 0, 0, layout, Optional.empty(), List.of(), List.of());
+        return new RingValue(1, origin, level, 0, 0, layout, Optional.empty(), List.of(), List.of(), AgreedValues.NONE);
     }
 
     /** Whether another ring is one of another cluster, whatever its epoch. */

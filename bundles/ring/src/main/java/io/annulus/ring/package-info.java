@@ -18,6 +18,7 @@
  *   .  changes that wait
  *   .  i32 movements that ended, each: i64 id; u8 1 when cancelled, 2 when interrupted and then u8 1 when paused and
  *          i64 bytes a second; changes
+ *   .  only if there are any: i32 agreed values, each: text name; text value
  *   .  u32 CRC32C of all before
  *
  *   layout   u8 arc bits q; i32 members; 2^q * u16 index of the owner of an arc; i32 quorums

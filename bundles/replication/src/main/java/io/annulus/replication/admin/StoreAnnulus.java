@@ -23,6 +23,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.Clients;
@@ -38,7 +39,9 @@ import io.annulus.replication.health.NodeHealth;
 import io.annulus.replication.keyspace.Operations;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.truncate.GenerationChange;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.ring.Generation;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -113,6 +116,7 @@ public final class StoreAnnulus implements Annulus {
     }
 
     private HeldHints held;
+    private GenerationChange.Starter generations;
 
     private Supplier<TombstoneStatus> tombstones = () -> TombstoneStatus.NONE;
 
@@ -193,7 +197,10 @@ public final class StoreAnnulus implements Annulus {
 
     @Override
     public List<KeyspaceSettings> keyspaces() {
-        return keyspaces.values().stream().map(Keyspace::settings).toList();
+        return keyspaces.values().stream()
+                .map(Keyspace::settings)
+                .filter(settings -> !isDropped(settings.name()))
+                .toList();
     }
 
     @Override
@@ -359,10 +366,41 @@ public final class StoreAnnulus implements Annulus {
         node.loop().execute(() -> held.release(replay));
     }
 
+    @Override
+    public CompletionStage<Set<NodeId>> truncate(String keyspace) {
+        return begin(keyspace, Generation.Cause.TRUNCATED);
+    }
+
+    @Override
+    public CompletionStage<Set<NodeId>> dropKeyspace(String keyspace) {
+        return begin(keyspace, Generation.Cause.DROPPED);
+    }
+
+    @Override
+    public CompletionStage<Set<NodeId>> reuseKeyspace(String keyspace) {
+        return begin(keyspace, Generation.Cause.REUSED);
+    }
+
+    private CompletionStage<Set<NodeId>> begin(String keyspace, Generation.Cause cause) {
+        Objects.requireNonNull(keyspace, "keyspace");
+        StoreStage<Set<NodeId>> stage = newStage();
+        submit(() -> generations.begin(keyspace, cause, Completion.of(stage::deliver, stage::deliverFailure)), stage);
+        return stage;
+    }
+
     /** Connects the parts that are created after this service. Call it before the service is published. */
     public void connect(Supplier<TombstoneStatus> purge, HeldHints heldHints) {
         tombstones = purge;
         held = heldHints;
+    }
+
+    /** The same for truncations. */
+    public void connect(GenerationChange.Starter starter) {
+        generations = starter;
+    }
+
+    private boolean isDropped(String keyspace) {
+        return Generation.of(node.ring().agreed(), keyspace).isDropped();
     }
 
     private static void checkTimeout(int timeoutMillis) {

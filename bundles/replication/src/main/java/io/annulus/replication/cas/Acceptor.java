@@ -69,7 +69,7 @@ final class Acceptor {
             node.ring().learnFrom(from.endpoint());
         }
         Optional<KeyspaceState> keyspace = node.keyspaces()
-                .find(request.keyspace())
+                .findOnWire(request.keyspace())
                 .filter(found -> found.settings().linearizable());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, 0, NO_RECORD);

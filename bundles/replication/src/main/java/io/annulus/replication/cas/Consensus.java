@@ -74,7 +74,7 @@ public final class Consensus {
                             + " has expired: its write may have been applied, deleted and purged. Read the key, and use a new write id.",
                     Receipt.none(0));
         }
-        Key key = new Key(keyspace.name(), ByteBuffer.wrap(command.key()));
+        Key key = new Key(keyspace.wireName(), ByteBuffer.wrap(command.key()));
         proposers
                 .computeIfAbsent(
                         key,

@@ -198,7 +198,7 @@ final class Proposer extends Underway {
         });
         phase = Optional.of(next);
         next.start(
-                keyspace.name(),
+                keyspace.wireName(),
                 key,
                 record,
                 Math.min(Votes.PHASE_MILLIS, (long) FIRST_PHASE_MILLIS << Math.min(failures, Byte.SIZE)));

@@ -166,7 +166,7 @@ final class Exchange {
         }
         RingMember owner = target.owner();
         LongFunction<Message> offer =
-                id -> new JournalOffer(id, target.ringEpoch(), keyspace.name(), detail, target.backlog(), items);
+                id -> new JournalOffer(id, target.ringEpoch(), keyspace.wireName(), detail, target.backlog(), items);
         Call.send(node, owner.node(), node.endpointOf(owner), TIMEOUT_MILLIS, offer, JournalReply.class, reply -> {
             ReplicaStatus status = reply.filter(it -> it.wanted().stream().allMatch(index -> index < items.size()))
                     .map(JournalReply::status)

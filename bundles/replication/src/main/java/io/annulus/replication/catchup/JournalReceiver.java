@@ -58,7 +58,7 @@ final class JournalReceiver {
     }
 
     void onOffer(Sender from, JournalOffer offer) {
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(offer.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(offer.keyspace());
         if (offer.items().isEmpty() && offer.detail() == Detail.WRITES) {
             reply(from, offer, ReplicaStatus.DONE, List.of());
         } else if (keyspace.isEmpty()) {

@@ -8,6 +8,7 @@ import io.annulus.api.LimitExceededException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.Membership;
@@ -16,6 +17,7 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.version.CorruptRecordException;
+import io.annulus.spi.ring.Generation;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -108,5 +110,24 @@ public final class Failures {
                         : Optional.of("Check the load of NODES and the network (kv:net), or increase the timeout.");
             case NOT_ASKED -> isDown ? start : Optional.empty();
         };
+    }
+
+    /** Why a keyspace takes no operation. Event loop only. */
+    public static AnnulusException notServed(NodeContext node, String keyspace) {
+        if (Generation.of(node.ring().agreed(), keyspace).isDropped()) {
+            return new StoreClosedException(
+                    "Keyspace '" + keyspace
+                            + "' was dropped. The operation was not applied. To use the name again, run kv:keyspace-drop --reuse "
+                            + keyspace + ".",
+                    Receipt.none(0));
+        }
+        return node.isClosed() || node.keyspaces().configured(keyspace).isEmpty()
+                ? new StoreClosedException(
+                        "Keyspace '" + keyspace
+                                + "' is no longer served by this node. The operation was not applied. Look up the service again.",
+                        Receipt.none(0))
+                : new UnavailableException(
+                        "Keyspace '" + keyspace + "' is being truncated. The operation was not applied; retry.",
+                        Receipt.none(0));
     }
 }

@@ -4,6 +4,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.replication.load.TailTimes;
+import io.annulus.spi.ring.Generation;
 import java.util.Objects;
 
 /**
@@ -16,8 +17,12 @@ import java.util.Objects;
  * @param firstOwners how many of each key's owners an operation uses, 0 for all
  */
 public record KeyspaceState(
-        KeyspaceSettings settings, KeyspaceRules rules, Table table, TailTimes readTimes, int firstOwners) {
-    /** Separates the number of owners from the name. No name contains it. */
+        KeyspaceSettings settings,
+        KeyspaceRules rules,
+        Table table,
+        TailTimes readTimes,
+        int firstOwners,
+        WireName wire) {
     static final char OWNERS_SEPARATOR = '/';
 
     public KeyspaceState {
@@ -27,16 +32,31 @@ public record KeyspaceState(
     }
 
     public KeyspaceState(KeyspaceSettings settings, KeyspaceRules rules, Table table, TailTimes readTimes) {
-        this(settings, rules, table, readTimes, 0);
+        this(settings, rules, table, readTimes, 0, new WireName(settings.name(), Generation.FIRST));
     }
 
+    /** The same keyspace for operations that use only so many owners. */
     public KeyspaceState withFirstOwners(int number) {
-        return number == firstOwners ? this : new KeyspaceState(settings, rules, table, readTimes, number);
+        return number == firstOwners ? this : new KeyspaceState(settings, rules, table, readTimes, number, wire);
     }
 
-    /** The name in a forwarded write, which {@link ServedKeyspaces#findForwarded} resolves. From feature level 2 on it may include the number of owners. */
+    /** The same keyspace for writes that come from another region. */
+    public KeyspaceState relayed() {
+        return with(wire.relayed());
+    }
+
+    KeyspaceState with(WireName other) {
+        return new KeyspaceState(settings, rules, table, readTimes, firstOwners, other);
+    }
+
+    /** The name in messages and hints. */
+    public String wireName() {
+        return wire.text();
+    }
+
+    /** The name in a forwarded write, which tells the coordinator how many owners to use. */
     public String forwardedName() {
-        return firstOwners == 0 ? name() : name() + OWNERS_SEPARATOR + firstOwners;
+        return firstOwners == 0 ? wireName() : wireName() + OWNERS_SEPARATOR + firstOwners;
     }
 
     public String name() {

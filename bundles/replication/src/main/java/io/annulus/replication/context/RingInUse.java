@@ -11,12 +11,17 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.Optional;
 
 /** The ring as coordinators and replicas use it. Owned by the event loop. */
 public final class RingInUse {
 
     private final RingService rings;
+
+    private AgreedValues parsed = AgreedValues.NONE;
+    private Links links = Links.NONE;
 
     RingInUse(RingService rings) {
         this.rings = rings;
@@ -25,6 +30,20 @@ public final class RingInUse {
     /** The current ring state. Any thread. */
     public RingState state() {
         return rings.state();
+    }
+
+    /** The agreed values of the current ring. Any thread. */
+    public AgreedValues agreed() {
+        return AgreedValues.of(rings.state());
+    }
+
+    /** The links to other regions. */
+    public Links links() {
+        if (agreed() != parsed) {
+            parsed = agreed();
+            links = new Links(parsed);
+        }
+        return links;
     }
 
     /** The epoch of the ring, or 0 if there is no usable ring. */

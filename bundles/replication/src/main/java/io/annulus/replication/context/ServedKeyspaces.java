@@ -1,31 +1,66 @@
 package io.annulus.replication.context;
 
+import io.annulus.spi.ring.Generation;
 import java.util.Collection;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The keyspaces that this node serves. Owned by the event loop. */
+/**
+ * The keyspaces that this node serves. One that is configured is not served while it is dropped, or while the node removes the data of an earlier
+ * generation. Owned by the event loop.
+ */
 public final class ServedKeyspaces {
-
+    private final Map<String, KeyspaceState> configured = new TreeMap<>();
     private final Map<String, KeyspaceState> byName = new TreeMap<>();
+    private final Map<String, KeyspaceState> byWireName = new HashMap<>();
+
+    /** Only for keyspaces that were opened or truncated; empty while one is not to be served. */
+    private final Map<String, Optional<WireName>> names = new HashMap<>();
 
     ServedKeyspaces() {}
 
-    /** Adds a keyspace, or replaces the one of the same name. */
+    /** Adds a keyspace, or replaces its settings. */
     public void add(KeyspaceState keyspace) {
-        byName.put(keyspace.name(), keyspace);
+        configured.put(keyspace.name(), keyspace);
+        names.putIfAbsent(keyspace.name(), Optional.of(keyspace.wire()));
+        index();
     }
 
     public void remove(String name) {
-        byName.remove(name);
+        configured.remove(name);
+        index();
+    }
+
+    /** Ends the generation of a keyspace, and stops serving it. */
+    public void suspend(String name) {
+        names.getOrDefault(name, Optional.empty()).ifPresent(WireName::end);
+        names.put(name, Optional.empty());
+        index();
+    }
+
+    /** Serves a suspended keyspace again, as soon as it is configured. */
+    public void resume(String name, Generation generation) {
+        names.put(name, Optional.of(new WireName(name, generation)));
+        index();
     }
 
     public Optional<KeyspaceState> find(String name) {
         return Optional.ofNullable(byName.get(name));
     }
 
-    /** A live view, ordered by name. */
+    /** A keyspace that is configured, whether it is served or not. Not for operations. */
+    public Optional<KeyspaceState> configured(String name) {
+        return Optional.ofNullable(configured.get(name));
+    }
+
+    /** The keyspace that a message or a hint names; empty also if that is of another generation. */
+    public Optional<KeyspaceState> findOnWire(String wireName) {
+        return Optional.ofNullable(byWireName.get(wireName));
+    }
+
+    /** In order of name. */
     public Collection<KeyspaceState> all() {
         return byName.values();
     }
@@ -34,11 +69,22 @@ public final class ServedKeyspaces {
     public Optional<KeyspaceState> findForwarded(String name) {
         int separator = name.indexOf(KeyspaceState.OWNERS_SEPARATOR);
         if (separator < 0) {
-            return find(name);
+            return findOnWire(name);
         }
         String owners = name.substring(separator + 1);
-        return find(name.substring(0, separator))
+        return findOnWire(name.substring(0, separator))
                 .filter(any -> owners.matches("[1-9][0-9]?"))
                 .map(keyspace -> keyspace.withFirstOwners(Integer.parseInt(owners)));
+    }
+
+    private void index() {
+        byName.clear();
+        byWireName.clear();
+        configured.forEach(
+                (name, keyspace) -> names.get(name).map(keyspace::with).ifPresent(served -> {
+                    byName.put(name, served);
+                    byWireName.put(served.wireName(), served);
+                    byWireName.put(served.relayed().wireName(), served.relayed());
+                }));
     }
 }

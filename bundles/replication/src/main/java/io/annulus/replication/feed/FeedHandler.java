@@ -59,7 +59,7 @@ public final class FeedHandler {
 
     private void onRequest(Sender from, FeedRequest request) {
         Optional<KeyspaceState> keyspace = node.keyspaces()
-                .find(request.keyspace())
+                .findOnWire(request.keyspace())
                 .filter(found -> found.rules().hasFeed());
         if (keyspace.isEmpty()) {
             refuse(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);

@@ -133,7 +133,7 @@ public final class FeedPoll extends Underway {
                 id,
                 endpoint.get(),
                 millis,
-                request -> new FeedRequest(request, keyspace.name(), from),
+                request -> new FeedRequest(request, keyspace.wireName(), from),
                 PageReply.class,
                 reply -> {
                     reply.ifPresent(page -> take(name, page));
@@ -160,7 +160,7 @@ public final class FeedPoll extends Underway {
         } else if (page.gap()) {
             gaps.add(
                     name
-                            + " no longer has part of its change log. The reader was more than max.feed.bytes behind, or the feed was off.");
+                            + " no longer has part of its change log. The reader was more than max.feed.bytes behind, the feed was off, or the keyspace was truncated.");
         }
         page.entries()
                 .forEach(entry -> floors.merge(ByteBuffer.wrap(entry.key()), floorOf(entry.record()), Floor::join));

@@ -91,7 +91,7 @@ public final class KeyWatch extends Listening {
             if (!node.isReachable(owner)) {
                 stepLater();
             } else if (asked.add(owner.node())) {
-                ask(owner, placement.get().epoch());
+                ask(keyspace, owner, placement.get().epoch());
             }
         }
     }
@@ -119,7 +119,7 @@ public final class KeyWatch extends Listening {
                 });
     }
 
-    private void ask(RingMember owner, long epoch) {
+    private void ask(KeyspaceState keyspace, RingMember owner, long epoch) {
         Optional<Long> known = Optional.ofNullable(digests.get(owner.node()));
         TimeLeft left = TimeLeft.until(node.now() + TimeUnit.MILLISECONDS.toNanos(REPLY_MILLIS), node.now());
         Call.send(
@@ -131,7 +131,7 @@ public final class KeyWatch extends Listening {
                         id,
                         epoch,
                         left,
-                        subscriber.keyspace(),
+                        keyspace.wireName(),
                         key,
                         known.orElse(0L),
                         known.isPresent() ? OutlineHandler.WAIT_MILLIS : 1),

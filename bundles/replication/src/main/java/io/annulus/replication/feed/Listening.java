@@ -3,16 +3,21 @@ package io.annulus.replication.feed;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.feed.KeyListener;
 import io.annulus.api.feed.Subscription;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.ring.Generation;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -23,6 +28,8 @@ abstract class Listening extends Underway implements Subscription {
     /** The pause after a failure. */
     static final int RETRY_MILLIS = 500;
 
+    private static final long STALLED_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     private static final Logger LOG = LoggerFactory.getLogger(Listening.class);
 
     final NodeContext node;
@@ -30,6 +37,10 @@ abstract class Listening extends Underway implements Subscription {
     private final StoreStage<Void> ended;
     private final AtomicBoolean isOver = new AtomicBoolean();
     private boolean isFailing;
+    private Cancellable truncation = () -> {};
+
+    /** Removes the problem that is reported while reads fail. Any thread may run it. */
+    private volatile Cancellable problem = () -> {};
 
     Listening(Subscriber subscriber) {
         this.node = subscriber.node();
@@ -89,12 +100,21 @@ abstract class Listening extends Underway implements Subscription {
         Optional<KeyspaceState> keyspace = node.keyspaces().find(subscriber.keyspace());
         if (isOver.get()
                 || node.isClosed()
-                || keyspace.isEmpty()
+                || keyspace.isEmpty() && !isBeingTruncated()
                 || subscriber.isClosed().getAsBoolean()) {
             abandon();
+        } else if (keyspace.isEmpty()) {
+            truncation.cancel();
+            truncation = node.after(RETRY_MILLIS, this::step);
         } else {
+            truncation.cancel();
             goOn(keyspace.get());
         }
+    }
+
+    private boolean isBeingTruncated() {
+        return node.keyspaces().configured(subscriber.keyspace()).isPresent()
+                && !Generation.of(node.ring().agreed(), subscriber.keyspace()).isDropped();
     }
 
     /** Hands the result of a read to the listener on a callback thread, and then continues on the event loop with the result, if there was one. */
@@ -112,9 +132,30 @@ abstract class Listening extends Underway implements Subscription {
                                 subscriber.keyspace(),
                                 failure.getMessage());
                     }
+                    if (isFailing != (failure != null)) {
+                        report(Optional.ofNullable(failure));
+                    }
                     isFailing = failure != null;
                     next.accept(Optional.ofNullable(result));
                 }));
+    }
+
+    /** A short outage is no problem yet. The stalls of one keyspace have the same text, so they are shown once. */
+    private void report(Optional<Throwable> failure) {
+        problem.cancel();
+        if (failure.isPresent()) {
+            long sinceNanos = node.now();
+            Problem stalled = Problem.degraded(
+                    "subscriptions",
+                    "A watch or change feed of keyspace '" + subscriber.keyspace()
+                            + "' has not been able to read for more than a minute, so its listener gets no changes. The log has the cause. Start the owners that are down, and check kv:repair --doubts.");
+            problem = node.runtime()
+                    .problems()
+                    .add(() -> node.now() - sinceNanos > STALLED_NANOS ? List.of(stalled) : List.of());
+        }
+        if (isOver.get()) {
+            problem.cancel();
+        }
     }
 
     /** Calls the listener, on a callback thread. */
@@ -133,6 +174,7 @@ abstract class Listening extends Underway implements Subscription {
         boolean isFirst = !isOver.getAndSet(true);
         if (isFirst) {
             subscriber.places().release();
+            problem.cancel();
         }
         return isFirst;
     }

@@ -55,7 +55,7 @@ public final class OutlineHandler {
             return;
         }
         Token token = Token.of(message.key());
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(message.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(message.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, message, Answer.failed(ReplicaStatus.UNKNOWN_KEYSPACE));
         } else if (!node.ring().answers(from.endpoint(), keyspace.get(), token, message.ringEpoch())) {

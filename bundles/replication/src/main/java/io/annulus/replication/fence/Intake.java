@@ -198,6 +198,12 @@ public final class Intake {
         retirements.retire(table, token, key, markedMillis, completion);
     }
 
+    /** Runs a task when no append that has begun can still reach a table. Those that wait for a barred version fail. */
+    public void afterAppends(Runnable task) {
+        List.copyOf(waiting.keySet()).forEach(this::goOn);
+        appends.after(task);
+    }
+
     /** Some owner holds the version: it is taken from now on. */
     public void lift(Table table, byte[] key, Dot dot) {
         RecordKey id = new RecordKey(table.name(), key);

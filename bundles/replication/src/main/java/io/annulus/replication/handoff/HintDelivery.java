@@ -29,6 +29,7 @@ import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.DirectoryAge.Handing;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.ring.Generation;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
@@ -153,6 +154,10 @@ final class HintDelivery implements HintTransport {
 
     @Override
     public void deliver(NodeId owner, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
+        if (Generation.hasEnded(node.ring().agreed(), keyspace)) {
+            receiver.accept(true);
+            return;
+        }
         Handing handing = age.handing(record);
         if (handing != Handing.ON) {
             if (handing == Handing.NEVER) {
@@ -195,6 +200,10 @@ final class HintDelivery implements HintTransport {
 
     /** Delivers a hint whatever its age. */
     void replay(NodeId owner, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
+        if (Generation.hasEnded(node.ring().agreed(), keyspace)) {
+            receiver.accept(true);
+            return;
+        }
         List<byte[]> parts =
                 record.length <= MOST_WHOLE_BYTES ? List.of(record) : versioning.split(record, HintLimit.MOST_BYTES);
         deliverInOrder(owner, keyspace, key, parts.iterator(), receiver);
@@ -212,7 +221,7 @@ final class HintDelivery implements HintTransport {
     }
 
     private void deliverPart(NodeId owner, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
-        Optional<KeyspaceState> state = node.keyspaces().find(keyspace);
+        Optional<KeyspaceState> state = node.keyspaces().findOnWire(keyspace);
         Optional<Placement> placement = state.flatMap(known -> node.ring().placeAgain(known, Token.of(key)));
         boolean owns = placement.isPresent() && placement.get().replicas().takesWrites(owner);
         if (owns && node.membership().statusOf(owner) == MemberStatus.DOWN) {
@@ -261,7 +270,7 @@ final class HintDelivery implements HintTransport {
                     if (Arrays.equals(joined, record)) {
                         receiver.accept(false);
                     } else {
-                        send(owner, endpoint, keyspace.name(), key, joined, receiver);
+                        send(owner, endpoint, keyspace.wireName(), key, joined, receiver);
                     }
                 },
                 cause -> receiver.accept(false));
@@ -285,7 +294,7 @@ final class HintDelivery implements HintTransport {
     /** What nobody serves any more would be offered for ever, and no delete be forgotten as long as there are hints. */
     private boolean isRetired(RecordDelivery delivery, String keyspace, byte[] record) {
         boolean isRetired = delivery.isUnknownThere()
-                && node.keyspaces().find(keyspace).isEmpty()
+                && node.keyspaces().findOnWire(keyspace).isEmpty()
                 && node.now() - startNanos > OPENED_NANOS
                 && age.isOld(record);
         if (isRetired) {
@@ -334,9 +343,9 @@ final class HintDelivery implements HintTransport {
                     local.appendInTime(keyspace, Token.of(key), key, record, ended());
                 } else if (node.isReachable(owner)) {
                     Endpoint endpoint = node.endpointOf(owner);
-                    send(owner.node(), endpoint, keyspace.name(), key, record, this::oneEnded);
+                    send(owner.node(), endpoint, keyspace.wireName(), key, record, this::oneEnded);
                 } else {
-                    hints.keep(owner.node(), keyspace.name(), key, record, ended());
+                    hints.keep(owner.node(), keyspace.wireName(), key, record, ended());
                 }
             }
             oneEnded(true);

@@ -60,7 +60,7 @@ final class OldHints {
                     .filter(value -> millisOf(value) <= confirmed.orElse(0))
                     .map(Versioned::dot)
                     .toList();
-            Optional<KeyspaceState> state = node.keyspaces().find(keyspace);
+            Optional<KeyspaceState> state = node.keyspaces().findOnWire(keyspace);
             if (confirmed.isEmpty() || node.isClosed() || !passed.isEmpty() && state.isEmpty() && mayBeOpening) {
                 verdict.postpone();
             } else if (passed.isEmpty()) {

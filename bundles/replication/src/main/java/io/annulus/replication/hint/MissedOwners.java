@@ -58,8 +58,8 @@ final class MissedOwners {
             keep(custody.owner(), done);
             return;
         }
-        Optional<Placement> placement =
-                node.keyspaces().find(keyspace).flatMap(known -> node.ring().placeAgain(known, Token.of(key)));
+        Optional<Placement> placement = node.keyspaces().findOnWire(keyspace).flatMap(known -> node.ring()
+                .placeAgain(known, Token.of(key)));
         if (placement.isEmpty()) {
             done.onFailure(new IllegalStateException("This node does not know the owners of the key."));
             return;

@@ -17,7 +17,7 @@ import java.util.function.Consumer;
 
 /**
  * The keys that this node has written in keyspaces with a change feed. An entry enters the commit log before its record, so no synced record
- * lacks one, and it can be read only once the record's append has ended. An entry with an empty key says that the feed was turned off. Owned by
+ * lacks one, and it can be read only once the record's append has ended. An entry with an empty key says that the feed was turned off or the keyspace truncated. Owned by
  * the event loop.
  *
  * <p>Value {@code feeds} of the system store: the names of the keyspaces whose feed is on, in ASCII, separated by commas.
@@ -65,9 +65,19 @@ public final class ChangeLog {
                 store(keyspace, true, ready);
             } else {
                 log.addNow(new LoggedKey(keyspace, new byte[0], 0))
-                        .ifPresentOrElse(ready::onFailure, () -> storeOnceWritten(keyspace, ready));
+                        .ifPresentOrElse(ready::onFailure, () -> onceWritten(() -> store(keyspace, false, ready)));
             }
         });
+    }
+
+    /** Tells the readers of a keyspace's feed, if it has one, that keys have changed without entries. */
+    public void markGap(String keyspace, Completion<String> done) {
+        if (names.contains(keyspace)) {
+            whenOpen(() -> log.addNow(new LoggedKey(keyspace, new byte[0], 0))
+                    .ifPresentOrElse(done::onFailure, () -> onceWritten(() -> done.onResult(keyspace))));
+        } else {
+            done.onResult(keyspace);
+        }
     }
 
     /**
@@ -133,13 +143,13 @@ public final class ChangeLog {
         }
     }
 
-    private void storeOnceWritten(String keyspace, Completion<String> ready) {
+    private void onceWritten(Runnable task) {
         long marked = log.next();
         new Runnable() {
             @Override
             public void run() {
                 if (log.end() >= marked) {
-                    store(keyspace, false, ready);
+                    task.run();
                 } else {
                     loop.schedule(TimeUnit.MILLISECONDS.toNanos(1), this);
                 }

@@ -53,10 +53,10 @@ public final class ClientReads {
                 && command.options().session().isEmpty()
                 && keyspace.firstOwners() == 0
                 && !command.outline();
-        if (shares && shared.join(keyspace.name(), command, beginNanos, done)) {
+        if (shares && shared.join(keyspace.wireName(), command, beginNanos, done)) {
             return;
         }
-        Completion<ReadResult> all = shares ? shared.lead(keyspace.name(), command, node.now(), done) : done;
+        Completion<ReadResult> all = shares ? shared.lead(keyspace.wireName(), command, node.now(), done) : done;
         new Read(keyspace, command, leftMillis, all).tryLevel(command.options());
     }
 
@@ -124,7 +124,7 @@ public final class ClientReads {
         public void onResult(ReadOutcome outcome) {
             if (isBounded()) {
                 recent.keep(
-                        keyspace.name(),
+                        keyspace.wireName(),
                         current.token(),
                         current.key(),
                         outcome.record(),
@@ -165,7 +165,7 @@ public final class ClientReads {
         /** An earlier result that is fresh enough and covers the session. */
         private Optional<ReadOutcome> cached() {
             return recent.find(
-                            keyspace.name(),
+                            keyspace.wireName(),
                             current.token(),
                             current.key(),
                             current.options().staleMillis())

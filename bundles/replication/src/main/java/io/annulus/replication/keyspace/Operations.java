@@ -384,11 +384,7 @@ public final class Operations {
             Optional<KeyspaceState> state = node.keyspaces().find(asked.keyspace());
             int leftMillis = timeoutMillis - (int) ((node.now() - beginNanos) / 1_000_000);
             if (state.isEmpty() || node.isClosed()) {
-                onFailure(new StoreClosedException(
-                        "Keyspace '" + asked.keyspace()
-                                + "' is no longer served by this node. The operation was not applied."
-                                + " Look up the service again.",
-                        Receipt.none(0)));
+                onFailure(Failures.notServed(node, asked.keyspace()));
             } else if (access.isClosed()) {
                 onFailure(access.gone());
             } else if (leftMillis <= 0) {

@@ -23,7 +23,7 @@ final class FenceHandler {
     }
 
     void onRequest(Sender from, FenceRequest request) {
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(request.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         Token token = Token.of(request.key());
         if (request.ringEpoch() > node.ring().epoch()) {
             node.ring().learnFrom(from.endpoint());

@@ -118,9 +118,15 @@ public final class ReplicaLink {
                 replica,
                 id,
                 command.outline() && node.ring().featureLevel() >= FeatureLevel.SECOND
-                        ? new OutlineRequest(id, placement.epoch(), left, keyspace.name(), command.key(), 0, 0)
+                        ? new OutlineRequest(id, placement.epoch(), left, keyspace.wireName(), command.key(), 0, 0)
                         : new ReadRequest(
-                                id, placement.epoch(), left, keyspace.name(), digestOnly, explained, command.key()));
+                                id,
+                                placement.epoch(),
+                                left,
+                                keyspace.wireName(),
+                                digestOnly,
+                                explained,
+                                command.key()));
     }
 
     /** Writes a joined record to a replica. Returns false, and no answer follows, if it was certainly not sent. */
@@ -148,7 +154,7 @@ public final class ReplicaLink {
         return sent(
                 replica,
                 id,
-                new WriteRequest(id, placement.epoch(), keyspace.name(), Optional.empty(), command.key(), record));
+                new WriteRequest(id, placement.epoch(), keyspace.wireName(), Optional.empty(), command.key(), record));
     }
 
     /** Asks an owner to bar a version that it has not seen. No answer follows if the request fails. */
@@ -175,7 +181,7 @@ public final class ReplicaLink {
             }
         });
         writes.add(id);
-        sent(owner, id, new FenceRequest(id, placement.epoch(), keyspace.name(), command.key(), dot));
+        sent(owner, id, new FenceRequest(id, placement.epoch(), keyspace.wireName(), command.key(), dot));
     }
 
     /** A new link to the same replicas, which stays open when this one is closed. */

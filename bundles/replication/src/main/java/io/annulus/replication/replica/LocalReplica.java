@@ -102,6 +102,9 @@ public final class LocalReplica {
 
     /** Appends a record that this node coordinates; see {@link Intake#append}. */
     public void append(KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
+        if (isRefused(keyspace, done)) {
+            return;
+        }
         journal.write(
                 keyspace,
                 token,
@@ -114,6 +117,9 @@ public final class LocalReplica {
     /** Appends a record from another node; see {@link Intake#appendInTime}. */
     public void appendInTime(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
+        if (isRefused(keyspace, done)) {
+            return;
+        }
         journal.write(
                 keyspace,
                 token,
@@ -126,10 +132,21 @@ public final class LocalReplica {
     /** Appends a record from another owner's journal, without an entry in this node's. */
     public void appendCopy(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
+        if (isRefused(keyspace, done)) {
+            return;
+        }
         if (isSound(record)) {
             observe(keyspace, record);
         }
         intake.append(keyspace.table(), token, key, record, done);
+    }
+
+    /** An operation that began before a truncation must not store anything after it. */
+    private static boolean isRefused(KeyspaceState keyspace, Completion<Durability> done) {
+        if (keyspace.wire().hasEnded()) {
+            done.onFailure(new StorageFullException("keyspace '" + keyspace.name() + "' was truncated meanwhile"));
+        }
+        return keyspace.wire().hasEnded();
     }
 
     /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. */

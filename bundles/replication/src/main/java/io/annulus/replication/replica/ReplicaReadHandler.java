@@ -27,7 +27,7 @@ final class ReplicaReadHandler {
         if (node.leftMillis(from, request.requestId(), request.left()) <= 0) {
             return;
         }
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(request.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, request, Answer.failed(ReplicaStatus.UNKNOWN_KEYSPACE));
             return;

@@ -38,7 +38,7 @@ final class ReplicaWriteHandler {
         if (node.leftMillis(from, request.requestId(), request.left()) <= 0) {
             return;
         }
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(request.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         Token token = Token.of(request.key());
         long epoch = node.ring().epoch();
         if (request.ringEpoch() > epoch) {

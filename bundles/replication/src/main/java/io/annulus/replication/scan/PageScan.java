@@ -184,7 +184,7 @@ public final class PageScan extends Underway {
                     id -> new ScanRequest(
                             id,
                             placement.epoch(),
-                            keyspace.name(),
+                            keyspace.wireName(),
                             cursor.first(),
                             cursor.afterKey(),
                             last,

@@ -44,7 +44,7 @@ public final class ScanHandler {
     }
 
     private void onRequest(Sender from, ScanRequest request) {
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(request.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, false, List.of());
         } else if (reading >= MOST_READING || !local.whenChecked(() -> read(from, request, keyspace.get()))) {

@@ -40,7 +40,7 @@ final class ForgetHandler {
     }
 
     void onRequest(Sender from, ForgetRequest request) {
-        Optional<KeyspaceState> keyspace = node.keyspaces().find(request.keyspace());
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, List.of());
         } else if (request.ringEpoch() != node.ring().epoch() || !isOwner()) {

@@ -74,7 +74,7 @@ final class OwnerPoll {
                 owner.node(),
                 node.endpointOf(owner),
                 TIMEOUT_MILLIS,
-                id -> new ForgetRequest(id, epoch, keyspace.name(), purges, asked),
+                id -> new ForgetRequest(id, epoch, keyspace.wireName(), purges, asked),
                 ForgetReply.class,
                 reply -> {
                     if (reply.isEmpty() || reply.get().status() != ReplicaStatus.DONE) {

@@ -321,7 +321,7 @@ final class WriteOperation extends Underway {
                         request.requestId(),
                         request.epoch(),
                         left,
-                        keyspace.name(),
+                        keyspace.wireName(),
                         target.hintFor(),
                         command.key(),
                         record));
@@ -383,7 +383,7 @@ final class WriteOperation extends Underway {
             asked.quorum().asked(replica);
             effects.asked(target);
             if (target.hintFor().isPresent()) {
-                hints.standInFor(target.hintFor().get(), keyspace.name(), command.key(), record, this);
+                hints.standInFor(target.hintFor().get(), keyspace.wireName(), command.key(), record, this);
             } else {
                 append.append(record, this);
             }
@@ -466,7 +466,7 @@ final class WriteOperation extends Underway {
     }
 
     private void hint(NodeId owner) {
-        hints.leave(owner, keyspace.name(), command.key(), record, round.holders());
+        hints.leave(owner, keyspace.wireName(), command.key(), record, round.holders());
     }
 
     /** Once a message has left, even rejections prove nothing, because a duplicate may still be accepted. */

@@ -2,7 +2,6 @@ package io.annulus.shell.command;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.transfer.Truncation;
-import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Command;
@@ -14,22 +13,28 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "kv",
         name = "truncate",
-        description = "Deletes every key of a keyspace in the whole cluster. It cannot be undone."
-                + " Compaction then frees the disk space of the values.")
+        description =
+                "Deletes all data of a keyspace in the whole cluster, and frees its disk space. It cannot be undone.")
 public final class TruncateCommand extends KeyspaceAction {
 
     @Option(name = "--confirm", description = "The name of the keyspace again.", valueToShowInHelp = "")
     String confirm;
 
+    @Option(
+            name = "--key-by-key",
+            description = "Delete one key after the other. This is slow, but keeps leases and reaches linked regions.")
+    boolean keyByKey;
+
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         Keyspace keyspace = node.keyspace(keyspaceName);
-        if (!keyspaceName.equals(confirm)) {
-            throw new CommandException("This would delete every key of keyspace '" + keyspaceName
-                    + "'. Nothing was changed. To do it, add --confirm " + keyspaceName + ".");
+        Wipes.confirm(keyspaceName, confirm);
+        if (keyByKey) {
+            long keys = withProgress(
+                    node, out, "Run the same command again.", progress -> Truncation.run(keyspace, progress));
+            out.println("Deleted " + keys + " keys of keyspace '" + keyspaceName + "'.");
+        } else {
+            Wipes.await(node.annulus().truncate(keyspaceName), "Keyspace '" + keyspaceName + "' is empty.", out);
         }
-        long keys =
-                withProgress(node, out, "Run the same command again.", progress -> Truncation.run(keyspace, progress));
-        out.println("Deleted " + keys + " keys of keyspace '" + keyspaceName + "'.");
     }
 }

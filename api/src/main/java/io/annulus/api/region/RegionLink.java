@@ -1,0 +1,93 @@
+package io.annulus.api.region;
+
+import io.annulus.api.cluster.Endpoint;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+
+/**
+ * This region's side of a link. The other region needs the matching one. Immutable.
+ *
+ * @param region the name of the other region
+ * @param gateways where its gateways listen; 1 to {@value #MOST_GATEWAYS}
+ * @param keyspaces 1 to {@value #MOST_KEYSPACES}
+ * @param bytesPerSecond the rate limit for all that this region sends, before compression; 0 for none
+ */
+public record RegionLink(
+        String region, List<Endpoint> gateways, Set<String> keyspaces, Direction direction, long bytesPerSecond) {
+    public static final int MOST_GATEWAYS = 16;
+    public static final int MOST_KEYSPACES = 256;
+
+    private static final long LEAST_BYTES_PER_SECOND = 1_024;
+
+    /** Which way the writes go, as this region sees it. */
+    public enum Direction {
+        BOTH,
+        SEND,
+        RECEIVE;
+
+        public boolean sends() {
+            return this != RECEIVE;
+        }
+
+        public boolean receives() {
+            return this != SEND;
+        }
+
+        /** The direction that the other region must have. */
+        public Direction opposite() {
+            return this == BOTH ? BOTH : sends() ? RECEIVE : SEND;
+        }
+
+        /** The name in commands. */
+        public String text() {
+            return name().toLowerCase(Locale.ROOT);
+        }
+    }
+
+    public RegionLink {
+        checkName(region);
+        Objects.requireNonNull(direction, "direction");
+        gateways = List.copyOf(gateways);
+        keyspaces = Collections.unmodifiableSortedSet(new TreeSet<>(keyspaces));
+        checkCount(gateways.size(), MOST_GATEWAYS, "gateways");
+        checkCount(keyspaces.size(), MOST_KEYSPACES, "keyspaces");
+        for (Endpoint gateway : gateways) {
+            if (!gateway.host().matches("[\\w.:%-]+")) {
+                throw new IllegalArgumentException(
+                        "Gateway '" + gateway + "' has no valid host. Use a host name or an IP address.");
+            }
+        }
+        if (bytesPerSecond != 0 && bytesPerSecond < LEAST_BYTES_PER_SECOND) {
+            throw new IllegalArgumentException(
+                    "The rate limit of " + bytesPerSecond + " bytes per second is below the minimum of "
+                            + LEAST_BYTES_PER_SECOND + ". Use 0 for no limit, or pause the link.");
+        }
+    }
+
+    /** A link in both directions without a rate limit. */
+    public static RegionLink to(String region, List<Endpoint> gateways, Set<String> keyspaces) {
+        return new RegionLink(region, gateways, keyspaces, Direction.BOTH, 0);
+    }
+
+    public RegionLink with(Direction other) {
+        return new RegionLink(region, gateways, keyspaces, other, bytesPerSecond);
+    }
+
+    /** @throws IllegalArgumentException unless the name has 1 to 32 lower-case letters, digits or '-' */
+    public static void checkName(String region) {
+        if (!region.matches("[a-z0-9][a-z0-9-]{0,31}")) {
+            throw new IllegalArgumentException("Region name '" + region
+                    + "' is invalid. Use 1 to 32 lower-case letters, digits or '-', such as eu-west.");
+        }
+    }
+
+    private static void checkCount(int count, int most, String what) {
+        if (count < 1 || count > most) {
+            throw new IllegalArgumentException("The link has " + count + " " + what + ". Give 1 to " + most + ".");
+        }
+    }
+}

@@ -1,0 +1,122 @@
+package io.annulus.spi.region;
+
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Token;
+import io.annulus.spi.ring.AgreedValues;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * A region's name and links, as its ring holds them. Immutable.
+ *
+ * <p>Agreed values: {@code region} is the name. {@code link/NAME} has, separated by spaces, the id, the number of requested syncs, whether the link
+ * is paused, its direction, its rate limit, its gateways and its keyspaces; the last two are separated by commas.
+ */
+public final class Links {
+    /**
+     * A link.
+     *
+     * @param id random; a link that is detached and added again has another one
+     * @param syncs how often an operator has asked for a full sync
+     */
+    public record Link(RegionLink settings, long id, long syncs, boolean isPaused) {
+        public String region() {
+            return settings.region();
+        }
+
+        public boolean covers(String keyspace) {
+            return settings.keyspaces().contains(keyspace);
+        }
+
+        public boolean sends(String keyspace) {
+            return settings.direction().sends() && covers(keyspace);
+        }
+
+        public boolean receives(String keyspace) {
+            return settings.direction().receives() && covers(keyspace);
+        }
+
+        public AgreedValues addTo(AgreedValues agreed, String ownName) {
+            return agreed.with(NAME, ownName)
+                    .with(
+                            PREFIX + region(),
+                            String.join(
+                                    " ",
+                                    Long.toString(id),
+                                    Long.toString(syncs),
+                                    Boolean.toString(isPaused),
+                                    settings.direction().name(),
+                                    Long.toString(settings.bytesPerSecond()),
+                                    settings.gateways().stream()
+                                            .map(Endpoint::toString)
+                                            .collect(Collectors.joining(",")),
+                                    String.join(",", settings.keyspaces())));
+        }
+
+        /** A region without links may take another name. */
+        public AgreedValues removeFrom(AgreedValues agreed) {
+            AgreedValues rest = agreed.without(PREFIX + region());
+            return rest.under(PREFIX).isEmpty() ? rest.without(NAME) : rest;
+        }
+
+        private static Link parse(String region, String text) {
+            String[] parts = text.split(" ");
+            RegionLink settings = new RegionLink(
+                    region,
+                    Stream.of(parts[5].split(",")).map(Endpoint::parse).toList(),
+                    Set.of(parts[6].split(",")),
+                    RegionLink.Direction.valueOf(parts[3]),
+                    Long.parseLong(parts[4]));
+            return new Link(
+                    settings, Long.parseLong(parts[0]), Long.parseLong(parts[1]), Boolean.parseBoolean(parts[2]));
+        }
+    }
+
+    public static final Links NONE = new Links(AgreedValues.NONE);
+
+    private static final String NAME = "region";
+    private static final String PREFIX = "link/";
+
+    private final String name;
+    private final List<Link> all;
+
+    public Links(AgreedValues agreed) {
+        this.name = agreed.get(NAME).orElse("");
+        this.all = agreed.under(PREFIX).entrySet().stream()
+                .map(link -> Link.parse(link.getKey(), link.getValue()))
+                .toList();
+    }
+
+    /** How a session token names a region. It is neither 0 nor negative. */
+    public static int markOf(String region) {
+        return 1
+                + (int) Long.remainderUnsigned(
+                        Token.of(region.getBytes(StandardCharsets.US_ASCII)).high(), Integer.MAX_VALUE);
+    }
+
+    /** The name of this region; empty while it has no link. */
+    public String name() {
+        return name;
+    }
+
+    /** In order of the regions' names. */
+    public List<Link> all() {
+        return all;
+    }
+
+    public Optional<Link> to(String region) {
+        return all.stream().filter(link -> link.region().equals(region)).findAny();
+    }
+
+    /** The links that carry a keyspace in any direction. */
+    public List<Link> of(String keyspace) {
+        return all.isEmpty()
+                ? all
+                : all.stream().filter(link -> link.covers(keyspace)).toList();
+    }
+}

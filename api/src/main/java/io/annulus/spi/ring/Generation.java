@@ -1,0 +1,88 @@
+package io.annulus.spi.ring;
+
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.SystemStore;
+import java.nio.charset.StandardCharsets;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/**
+ * The life of a keyspace's data between two truncations. Messages and hints name the generation together with the keyspace, so a node that has
+ * missed a truncation can neither give nor take records. Immutable.
+ *
+ * <p>Agreed value {@code keyspace/NAME}: the epoch, the time and the cause, separated by spaces. Value {@value #STORED} of the system store: lines
+ * {@code NAME=EPOCH} in ASCII for the generations to which this node's tables belong.
+ *
+ * @param epoch of the ring that began it; 0 for the first generation
+ * @param millis the wall time at which it began
+ */
+public record Generation(long epoch, long millis, Cause cause) {
+    /** The command that began a generation. The names are stored. */
+    public enum Cause {
+        TRUNCATED,
+        /** The keyspace is not served. */
+        DROPPED,
+        /** The name of a dropped keyspace was released. */
+        REUSED
+    }
+
+    public static final Generation FIRST = new Generation(0, 0, Cause.TRUNCATED);
+
+    private static final String PREFIX = "keyspace/";
+    private static final String STORED = "generations";
+    private static final char SEPARATOR = '@';
+
+    public static Generation of(AgreedValues agreed, String keyspace) {
+        return agreed.get(PREFIX + keyspace)
+                .map(text -> text.split(" "))
+                .map(parts ->
+                        new Generation(Long.parseLong(parts[0]), Long.parseLong(parts[1]), Cause.valueOf(parts[2])))
+                .orElse(FIRST);
+    }
+
+    /** The keyspaces that are past their first generation. */
+    public static Set<String> keyspacesOf(AgreedValues agreed) {
+        return agreed.under(PREFIX).keySet();
+    }
+
+    /** Whether a {@linkplain #wireName wire name}, with or without a suffix, is that of a generation that has ended. */
+    public static boolean hasEnded(AgreedValues agreed, String wireName) {
+        if (agreed.all().isEmpty()) {
+            return false;
+        }
+        String[] parts = wireName.split("[^A-Za-z0-9_-]");
+        return (wireName.indexOf(SEPARATOR) < 0 ? 0 : Long.parseLong(parts[1])) < of(agreed, parts[0]).epoch;
+    }
+
+    /** The name of the keyspace in messages and hints. */
+    public String wireName(String keyspace) {
+        return epoch == 0 ? keyspace : keyspace + SEPARATOR + epoch;
+    }
+
+    public AgreedValues addTo(AgreedValues agreed, String keyspace) {
+        return agreed.with(PREFIX + keyspace, epoch + " " + millis + " " + cause);
+    }
+
+    public boolean isDropped() {
+        return cause == Cause.DROPPED;
+    }
+
+    /** Whether this node's table holds nothing of an earlier generation. */
+    public boolean isStored(SystemStore system, String keyspace) {
+        return epoch == 0 || storedLines(system).anyMatch((keyspace + "=" + epoch)::equals);
+    }
+
+    /** Records that this node's table has been emptied. */
+    public void store(SystemStore system, String keyspace, Completion<String> completion) {
+        String lines = Stream.concat(
+                        storedLines(system).filter(line -> !line.startsWith(keyspace + "=")),
+                        Stream.of(keyspace + "=" + epoch))
+                .collect(Collectors.joining("\n"));
+        system.write(STORED, lines.getBytes(StandardCharsets.US_ASCII), completion);
+    }
+
+    private static Stream<String> storedLines(SystemStore system) {
+        return system.read(STORED).stream().flatMap(bytes -> new String(bytes, StandardCharsets.US_ASCII).lines());
+    }
+}

@@ -1,0 +1,133 @@
+package io.annulus.itests.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.storage.TableFigures;
+import io.annulus.testkit.wiring.Seams;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.function.BooleanSupplier;
+import org.junit.jupiter.api.Test;
+
+class TruncationTest {
+    private static final String KEYSPACE = OperatedCluster.KEYSPACE;
+    private static final int KEYS = 100;
+    private static final int VALUE_BYTES = 3_000;
+
+    @Test
+    void noNodeHoldsATruncatedKeyAfterFaultsAndRingChanges() {
+        int checked = 0;
+        for (long seed = 1; seed <= Integer.getInteger("annulus.truncation.seeds", 6); seed++) {
+            TruncationRun.Result result = TruncationRun.of(seed, Seams.NONE);
+            assertEquals(List.of(), result.violations(), "seed " + seed);
+            checked += result.checked();
+        }
+        assertTrue(checked > 0);
+    }
+
+    @Test
+    void aNodeThatWasDownBringsNeitherItsRecordsNorItsHintsBackAndAllDisksAreFreed() {
+        OperatedCluster cluster = new OperatedCluster(StoreKind.LSM, 3);
+        cluster.fill(KEYS, VALUE_BYTES);
+        cluster.world.network().isolate(cluster.node(3));
+        cluster.put(3, "only-on-3", WriteOptions.acks(1));
+        cluster.world.runFor(Duration.ofSeconds(10));
+        assertTrue(cluster.annulus(3).status().hints().records() > 0);
+        assertTrue(storedBytes(cluster, 3) > KEYS * VALUE_BYTES);
+        cluster.node(3).crash();
+        cluster.world.network().heal();
+
+        assertEquals(
+                Set.of(OperatedCluster.id(3)), cluster.await(cluster.annulus(1).truncate(KEYSPACE)));
+        cluster.put(2, "later", WriteOptions.quorum());
+        cluster.node(3).restart();
+        cluster.awaitAllUp();
+
+        cluster.until(
+                "n3 to follow",
+                () -> cluster.stored(3).equals(Set.of("later"))
+                        && cluster.annulus(3).status().hints().records() == 0);
+        cluster.restart(2);
+        for (int node : cluster.running()) {
+            assertEquals(Set.of("later"), cluster.stored(node));
+            cluster.until("the files of n" + node + " to go", () -> storedBytes(cluster, node) < VALUE_BYTES);
+        }
+    }
+
+    @Test
+    void aWatchSeesTheTruncationAndGoesOn() {
+        OperatedCluster cluster = new OperatedCluster(StoreKind.MAP, 3);
+        cluster.put(1, "a", WriteOptions.all());
+        List<Integer> seen = new ArrayList<>();
+        cluster.keyspace(2)
+                .watch(new byte[] {'a'}, (key, now) -> seen.add(now.values().size()));
+        cluster.until("the first notice", () -> seen.size() == 1);
+
+        cluster.await(cluster.annulus(1).truncate(KEYSPACE));
+        cluster.until("the second notice", () -> seen.size() == 2);
+        cluster.put(3, "a", WriteOptions.all());
+        cluster.until("the third notice", () -> seen.size() == 3);
+
+        assertEquals(List.of(1, 0, 1), seen);
+    }
+
+    @Test
+    void aDroppedKeyspaceRefusesOperationsAndHoldsUpNoJoinUntilItsNameIsReused() {
+        OperatedCluster cluster = new OperatedCluster(StoreKind.LSM, 3);
+        cluster.fill(10, VALUE_BYTES);
+
+        assertEquals(Set.of(), cluster.await(cluster.annulus(1).dropKeyspace(KEYSPACE)));
+        cluster.node(2).crash();
+        cluster.node(2).restart();
+        cluster.world.runFor(Duration.ofSeconds(5));
+
+        assertEquals(List.of(), cluster.annulus(2).keyspaces());
+        assertFails(() -> cluster.get(2, "key1", ReadOptions.one()), "was dropped");
+        assertFails(() -> cluster.await(cluster.annulus(3).truncate(KEYSPACE)), "--reuse");
+        assertEquals(Set.of(), cluster.stored(2));
+        cluster.add(1);
+        cluster.change(new RingChange.Join(cluster.member(4)));
+
+        assertEquals(Set.of(), cluster.await(cluster.annulus(1).reuseKeyspace(KEYSPACE)));
+        assertInstanceOf(ReadResult.Absent.class, cluster.get(4, "key1", ReadOptions.all()));
+        assertFails(() -> cluster.await(cluster.annulus(1).dropKeyspace("missing")), "does not exist");
+    }
+
+    @Test
+    void aWatchThatCannotReadForAMinuteIsAProblemUntilItCan() {
+        OperatedCluster cluster = new OperatedCluster(StoreKind.MAP, 3);
+        BooleanSupplier isReported = () -> cluster.annulus(1).diagnose().stream()
+                .anyMatch(problem -> problem.kind().equals("subscriptions"));
+        cluster.world.network().isolate(cluster.node(1));
+        cluster.keyspace(1).watch(new byte[] {'a'}, (key, now) -> {});
+        cluster.world.runFor(Duration.ofSeconds(50));
+        assertFalse(isReported.getAsBoolean());
+
+        cluster.until("the problem", isReported);
+        cluster.world.network().heal();
+        cluster.until("its end", () -> !isReported.getAsBoolean());
+    }
+
+    private static void assertFails(Runnable call, String text) {
+        String message = assertThrows(CompletionException.class, call::run).getMessage();
+        assertTrue(message.contains(text), message);
+    }
+
+    private static long storedBytes(OperatedCluster cluster, int node) {
+        return cluster.node(node).storage().figures().tables().stream()
+                .filter(table -> table.name().equals(KEYSPACE))
+                .mapToLong(TableFigures::liveBytes)
+                .sum();
+    }
+}
