@@ -24,6 +24,7 @@
     <module>bundles/versioning</module>
     <module>bundles/replication</module>
     <module>bundles/repair</module>
+    <module>bundles/regions</module>
     <module>bundles/shell</module>
     <module>bundles/watch</module>
     <module>bundles/http</module>
@@ -157,6 +158,11 @@
       <dependency>
         <groupId>io.annulus</groupId>
         <artifactId>annulus-repair</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-regions</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -597,6 +603,7 @@
                 <exclude>io/annulus/support/config/generate/**</exclude>
                 <exclude>io/annulus/storage/disk/**</exclude>
                 <exclude>io/annulus/transport/aeron/**</exclude>
+                <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/benchmarks/**</exclude>
                 <exclude>io/annulus/launcher/**</exclude>
                 <exclude>io/annulus/embedded/**</exclude>

@@ -61,6 +61,11 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-regions</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-aeron-transport</artifactId>
       <optional>true</optional>
     </dependency>

@@ -73,6 +73,10 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-regions</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-shell</artifactId>
     </dependency>
     <dependency>
@@ -160,6 +164,7 @@
                 <feature>annulus-demo</feature>
                 <feature>annulus-json</feature>
                 <feature>annulus-jcache</feature>
+                <feature>annulus-regions</feature>
               </features>
             </configuration>
           </execution>

@@ -82,6 +82,7 @@
             <feature>diagnostic</feature>
             <feature>scr</feature>
             <feature>annulus</feature>
+            <feature>annulus-regions</feature>
           </bootFeatures>
           <libraries />
           <archiveTarGz>true</archiveTarGz>

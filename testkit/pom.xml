@@ -51,6 +51,10 @@
       <artifactId>annulus-repair</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-regions</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.osgi</groupId>
       <artifactId>osgi.annotation</artifactId>
     </dependency>

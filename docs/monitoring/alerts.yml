@@ -80,6 +80,16 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }}: tombstones are not being purged", mend: "Run kv:tombstones on the node to see the cause.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusRegionLinkHeldUp
+        expr: annulus_problem{kind="regions"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }}: a link to another region is down, paused or refused", mend: "Run kv:regions to see the cause.", runbook: docs/runbooks/regions.md}
+      - alert: AnnulusRegionLag
+        expr: max by (region) (annulus_region_lag_seconds) > 60
+        for: 10m
+        labels: {severity: warning}
+        annotations: {summary: "Region {{ $labels.region }} is more than a minute behind", mend: "Check the link's bandwidth and rate limit with kv:regions.", runbook: docs/runbooks/regions.md}
       - alert: AnnulusOverloaded
         expr: rate(annulus_operations_refused_total[5m]) > 1
         for: 5m

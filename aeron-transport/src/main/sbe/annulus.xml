@@ -552,4 +552,32 @@
       <data name="record" id="11" type="Blob"/>
     </group>
   </sbe:message>
+  <sbe:message name="RegionRequest" id="59" description="To a gateway of another region, or from a gateway to a member; from feature level 2 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ticket" id="2" type="int64"/>
+    <field name="kind" id="3" type="uint8" description="The ordinal of RegionRequest.Kind"/>
+    <group name="numbers" id="10" dimensionType="groupSizeEncoding">
+      <field name="number" id="11" type="int64"/>
+    </group>
+    <group name="items" id="12" dimensionType="groupSizeEncoding">
+      <field name="hash" id="13" type="int64"/>
+      <data name="key" id="14" type="Blob"/>
+      <data name="record" id="15" type="Blob"/>
+    </group>
+    <data name="subject" id="16" type="Text"/>
+    <data name="note" id="17" type="Text"/>
+  </sbe:message>
+  <sbe:message name="RegionReply" id="60" description="The answer">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="status" id="2" type="uint8" description="The ordinal of RegionReply.Status"/>
+    <group name="numbers" id="10" dimensionType="groupSizeEncoding">
+      <field name="number" id="11" type="int64"/>
+    </group>
+    <group name="items" id="12" dimensionType="groupSizeEncoding">
+      <field name="hash" id="13" type="int64"/>
+      <data name="key" id="14" type="Blob"/>
+      <data name="record" id="15" type="Blob"/>
+    </group>
+    <data name="note" id="16" type="Text"/>
+  </sbe:message>
 </sbe:messageSchema>

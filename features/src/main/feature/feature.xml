@@ -70,6 +70,7 @@ events = viewer, manager, admin
 doctor = viewer, manager, admin
 storage = viewer, manager, admin
 tombstones = viewer, manager, admin
+regions = viewer, manager, admin
 leases = manager, admin
 flush = manager, admin
 demo = admin
@@ -106,6 +107,7 @@ export = admin
 import = admin
 truncate = admin
 keyspace-drop = admin
+region = admin
     </config>
     <bundle>mvn:io.annulus/annulus-shell/${project.version}</bundle>
     <conditional>
@@ -159,6 +161,13 @@ mode = linearizable
     </config>
     <bundle dependency="true">mvn:javax.cache/cache-api/${jcache.version}</bundle>
     <bundle>mvn:io.annulus/annulus-jcache/${project.version}</bundle>
+  </feature>
+
+  <feature name="annulus-regions" version="${project.version}" description="Replication between regions, each of which is an Annulus ring">
+    <details>Install it on every node. kv:region adds a link to another region, and kv:regions shows the links.</details>
+    <feature version="${project.version}">annulus</feature>
+    <config name="annulus.regions"/>
+    <bundle start-level="40">mvn:io.annulus/annulus-regions/${project.version}</bundle>
   </feature>
 
   <feature name="annulus-demo" version="${project.version}" description="The command kv:demo: a trial Annulus cluster on this machine">

@@ -45,11 +45,14 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.journal.JournalReply;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
 import io.annulus.transport.codec.MessageTypes;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -126,9 +129,32 @@ public final class RandomMessages {
             case SUMS_REPLY -> sumsReply();
             case REPORT_REPLY -> new ReportReply(random.nextLong(), report());
             case ECHO_REQUEST -> new EchoRequest(random.nextLong(), random.nextInt(EchoRequest.MOST), bytes(200));
+            case REGION_REQUEST ->
+                new RegionRequest(
+                        random.nextLong(),
+                        RegionRequest.Kind.SUMS,
+                        random.nextLong(),
+                        text(),
+                        text(),
+                        random.longs(3).boxed().toList(),
+                        items(maxBytes));
+            case REGION_REPLY ->
+                new RegionReply(
+                        random.nextLong(),
+                        one(RegionReply.Status.values()),
+                        text(),
+                        random.longs(random.nextInt(5)).boxed().toList(),
+                        items(maxBytes));
             case ECHO_REPLY -> new EchoReply(random.nextLong(), bytes(200));
             default -> (Message) value(MessageTypes.of(verb), maxBytes);
         };
+    }
+
+    private List<RegionRequest.Item> items(int maxBytes) {
+        return Stream.generate(() -> new RegionRequest.Item(
+                        Arrays.copyOf(bytes(100), 1 + random.nextInt(100)), random.nextLong(), bytes(maxBytes / 4)))
+                .limit(random.nextInt(4))
+                .toList();
     }
 
     private Object value(Type type, int maxBytes) {

@@ -47,7 +47,7 @@ public final class Session {
         return new Session(Floors.of(token));
     }
 
-    /** What was seen up to now, in at most 1024 bytes. */
+    /** What was seen up to now, in at most 1024 bytes, or 1028 after the use of a keyspace that is linked to other regions. */
     public byte[] token() {
         return floors.get().toBytes();
     }
@@ -100,5 +100,21 @@ public final class Session {
     /** For the store: the session has seen something of a key that is not listed. */
     public void sawMore() {
         floors.updateAndGet(Floors::andMore);
+    }
+
+    /**
+     * For the store: a region holds everything that the session has seen and does not list.
+     *
+     * @param seen the state for which that was found out
+     * @return false if the session has changed since; then nothing has changed
+     */
+    public boolean movedTo(int region, Floors seen) {
+        return floors.compareAndSet(seen, seen.in(region));
+    }
+
+    /** For the store: as {@link #sawMore()}, in a keyspace that is linked to other regions. */
+    public void sawMoreIn(int region) {
+        floors.updateAndGet(mine ->
+                mine.region() == region ? mine.andMore() : mine.andMore().in(mine.region() == 0 ? region : -1));
     }
 }

@@ -5,6 +5,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.region.Regions;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.ring.Topology;
@@ -12,6 +13,10 @@ import io.annulus.api.runtime.Stage;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.membership.GossipConfig;
 import io.annulus.membership.GossipMembership;
+import io.annulus.regions.RegionNode;
+import io.annulus.regions.RegionsConfig;
+import io.annulus.regions.RegionsEnvironment;
+import io.annulus.regions.tls.TlsNetwork;
 import io.annulus.repair.Repair;
 import io.annulus.repair.RepairConfig;
 import io.annulus.repair.RepairEnvironment;
@@ -40,6 +45,7 @@ import io.annulus.support.config.keys.ClientKeys;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import io.annulus.support.config.keys.MembershipKeys;
 import io.annulus.support.config.keys.NodeKeys;
+import io.annulus.support.config.keys.RegionKeys;
 import io.annulus.support.config.keys.RepairKeys;
 import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.keys.RingKeys;
@@ -88,6 +94,7 @@ public final class AnnulusNode implements AutoCloseable {
     private NodeRing rings;
     private Replication replication;
     private Repair repair;
+    private RegionNode regions;
     private boolean closed;
 
     private AnnulusNode(Configuration keys, TimeSource time) {
@@ -220,7 +227,8 @@ public final class AnnulusNode implements AutoCloseable {
         serve(messenger, storage, dots, config.limits().replication(keys.values(ReplicationKeys.FILE)));
     }
 
-    private void serve(AeronMessenger messenger, DiskStorage storage, DotSource dots, ReplicationConfig config) {
+    private void serve(AeronMessenger messenger, DiskStorage storage, DotSource dots, ReplicationConfig config)
+            throws IOException {
         RecordVersioning versioning = new RecordVersioning();
         replication = loop.call(() -> {
             Replication created = new Replication(new Environment(
@@ -244,7 +252,28 @@ public final class AnnulusNode implements AutoCloseable {
             return created;
         });
         parts.push(() -> loop.run(repair::close));
+        linkRegions(messenger, storage, versioning);
         parts.push(this::drain);
+    }
+
+    private void linkRegions(AeronMessenger messenger, DiskStorage storage, RecordVersioning versioning)
+            throws IOException {
+        Values values = keys.values(RegionKeys.FILE);
+        TlsNetwork network =
+                TlsNetwork.open(values, messenger.local().host(), Path.of(""), runtime.loop(), messenger::newFormat);
+        parts.push(network);
+        regions = new RegionNode(new RegionsEnvironment(
+                runtime,
+                messenger,
+                membership,
+                rings.service(),
+                storage.system(),
+                versioning,
+                replication.regionHost(),
+                network,
+                RegionsConfig.of(values)));
+        loop.run(regions::start);
+        parts.push(() -> loop.run(regions::close));
     }
 
     /** What does not end in time is told so when the request path closes; what is in memory then is in the log, too. */
@@ -284,6 +313,11 @@ public final class AnnulusNode implements AutoCloseable {
     /** Accepts the possible loss in all ranges in doubt, as {@code kv:repair --accept-loss} does; waits a few seconds at most. */
     public DoubtReport acceptLoss() {
         return loop.await(repair::acceptLoss);
+    }
+
+    /** The links to other regions. */
+    public Regions regions() {
+        return regions.service();
     }
 
     /** Changes of the ring. */

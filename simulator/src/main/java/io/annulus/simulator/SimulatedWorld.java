@@ -51,12 +51,27 @@ public final class SimulatedWorld {
      * of them as founders.
      */
     public List<SimulatedNode> addNodes(int count) {
-        List<Endpoint> founders = IntStream.rangeClosed(1, count)
-                .mapToObj(SimulatedWorld::endpoint)
+        return addRing("n", count, 0);
+    }
+
+    /**
+     * Starts the founders of a further ring and nodes that it does not name, at addresses that no node has had.
+     *
+     * @param prefix their names are this and their numbers from 1 on
+     */
+    public List<SimulatedNode> addRing(String prefix, int founders, int spares) {
+        int first = nodes.size();
+        List<Endpoint> seeds = IntStream.rangeClosed(1, founders)
+                .mapToObj(i -> endpoint(first + i))
                 .toList();
-        return IntStream.rangeClosed(1, count)
+        return IntStream.rangeClosed(1, founders + spares)
                 .mapToObj(i -> addNode(new NodeSettings(
-                        new NodeId("n" + i), endpoint(i), "r" + i, 100, founders, Path.of("/simulated/n" + i))))
+                        new NodeId(prefix + i),
+                        endpoint(first + i),
+                        "r" + i,
+                        100,
+                        seeds,
+                        Path.of("/simulated/" + prefix + i))))
                 .toList();
     }
 

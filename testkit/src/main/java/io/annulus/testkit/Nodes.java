@@ -47,6 +47,16 @@ final class Nodes {
                 .toList();
     }
 
+    int firstRunning() {
+        return running().stream()
+                .findFirst()
+                .orElseThrow(() -> new IllegalStateException("all nodes are down; restart one first"));
+    }
+
+    List<SimulatedAnnulus> all() {
+        return nodes;
+    }
+
     /** Whether a node takes requests for all keyspaces. */
     boolean serves(int number) {
         SimulatedAnnulus annulus = get(number);

@@ -116,6 +116,11 @@ final class Operation<T> {
         return ended;
     }
 
+    /** Whether its node has stopped serving. */
+    boolean isOrphaned() {
+        return request.keyspace().get().isEmpty();
+    }
+
     int node() {
         return request.node();
     }

@@ -5,6 +5,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteResult;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.testkit.wiring.Seams;
@@ -16,6 +17,8 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -50,21 +53,21 @@ public final class TestCluster implements AutoCloseable {
     private final Nodes nodes;
     private final long seed;
 
-    private TestCluster(int count, Wiring wiring, long seed) {
+    /** @param prefix of the nodes' names */
+    TestCluster(DrivenWorld driven, String prefix, int count, Wiring wiring, Seams links) {
         checkSize(count);
-        this.seed = seed;
+        this.driven = driven;
+        this.seed = driven.ask(SimulatedWorld::seed);
         for (KeyspaceSettings keyspace : wiring.keyspaces()) {
             if (keyspaces.put(keyspace.name(), keyspace) != null) {
                 throw new IllegalArgumentException(
                         "keyspace '" + keyspace.name() + "' is configured twice. Remove one of the two.");
             }
         }
-        SimulatedWorld world = new SimulatedWorld(seed);
-        List<SimulatedAnnulus> wired = world.addNodes(count).stream()
-                .map(node -> new SimulatedAnnulus(node, wiring, AS_IN_PRODUCTION))
-                .toList();
+        List<SimulatedAnnulus> wired = driven.ask(world -> world.addRing(prefix, count, 0).stream()
+                .map(node -> new SimulatedAnnulus(node, wiring, AS_IN_PRODUCTION.under(links)))
+                .toList());
         this.nodes = new Nodes(wired, keyspaces.keySet());
-        this.driven = new DrivenWorld(world);
     }
 
     /** Starts nodes that serve these keyspaces; for tests without the JUnit extension. Close it. */
@@ -74,7 +77,8 @@ public final class TestCluster implements AutoCloseable {
 
     /** The same with other settings, merge functions or listeners. */
     public static TestCluster start(int nodes, List<KeyspaceSettings> keyspaces, long seed, NodeSetup setup) {
-        TestCluster cluster = new TestCluster(nodes, setup.wiring(keyspaces), seed);
+        TestCluster cluster = new TestCluster(
+                new DrivenWorld(new SimulatedWorld(seed)), "n", nodes, setup.wiring(keyspaces), Seams.NONE);
         cluster.awaitAllUp();
         return cluster;
     }
@@ -136,7 +140,7 @@ public final class TestCluster implements AutoCloseable {
         driven.inside(world -> {
             require(crashed.isRunning(), "node " + node + " is already down; call restart(" + node + ") first");
             crashed.crash();
-            driven.endAll(operation -> operation.node() == node, "node " + node + " crashed");
+            driven.endAll(operation -> operation.node() == node && operation.isOrphaned(), "node " + node + " crashed");
         });
     }
 
@@ -224,22 +228,35 @@ public final class TestCluster implements AutoCloseable {
         operate(annulus -> annulus.dropKeyspace(keyspace));
     }
 
-    private void operate(Function<Annulus, CompletionStage<?>> command) {
-        complete(node -> command.apply(node.annulus().orElseThrow()).thenApply(any -> true));
-    }
-
-    /** Starts something on the first node that runs, and runs the cluster until it has ended. */
-    <T> T complete(Function<SimulatedAnnulus, CompletionStage<T>> command) {
-        List<Integer> serving = driven.ask(world -> nodes.running());
-        require(!serving.isEmpty(), "all nodes are down; restart one first");
-        CompletableFuture<T> result =
-                driven.ask(world -> command.apply(nodes.get(serving.get(0))).toCompletableFuture());
-        await(result::isDone, "the command did not end");
+    private void operate(Function<Annulus, CompletionStage<Set<NodeId>>> command) {
+        CompletableFuture<Set<NodeId>> result =
+                onFirstNode(node -> command.apply(node.annulus().orElseThrow())).toCompletableFuture();
         try {
-            return result.join();
+            result.join();
         } catch (CompletionException e) {
             throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
+    }
+
+    /** Starts something on the first node that runs. Waiting for its stage runs the cluster. */
+    <T> CompletionStage<T> onFirstNode(Function<SimulatedAnnulus, CompletionStage<T>> call) {
+        int number = driven.ask(world -> nodes.firstRunning());
+        SimulatedAnnulus node = nodes.get(number);
+        return driven.begin(new Operation<>(
+                driven,
+                new Operation.Request<>(
+                        number,
+                        true,
+                        Optional.empty(),
+                        MOST_WAIT,
+                        () -> node.keyspace(keyspaces().get(0)),
+                        any -> call.apply(node)),
+                Optional.empty()));
+    }
+
+    /** Under the lock of the world. */
+    Nodes nodes() {
+        return nodes;
     }
 
     /** Whether a node is up. */

@@ -14,12 +14,14 @@ import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.spi.loop.BlockingPollable;
+import io.annulus.spi.region.MessageFormat;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.TransportStats;
 import io.annulus.transport.codec.MessageSize;
+import io.annulus.transport.codec.SbeFormat;
 import io.annulus.transport.frame.FrameWriter;
 import io.annulus.transport.seal.Keyring;
 import io.annulus.transport.seal.Sealing;
@@ -160,6 +162,11 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
     public void changeStoreId(long storeId) {
         writer.changeStoreId(storeId);
         self.changeStoreId(storeId);
+    }
+
+    @Override
+    public MessageFormat newFormat() {
+        return new SbeFormat();
     }
 
     @Override

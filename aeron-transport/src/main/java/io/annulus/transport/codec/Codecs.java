@@ -66,6 +66,8 @@ final class Codecs {
             case SCAN_REQUEST -> new ScanCodec.OfScanRequest();
             case FEED_REQUEST -> new ScanCodec.OfFeedRequest();
             case PAGE_REPLY -> new ScanCodec.OfPageReply();
+            case REGION_REQUEST -> new RegionCodec.OfRegionRequest();
+            case REGION_REPLY -> new RegionCodec.OfRegionReply();
         };
     }
 }

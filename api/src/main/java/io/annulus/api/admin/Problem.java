@@ -36,6 +36,9 @@ public record Problem(String kind, Impact impact, String message) {
     /** Gossip has found something, such as a second node of this name or a wrong clock. */
     public static final String MEMBERSHIP = "membership";
 
+    /** A link to another region is down, paused, refused or far behind. */
+    public static final String REGIONS = "regions";
+
     /** What a problem means for the node, the worst first. */
     public enum Impact {
         /** The node does not serve, and a restart helps: liveness and readiness fail. */

@@ -106,6 +106,10 @@ public enum Verb {
     FEED_REQUEST(TrafficKind.BULK),
     /** The node sends the page. */
     PAGE_REPLY(TrafficKind.BULK),
+    /** A member is asked something for a link to another region. */
+    REGION_REQUEST(TrafficKind.BULK),
+    /** The member answers. */
+    REGION_REPLY(TrafficKind.BULK),
     ;
 
     private final TrafficKind traffic;

@@ -53,6 +53,11 @@ public interface Ring {
     /** How many members own arcs: the greatest number of copies that this ring can keep. */
     int owningMembers();
 
+    /** The epoch at which the last finished movement began; 0 if there was none. */
+    default long settledEpoch() {
+        return 0;
+    }
+
     /** The change under way. */
     Optional<Movement> movement();
 

@@ -3,6 +3,7 @@ package io.annulus.api.runtime;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
+import io.annulus.spi.region.MessageFormat;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -40,4 +41,9 @@ public interface Messenger extends Reporting {
 
     /** Where this node is reached. */
     Endpoint local();
+
+    /** A new encoder and decoder of the format in which this messenger sends. Any thread. */
+    default MessageFormat newFormat() {
+        throw new UnsupportedOperationException(getClass() + " does not encode its messages.");
+    }
 }

@@ -12,11 +12,12 @@ import java.util.TreeMap;
  * out for want of room: what does not fit is not taken. Immutable; any thread.
  *
  * <pre>
- *   0  u8  format, 1
+ *   0  u8  format, 1, or 2 with a region
  *   1  u8  1 when more keys were seen than are listed, 2 for a causal session, else 0
  *   2  u8  O, origins       3  O * i64 origin, ascending
  *   .  varint K, keys       .  K * (i64 hash, ascending; varint 2 * D + 1 where there is a timestamp, else 2 * D;
  *                                   i64 timestamp, where there is one; D * (u8 number of the origin, varint sequence))
+ *   .  in format 2: i32 region, which does not count toward the limit
  *   .  u32 CRC32C of all before
  * </pre>
  *
@@ -24,14 +25,15 @@ import java.util.TreeMap;
  */
 public final class Floors {
 
-    /** Most bytes of {@link #toBytes()}. */
+    /** Most bytes of {@link #toBytes()}, apart from 4 for a {@link #region}. */
     public static final int MAX_BYTES = 1024;
 
     /** Those of a session that has seen nothing. */
-    public static final Floors NONE = encoded(new TreeMap<>(), Listing.WHOLE).orElseThrow();
+    public static final Floors NONE = encoded(new TreeMap<>(), Listing.WHOLE, 0).orElseThrow();
 
     /** Those of a causal session that has seen nothing. */
-    public static final Floors CAUSAL = encoded(new TreeMap<>(), Listing.CAUSAL).orElseThrow();
+    public static final Floors CAUSAL =
+            encoded(new TreeMap<>(), Listing.CAUSAL, 0).orElseThrow();
 
     /** How much of what was seen is listed. The ordinal is stored, and a join takes the later one. */
     enum Listing {
@@ -46,7 +48,10 @@ public final class Floors {
     private final Listing listing;
     private final byte[] bytes;
 
-    private Floors(SortedMap<Long, Floor> floors, Listing listing, byte[] bytes) {
+    private final int region;
+
+    private Floors(SortedMap<Long, Floor> floors, Listing listing, int region, byte[] bytes) {
+        this.region = region;
         this.floors = floors;
         this.listing = listing;
         this.bytes = bytes;
@@ -59,7 +64,7 @@ public final class Floors {
      */
     public static Floors of(byte[] bytes) {
         FloorsReader reader = new FloorsReader(bytes);
-        return new Floors(reader.floors(), reader.listing(), bytes.clone());
+        return new Floors(reader.floors(), reader.listing(), reader.region(), bytes.clone());
     }
 
     /** The hash that names a key. */
@@ -95,12 +100,22 @@ public final class Floors {
         }
         SortedMap<Long, Floor> changed = new TreeMap<>(floors);
         changed.put(hash, floor);
-        return encoded(changed, listing);
+        return encoded(changed, listing, region);
     }
 
     /** These, saying that more keys were seen. */
     public Floors andMore() {
-        return isWhole() ? encoded(floors, Listing.PARTIAL).orElseThrow() : this;
+        return isWhole() ? encoded(floors, Listing.PARTIAL, region).orElseThrow() : this;
+    }
+
+    /** A mark for the region that holds all that was seen and is not listed; 0 if no linked keyspace was used, and negative for several regions. */
+    public int region() {
+        return region;
+    }
+
+    /** These with another {@link #region}. */
+    public Floors in(int otherRegion) {
+        return encoded(floors, listing, otherRegion).orElseThrow();
     }
 
     /**
@@ -118,7 +133,8 @@ public final class Floors {
         for (Map.Entry<Long, Floor> entry : other.floors.entrySet()) {
             all.merge(entry.getKey(), entry.getValue(), Floor::join);
         }
-        return encoded(all, joined);
+        return encoded(
+                all, joined, region == 0 || other.region == 0 || region == other.region ? region | other.region : -1);
     }
 
     /** A copy of the bytes. */
@@ -126,8 +142,8 @@ public final class Floors {
         return bytes.clone();
     }
 
-    private static Optional<Floors> encoded(SortedMap<Long, Floor> floors, Listing listing) {
-        return FloorsWriter.write(floors, listing).map(bytes -> new Floors(floors, listing, bytes));
+    private static Optional<Floors> encoded(SortedMap<Long, Floor> floors, Listing listing, int region) {
+        return FloorsWriter.write(floors, listing, region).map(bytes -> new Floors(floors, listing, region, bytes));
     }
 
     @Override

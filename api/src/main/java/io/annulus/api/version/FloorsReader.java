@@ -12,15 +12,19 @@ final class FloorsReader {
 
     private final ByteBuffer in;
     private final Floors.Listing listing;
+    private final int region;
     private final SortedMap<Long, Floor> floors = new TreeMap<>();
 
     FloorsReader(byte[] bytes) {
         in = ByteBuffer.wrap(bytes);
-        if (bytes.length < 4 + FloorsWriter.CRC_BYTES || bytes.length > Floors.MAX_BYTES) {
+        boolean hasRegion = bytes.length > 0 && bytes[0] == FloorsWriter.WITH_REGION;
+        if (bytes.length < 4 + FloorsWriter.CRC_BYTES
+                || bytes.length > Floors.MAX_BYTES + (hasRegion ? Integer.BYTES : 0)) {
             throw malformed("its length must be 8 to " + Floors.MAX_BYTES + " bytes");
         }
-        if (bytes[0] != FloorsWriter.FORMAT) {
-            throw malformed("it has format " + bytes[0] + ", but this release supports format " + FloorsWriter.FORMAT);
+        if (bytes[0] != FloorsWriter.FORMAT && !hasRegion) {
+            throw malformed("it has format " + bytes[0] + ", but this release supports formats up to "
+                    + FloorsWriter.WITH_REGION);
         }
         int end = bytes.length - FloorsWriter.CRC_BYTES;
         if (in.getInt(end) != FloorsWriter.crc(bytes, end)) {
@@ -34,6 +38,7 @@ final class FloorsReader {
                 default -> Floors.Listing.PARTIAL;
             };
             read();
+            region = hasRegion ? in.getInt() : 0;
         } catch (BufferUnderflowException | IndexOutOfBoundsException e) {
             throw malformed("it is truncated");
         }
@@ -48,6 +53,10 @@ final class FloorsReader {
 
     Floors.Listing listing() {
         return listing;
+    }
+
+    int region() {
+        return region;
     }
 
     private void read() {

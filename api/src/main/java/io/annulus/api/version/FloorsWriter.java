@@ -12,21 +12,24 @@ import java.util.zip.CRC32C;
 final class FloorsWriter {
 
     static final byte FORMAT = 1;
+    static final byte WITH_REGION = 2;
     static final int CRC_BYTES = 4;
 
     private FloorsWriter() {}
 
     /** The bytes; empty when they would be too many. */
-    static Optional<byte[]> write(SortedMap<Long, Floor> floors, Floors.Listing listing) {
+    static Optional<byte[]> write(SortedMap<Long, Floor> floors, Floors.Listing listing, int region) {
         long[] origins = floors.values().stream()
                 .flatMap(floor -> floor.dots().stream())
                 .mapToLong(Dot::origin)
                 .sorted()
                 .distinct()
                 .toArray();
-        ByteBuffer out = ByteBuffer.allocate(Floors.MAX_BYTES);
+        ByteBuffer out = ByteBuffer.allocate(Floors.MAX_BYTES + (region == 0 ? 0 : Integer.BYTES));
         try {
-            out.put(FORMAT).put((byte) listing.ordinal()).put((byte) origins.length);
+            out.put(region == 0 ? FORMAT : WITH_REGION)
+                    .put((byte) listing.ordinal())
+                    .put((byte) origins.length);
             for (long origin : origins) {
                 out.putLong(origin);
             }
@@ -34,6 +37,9 @@ final class FloorsWriter {
             for (Map.Entry<Long, Floor> entry : floors.entrySet()) {
                 out.putLong(entry.getKey());
                 put(out, entry.getValue(), origins);
+            }
+            if (region != 0) {
+                out.putInt(region);
             }
             out.putInt(crc(out.array(), out.position()));
         } catch (BufferOverflowException e) {

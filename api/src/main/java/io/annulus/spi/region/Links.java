@@ -4,6 +4,7 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -15,7 +16,8 @@ import java.util.stream.Stream;
  * A region's name and links, as its ring holds them. Immutable.
  *
  * <p>Agreed values: {@code region} is the name. {@code link/NAME} has, separated by spaces, the id, the number of requested syncs, whether the link
- * is paused, its direction, its rate limit, its gateways and its keyspaces; the last two are separated by commas.
+ * is paused, its direction, its rate limit, its gateways and its keyspaces; the last two are separated by commas. {@code home/KEYSPACE} has
+ * the region from which a linearizable keyspace came, and the epoch of its generation here.
  */
 public final class Links {
     /**
@@ -81,11 +83,14 @@ public final class Links {
 
     private static final String NAME = "region";
     private static final String PREFIX = "link/";
+    private static final String HOME = "home/";
 
     private final String name;
     private final List<Link> all;
+    private final AgreedValues agreed;
 
     public Links(AgreedValues agreed) {
+        this.agreed = agreed;
         this.name = agreed.get(NAME).orElse("");
         this.all = agreed.under(PREFIX).entrySet().stream()
                 .map(link -> Link.parse(link.getKey(), link.getValue()))
@@ -97,6 +102,11 @@ public final class Links {
         return 1
                 + (int) Long.remainderUnsigned(
                         Token.of(region.getBytes(StandardCharsets.US_ASCII)).high(), Integer.MAX_VALUE);
+    }
+
+    /** The links of some values, which are parsed only if they are not the same as before. */
+    public Links following(AgreedValues current) {
+        return current == agreed ? this : new Links(current);
     }
 
     /** The name of this region; empty while it has no link. */
@@ -118,5 +128,21 @@ public final class Links {
         return all.isEmpty()
                 ? all
                 : all.stream().filter(link -> link.covers(keyspace)).toList();
+    }
+
+    /** The home region of a linearizable keyspace that is a copy here. Its ballots belong to that ring, so it stays a copy until it is truncated. */
+    public Optional<String> homeOf(String keyspace) {
+        return agreed.all().isEmpty()
+                ? Optional.empty()
+                : agreed.get(HOME + keyspace)
+                        .map(text -> text.split(" "))
+                        .filter(parts -> Long.parseLong(parts[1])
+                                == Generation.of(agreed, keyspace).epoch())
+                        .map(parts -> parts[0]);
+    }
+
+    public static AgreedValues withHome(AgreedValues agreed, String keyspace, String region) {
+        return agreed.with(
+                HOME + keyspace, region + " " + Generation.of(agreed, keyspace).epoch());
     }
 }

@@ -38,6 +38,11 @@ public final class LatencyHistogram {
         return histogram.getTotalCount();
     }
 
+    /** In nanoseconds, for a percentage from 0 to 100. */
+    public long percentile(double percent) {
+        return histogram.getValueAtPercentile(percent);
+    }
+
     /** Adds fields such as {@code read_p99_us} to a result. Adds nothing if the histogram is empty. */
     public void report(String prefix, Result result) {
         if (count() > 0) {

@@ -2,6 +2,7 @@ package io.annulus.http;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.net.PeerTraffic;
+import io.annulus.api.region.LinkStatus;
 import io.annulus.api.storage.StorageFigures;
 import java.util.List;
 import java.util.Map;
@@ -16,18 +17,21 @@ import java.util.Optional;
  * @param quarantined ranges that it cannot read
  * @param counters counts of its transport
  * @param peers what goes between it and others
+ * @param links its links to other regions
  */
 public record Figures(
         Optional<Annulus> annulus,
         Optional<StorageFigures> storage,
         int quarantined,
         Map<String, Long> counters,
-        List<PeerTraffic> peers) {
+        List<PeerTraffic> peers,
+        List<LinkStatus> links) {
 
     public Figures {
         Objects.requireNonNull(annulus, "annulus");
         Objects.requireNonNull(storage, "storage");
         Objects.requireNonNull(counters, "counters");
         peers = List.copyOf(peers);
+        links = List.copyOf(links);
     }
 }

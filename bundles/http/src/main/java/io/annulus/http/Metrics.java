@@ -11,7 +11,11 @@ public final class Metrics {
     public static final String CONTENT_TYPE = "text/plain; version=0.0.4; charset=utf-8";
 
     static final List<Metric> ALL = Stream.of(
-                    ClusterMetrics.ALL, OperationMetrics.ALL, StorageMetrics.ALL, TransportMetrics.ALL)
+                    ClusterMetrics.ALL,
+                    OperationMetrics.ALL,
+                    StorageMetrics.ALL,
+                    TransportMetrics.ALL,
+                    RegionMetrics.ALL)
             .flatMap(List::stream)
             .toList();
 

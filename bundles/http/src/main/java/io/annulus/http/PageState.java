@@ -10,6 +10,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.net.PeerTraffic;
+import io.annulus.api.region.LinkStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
@@ -57,6 +58,9 @@ public final class PageState {
                 annulus.keyspaces().stream()
                         .map(keyspace -> keyspace(keyspace, annulus))
                         .toList());
+        state.put(
+                "regions",
+                scene.figures().links().stream().map(PageState::region).toList());
         state.put("storage", name(annulus.status().storage().state()));
         state.put("reportsAt", scene.heard().reportsMillis());
         state.put(
@@ -174,6 +178,24 @@ public final class PageState {
                                 .filter(figures -> figures.keyspace().equals(settings.name()))
                                 .map(PageState::operation)
                                 .toList());
+    }
+
+    private static Map<String, Object> region(LinkStatus link) {
+        return map(
+                "name",
+                link.link().region(),
+                "state",
+                link.state().text(),
+                "direction",
+                link.link().direction().text(),
+                "keyspaces",
+                link.link().keyspaces(),
+                "lagMillis",
+                link.lagMillis(),
+                "lagBytes",
+                link.lagBytes(),
+                "lastSyncMillis",
+                link.lastSyncMillis());
     }
 
     private static Map<String, Object> operation(OperationFigures figures) {

@@ -9,6 +9,8 @@ import io.annulus.api.NodeReport;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.net.PeerTraffic;
+import io.annulus.api.region.LinkStatus;
+import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingState.Standing;
@@ -20,6 +22,7 @@ import io.annulus.watch.FakeAnnulus;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What metrics and the ring page are made of, for a node. */
 final class FakeScene {
@@ -45,7 +48,15 @@ final class FakeScene {
                 Map.of("transport.sent.bytes", 77L),
                 List.of(
                         new PeerTraffic(peer, "control", 1, 2, 3, 4, 5, 6, 250),
-                        new PeerTraffic(peer, "bulk", 1, 2, 3, 4, 50, 0, -1)));
+                        new PeerTraffic(peer, "bulk", 1, 2, 3, 4, 50, 0, -1)),
+                List.of(new LinkStatus(
+                        RegionLink.to("west", List.of(peer), Set.of("default")),
+                        LinkStatus.State.DOWN,
+                        90_000,
+                        4_096,
+                        1_700_000_000_000L,
+                        77,
+                        "gateway does not reply")));
     }
 
     /** A node leaves, and the storage merges; the second node suspects the first. */

@@ -1,6 +1,7 @@
 package io.annulus.repair;
 
 import io.annulus.api.storage.Table;
+import io.annulus.spi.repair.Pacer;
 import io.annulus.spi.repair.PageReader;
 
 /**

@@ -15,6 +15,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.repair.Pacer;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.PageReader;
 import io.annulus.spi.repair.Span;

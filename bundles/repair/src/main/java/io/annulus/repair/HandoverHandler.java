@@ -10,6 +10,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Sender;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.repair.Pacer;
 import io.annulus.spi.repair.Span;
 import java.util.Map;
 import java.util.Optional;

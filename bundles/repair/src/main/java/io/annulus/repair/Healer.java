@@ -13,6 +13,7 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.loop.Ticks;
+import io.annulus.spi.repair.Pacer;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.ring.Generation;
 import java.util.ArrayList;

@@ -28,6 +28,7 @@ import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.load.TailTimes;
 import io.annulus.replication.truncate.GenerationChange;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.ring.Generation;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.ClientKeys;
@@ -71,6 +72,11 @@ public final class Replication {
 
     RequestPath path() {
         return path;
+    }
+
+    /** What the links to other regions need. */
+    public RegionHost regionHost() {
+        return path.regionHost;
     }
 
     /** The cluster's face. */

@@ -32,6 +32,7 @@ import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.journal.ChangeLog;
 import io.annulus.replication.journal.Journal;
+import io.annulus.replication.keyspace.AwayKeys;
 import io.annulus.replication.keyspace.ClientReads;
 import io.annulus.replication.keyspace.ClientWrites;
 import io.annulus.replication.keyspace.Discards;
@@ -43,6 +44,8 @@ import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.load.RecentReads;
 import io.annulus.replication.outcome.Outcomes;
 import io.annulus.replication.read.Reads;
+import io.annulus.replication.region.HostedKeyspace;
+import io.annulus.replication.region.NodeHost;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
@@ -78,6 +81,7 @@ final class RequestPath {
     final ChangeLog changes;
     final KeyspaceParts parts;
     final Generations generations;
+    final NodeHost regionHost;
 
     private final Environment environment;
     private final Routes routes;
@@ -141,7 +145,7 @@ final class RequestPath {
                 clientReads,
                 localReads,
                 clientWrites,
-                new Operations.Resolvers(outcomes, consensus),
+                new Operations.Resolvers(outcomes, consensus, new AwayKeys(node, reads, versioning)),
                 writeIds);
 
         parts = newParts(retention);
@@ -157,6 +161,13 @@ final class RequestPath {
         handoff = newHandoff(held);
         annulus.connect(forgetter::status, handoff.held());
         catchUp = newCatchUp(journal);
+        regionHost = newRegionHost(retention);
+    }
+
+    private NodeHost newRegionHost(Retention retention) {
+        HostedKeyspace.Parts hosted = new HostedKeyspace.Parts(
+                node, environment.versioning(), local, reads, writes, consensus, forgetter.newGuest());
+        return new NodeHost(hosted, changes.backlog(), age, retention, discards, annulus::mergeOf);
     }
 
     private KeyspaceParts newParts(Retention retention) {
@@ -221,6 +232,7 @@ final class RequestPath {
         annulus.register(routes);
         routes.add(node.loop().onFault(operations::onLoopFault));
         routes.add(node.runtime().problems().add(generations::problems));
+        routes.add(node.runtime().problems().add(regionHost::problems));
         onRing(node.ring().state());
         handoff.start();
         catchUp.start();
@@ -259,6 +271,7 @@ final class RequestPath {
 
     private void onRing(RingState state) {
         generations.onRing();
+        changes.send(regionHost.sentKeyspaces(), intake::afterAppends);
         composer.onRing(state);
         horizon.onRing(state);
         node.ringChanged();

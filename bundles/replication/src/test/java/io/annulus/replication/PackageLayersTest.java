@@ -30,9 +30,9 @@ class PackageLayersTest {
             Set.of("replica", "truncate"),
             Set.of("read", "tombstone", "cas"),
             Set.of("write", "handoff", "catchup", "feed", "scan"),
-            Set.of("outcome", "retire", "region"),
+            Set.of("outcome", "retire"),
             Set.of("keyspace"),
-            Set.of("admin"),
+            Set.of("admin", "region"),
             Set.of(ROOT),
             Set.of("osgi"));
 

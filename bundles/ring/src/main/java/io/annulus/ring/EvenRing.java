@@ -86,6 +86,11 @@ final class EvenRing implements Ring {
     }
 
     @Override
+    public long settledEpoch() {
+        return value.writesSince();
+    }
+
+    @Override
     public long movementEpoch() {
         return value.move().map(Move::id).orElse(0L);
     }

@@ -30,6 +30,9 @@ final class SampleCluster implements AutoCloseable {
     /** It has a bound on versions and a change feed. */
     static final String BOUNDED = "bounded";
 
+    /** It was truncated, and has a backlog for a region that was never reached. */
+    static final String LINKED = "linked";
+
     /** One keyspace per compression. Each has N=1, so no other replica can hide a record that its owner failed to read. */
     static final List<String> UNREPLICATED = List.of("none", "lz4", "zstd");
 
@@ -67,7 +70,8 @@ final class SampleCluster implements AutoCloseable {
                         keyspace("lz4", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.LZ4),
                         keyspace("zstd", KeyspaceMode.LAST_WRITE_WINS, 1, Compression.ZSTD))
                 .with("annulus.keyspace-" + BOUNDED, "maxVersionsBehind", "2")
-                .with("annulus.keyspace-" + BOUNDED, "feed", "true");
+                .with("annulus.keyspace-" + BOUNDED, "feed", "true")
+                .with("annulus.keyspace-" + LINKED, "mode", "causal");
     }
 
     private static KeyspaceSettings keyspace(String name, KeyspaceMode mode, int copies, Compression compression) {

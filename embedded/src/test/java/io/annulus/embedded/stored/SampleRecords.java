@@ -15,9 +15,12 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.region.RegionLink;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.type.Increment;
+import io.annulus.embedded.AnnulusNode;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -26,6 +29,7 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -71,6 +75,7 @@ final class SampleRecords {
         writeLargeSet(causal);
         writeLinearizable(cluster.keyspace(1, SampleCluster.LINEARIZABLE));
         writeBounded(cluster.keyspace(1, SampleCluster.BOUNDED));
+        writeLinked(cluster.node(1));
         Session session = Session.begin();
         put(causal, "session", bytes("seen"), ALL.withSession(session));
         put(cluster.keyspace(2, LWW), "session", bytes("seen"), ALL.withSession(session));
@@ -173,6 +178,26 @@ final class SampleRecords {
             throw new UncheckedIOException(e);
         }
         kept.put("export", Base64.getEncoder().encodeToString(export.toByteArray()));
+    }
+
+    private void writeLinked(AnnulusNode node) {
+        Keyspace keyspace = node.keyspace(SampleCluster.LINKED);
+        await(keyspace.put(bytes("truncated"), bytes("value"), ALL));
+        await(node.annulus().truncate(SampleCluster.LINKED));
+        await(node.regions()
+                .add(
+                        "east",
+                        RegionLink.to(
+                                "west", List.of(new Endpoint("127.0.78.9", 17_900)), Set.of(SampleCluster.LINKED)),
+                        false));
+        await(keyspace.put(bytes("first"), bytes("value"), ALL));
+        long linkedNanos = System.nanoTime();
+        SampleCluster.awaitThat(
+                "every node has stored its cursor",
+                () -> System.nanoTime() - linkedNanos > Duration.ofSeconds(3).toNanos());
+        Session session = Session.causal();
+        await(keyspace.put(bytes("unsent"), bytes("value"), ALL.withSession(session)));
+        kept.put("region-session-token", Base64.getEncoder().encodeToString(session.token()));
     }
 
     /** Large enough that its last elements are stored as deltas. */

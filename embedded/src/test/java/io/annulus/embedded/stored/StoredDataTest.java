@@ -95,6 +95,9 @@ class StoredDataTest {
             if (sample.format() >= 7) {
                 useKeptCursorsAndExport(cluster);
             }
+            if (sample.format() >= 8) {
+                useLink(cluster);
+            }
             writeOnTop(cluster);
         }
         try (SampleCluster cluster = start()) {
@@ -386,5 +389,18 @@ class StoredDataTest {
         assertInstanceOf(
                 type,
                 assertThrows(CompletionException.class, () -> await(stage)).getCause());
+    }
+
+    private void useLink(SampleCluster cluster) throws IOException {
+        Keyspace linked = cluster.keyspace(3, SampleCluster.LINKED);
+        ReadOptions inSession = ReadOptions.all()
+                .withSession(Session.of(Base64.getDecoder().decode(sample.kept("region-session-token"))));
+        assertEquals(Entry.ABSENT, Entry.describe(await(linked.get(bytes("truncated"), ReadOptions.all()))));
+        assertEquals("value", Entry.describe(await(linked.get(bytes("unsent"), inSession))));
+        assertEquals(Optional.of("east"), cluster.node(3).regions().name());
+        SampleCluster.awaitThat(
+                "the backlog shows its age",
+                () -> cluster.node(3).regions().links().get(0).lagMillis()
+                        > Duration.ofMinutes(59).toMillis());
     }
 }

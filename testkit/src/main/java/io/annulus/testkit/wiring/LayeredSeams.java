@@ -8,7 +8,9 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.DotSupply;
 import io.annulus.api.version.Versioning;
+import io.annulus.regions.LinkNetwork;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.region.RegionHost;
 
 /** Seams over others, at each part; the number of reserved dots is that of the lower ones. */
 record LayeredSeams(Seams lower, Seams upper) implements Seams {
@@ -56,6 +58,16 @@ record LayeredSeams(Seams lower, Seams upper) implements Seams {
     @Override
     public int featureLevel(SimulatedNode node, int real) {
         return upper.featureLevel(node, lower.featureLevel(node, real));
+    }
+
+    @Override
+    public LinkNetwork links(SimulatedNode node, LinkNetwork real) {
+        return upper.links(node, lower.links(node, real));
+    }
+
+    @Override
+    public RegionHost regionHost(SimulatedNode node, RegionHost real) {
+        return upper.regionHost(node, lower.regionHost(node, real));
     }
 
     @Override

@@ -8,7 +8,9 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.DotSupply;
 import io.annulus.api.version.Versioning;
+import io.annulus.regions.LinkNetwork;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.region.RegionHost;
 
 /**
  * Where something may be put between the parts of a simulated store: each method is given the real part at each start of a
@@ -61,6 +63,16 @@ public interface Seams {
 
     /** The highest feature level that a node announces; a lower one makes it take part in upgrades as an older version does. */
     default int featureLevel(SimulatedNode node, int real) {
+        return real;
+    }
+
+    /** The connections to other regions; the real ones reach nobody. */
+    default LinkNetwork links(SimulatedNode node, LinkNetwork real) {
+        return real;
+    }
+
+    /** What the links to other regions get from the request path. */
+    default RegionHost regionHost(SimulatedNode node, RegionHost real) {
         return real;
     }
 

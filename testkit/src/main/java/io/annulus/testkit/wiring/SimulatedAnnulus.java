@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.region.Regions;
 import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Completion;
@@ -12,6 +13,9 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.membership.GossipConfig;
 import io.annulus.membership.GossipMembership;
+import io.annulus.regions.RegionNode;
+import io.annulus.regions.RegionsConfig;
+import io.annulus.regions.RegionsEnvironment;
 import io.annulus.repair.Repair;
 import io.annulus.repair.RepairEnvironment;
 import io.annulus.replication.Environment;
@@ -26,9 +30,11 @@ import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.keys.ClientKeys;
 import io.annulus.support.config.keys.MembershipKeys;
 import io.annulus.support.config.keys.NodeKeys;
+import io.annulus.support.config.keys.RegionKeys;
 import io.annulus.support.config.keys.RingKeys;
 import io.annulus.versioning.DotSource;
 import io.annulus.versioning.RecordVersioning;
+import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,6 +50,7 @@ public final class SimulatedAnnulus {
     private Optional<Topology> topology = Optional.empty();
     private DirectoryCheck directory = DirectoryCheck.NONE;
     private Optional<Repair> repairs = Optional.empty();
+    private Optional<RegionNode> regions = Optional.empty();
     private Optional<Throwable> startFailure = Optional.empty();
 
     /** Wires a node that runs, and again whenever it starts; it keeps its data as is usual. */
@@ -77,6 +84,7 @@ public final class SimulatedAnnulus {
     private void wire(SimulatedNode self) {
         replication = Optional.empty();
         repairs = Optional.empty();
+        regions = Optional.empty();
         startFailure = Optional.empty();
         Configuration keys = wiring.configuration();
         NodeRuntime runtime =
@@ -101,6 +109,7 @@ public final class SimulatedAnnulus {
                         seams.featureLevel(self, FeatureLevel.highest())));
         rings.start();
         self.beforeStop(() -> {
+            regions.ifPresent(RegionNode::close);
             repairs.ifPresent(Repair::close);
             replication.ifPresent(Replication::close);
             rings.close();
@@ -146,6 +155,18 @@ public final class SimulatedAnnulus {
                 upkeep.repair()));
         keeper.start();
         repairs = Optional.of(keeper);
+        RegionNode links = new RegionNode(new RegionsEnvironment(
+                environment.runtime(),
+                environment.messenger(),
+                environment.membership(),
+                environment.rings(),
+                environment.storage().system(),
+                environment.versioning(),
+                seams.regionHost(node, created.regionHost()),
+                seams.links(node, new SimulatedLinks(node.world(), Duration.ZERO).networkOf(node)),
+                RegionsConfig.of(wiring.configuration().values(RegionKeys.FILE))));
+        links.start();
+        regions = Optional.of(links);
     }
 
     /** The node. */
@@ -161,6 +182,11 @@ public final class SimulatedAnnulus {
     /** The cluster as this node sees it, while it runs. */
     public Optional<Annulus> annulus() {
         return node.isRunning() ? replication.map(Replication::annulus) : Optional.empty();
+    }
+
+    /** The links to other regions, while the node runs. */
+    public Optional<Regions> regions() {
+        return regions.filter(any -> node.isRunning()).map(RegionNode::service);
     }
 
     /** Changes of the ring, while the node runs. */

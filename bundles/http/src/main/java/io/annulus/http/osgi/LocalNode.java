@@ -3,6 +3,7 @@ package io.annulus.http.osgi;
 import io.annulus.api.Annulus;
 import io.annulus.api.net.Network;
 import io.annulus.api.net.PeerTraffic;
+import io.annulus.api.region.Regions;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.Job;
@@ -39,6 +40,9 @@ public final class LocalNode {
     @Reference(policyOption = ReferencePolicyOption.GREEDY)
     volatile Optional<Topology> topology = Optional.empty();
 
+    @Reference(policyOption = ReferencePolicyOption.GREEDY)
+    volatile Optional<Regions> regions = Optional.empty();
+
     Optional<Topology> topology() {
         return topology;
     }
@@ -62,7 +66,8 @@ public final class LocalNode {
                 transport.map(Network::counters).orElse(Map.of()),
                 transport
                         .flatMap(present -> this.<List<PeerTraffic>>onLoop(present::peers))
-                        .orElse(List.of()));
+                        .orElse(List.of()),
+                regions.map(Regions::links).orElse(List.of()));
     }
 
     /** Empty when there is no loop, or it does not come to the question in time. */

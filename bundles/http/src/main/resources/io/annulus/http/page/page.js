@@ -136,6 +136,21 @@ function drawKeyspaces(state) {
   fill(at('keyspaces'), ['Keyspace', 'Mode', 'N, R, W', 'Available', 'Get p50, p99', 'Put p50, p99', 'Failed'], rows);
 }
 
+function drawRegions(state) {
+  at('links').hidden = state.regions.length === 0;
+  const rows = state.regions.map((region) => ({
+    cells: [
+      region.name,
+      mark(region.state, region.state === 'up' || region.state === 'syncing'),
+      region.direction,
+      region.keyspaces.join(', '),
+      `${span(region.lagMillis)}, ${size(region.lagBytes)}`,
+      region.lastSyncMillis ? `${span(Math.max(0, state.at - region.lastSyncMillis))} ago` : 'none',
+    ],
+  }));
+  fill(at('regions'), ['Region', 'State', 'Direction', 'Keyspaces', 'Lag', 'Last full sync'], rows);
+}
+
 function drawPast(state) {
   const [, perSecond, readHalf, readMost, writeHalf, writeMost] = state.history.points[state.history.points.length - 1] || [0, 0, -1, -1, -1, -1];
   const told = (half, most) => (half < 0 ? 'none' : `${time(half).replace(' ms', '')}, ${time(most)}`);
@@ -195,6 +210,7 @@ function draw(state) {
   drawJobs(state);
   drawNodes(state);
   drawKeyspaces(state);
+  drawRegions(state);
   drawEvents(state);
 }
 

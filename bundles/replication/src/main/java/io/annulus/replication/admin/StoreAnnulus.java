@@ -426,7 +426,7 @@ public final class StoreAnnulus implements Annulus {
     }
 
     /** The name of the function that merges siblings of a keyspace that this node serves; empty text for none. */
-    String mergeOf(String keyspace) {
+    public String mergeOf(String keyspace) {
         return keyspaces.get(keyspace) instanceof StoreKeyspace served ? served.merge() : "";
     }
 

@@ -12,6 +12,7 @@ import java.util.Optional;
  * @param value the new value, empty for a delete or a read
  * @param ttlMillis 0 for a value that does not expire
  * @param writeId the client's id of the write; for a read, the id of a write to look for
+ * @param hasSession whether a read has a session
  */
 public record KeyCommand(
         byte[] key,
@@ -19,9 +20,15 @@ public record KeyCommand(
         Optional<Expected> expected,
         Optional<byte[]> value,
         long ttlMillis,
-        Optional<WriteId> writeId) {
+        Optional<WriteId> writeId,
+        boolean hasSession) {
+
+    public KeyCommand withSession(boolean has) {
+        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has);
+    }
+
     public static KeyCommand read(byte[] key, Optional<WriteId> sought) {
-        return new KeyCommand(key, false, Optional.empty(), Optional.empty(), 0, sought);
+        return new KeyCommand(key, false, Optional.empty(), Optional.empty(), 0, sought, false);
     }
 
     /** The memory that it holds. */

@@ -19,6 +19,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.replication.load.RequestAges;
 import io.annulus.spi.loop.Ticks;
+import io.annulus.spi.region.OtherRegions;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -38,6 +39,7 @@ public final class NodeContext {
     private final ServedKeyspaces keyspaces = new ServedKeyspaces();
     private final RequestAges ages = new RequestAges();
     private final UnderwayList underway = new UnderwayList();
+    private Optional<OtherRegions> otherRegions = Optional.empty();
     private boolean closed;
 
     public NodeContext(
@@ -87,6 +89,15 @@ public final class NodeContext {
 
     public ServedKeyspaces keyspaces() {
         return keyspaces;
+    }
+
+    /** The links to other regions, if their bundle runs. */
+    public Optional<OtherRegions> otherRegions() {
+        return otherRegions;
+    }
+
+    public void otherRegions(Optional<OtherRegions> attached) {
+        otherRegions = attached;
     }
 
     public Membership membership() {

@@ -20,7 +20,6 @@ public final class RingInUse {
 
     private final RingService rings;
 
-    private AgreedValues parsed = AgreedValues.NONE;
     private Links links = Links.NONE;
 
     RingInUse(RingService rings) {
@@ -39,10 +38,7 @@ public final class RingInUse {
 
     /** The links to other regions. */
     public Links links() {
-        if (agreed() != parsed) {
-            parsed = agreed();
-            links = new Links(parsed);
-        }
+        links = links.following(agreed());
         return links;
     }
 

@@ -1,12 +1,15 @@
 package io.annulus.replication.journal;
 
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.spi.region.Backlog;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.NavigableSet;
 import java.util.Optional;
@@ -16,7 +19,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
- * The keys that this node has written in keyspaces with a change feed. An entry enters the commit log before its record, so no synced record
+ * The keys that this node has written in keyspaces with a change feed or a link to another region. An entry enters the commit log before its record, so no synced record
  * lacks one, and it can be read only once the record's append has ended. An entry with an empty key says that the feed was turned off or the keyspace truncated. Owned by
  * the event loop.
  *
@@ -27,6 +30,9 @@ public final class ChangeLog {
     private static final String NAMES = "feeds";
     private static final long CHECKPOINT_BYTES = 1 << 20;
 
+    /** In place of the hash, for a write that came from another region. */
+    private static final long RELAYED = 1;
+
     private final EventLoop loop;
     private final StorageEngine storage;
     private final long maxBytes;
@@ -36,9 +42,13 @@ public final class ChangeLog {
     /** The positions of entries whose records are still being appended. */
     private final NavigableSet<Long> appending = new TreeSet<>();
 
-    /** Created with the first feed. */
+    /** Created with the first feed or link. */
     private KeyLog log;
 
+    private final List<Runnable> listeners = new ArrayList<>();
+    private final Set<String> covered = new HashSet<>();
+    private Set<String> sent = Set.of();
+    private long recordBytes;
     private boolean isOpen;
     private long checkpointed;
 
@@ -54,7 +64,7 @@ public final class ChangeLog {
 
     /** Gets ready for a keyspace that is about to be served. */
     public void prepare(String keyspace, boolean hasFeed, Completion<String> ready) {
-        if (!hasFeed && !names.contains(keyspace)) {
+        if (!hasFeed && !names.contains(keyspace) && !sent.contains(keyspace)) {
             ready.onResult(keyspace);
             return;
         }
@@ -81,30 +91,37 @@ public final class ChangeLog {
     }
 
     /**
-     * Logs a write, if its keyspace has a feed, and then starts it.
+     * Logs a write, if its keyspace has a feed or is sent to another region, and then starts it.
      *
      * @param append appends the record; it is not called if the entry is refused
      */
     public void around(
-            KeyspaceState keyspace, byte[] key, Completion<Durability> done, Consumer<Completion<Durability>> append) {
-        if (!keyspace.rules().hasFeed()) {
+            KeyspaceState keyspace,
+            byte[] key,
+            int bytes,
+            Completion<Durability> done,
+            Consumer<Completion<Durability>> append) {
+        boolean isRelayed = keyspace.wire().isRelayed();
+        boolean isSent = !isRelayed && isOpen && sent.contains(keyspace.name());
+        if (!isSent && !keyspace.rules().hasFeed()) {
             append.accept(done);
             return;
         }
         long position = log.next();
-        Optional<Throwable> refusal = log.addNow(new LoggedKey(keyspace.name(), key, 0));
+        Optional<Throwable> refusal = log.addNow(new LoggedKey(keyspace.name(), key, isRelayed ? RELAYED : 0));
         if (refusal.isPresent()) {
             done.onFailure(refusal.get());
             return;
         }
         appending.add(position);
+        recordBytes += isSent ? bytes / keyspace.settings().copies() : 0;
         append.accept(Completion.of(
                 durability -> {
-                    appending.remove(position);
+                    ended(position);
                     done.onResult(durability);
                 },
                 failure -> {
-                    appending.remove(position);
+                    ended(position);
                     done.onFailure(failure);
                 }));
         if (log.end() - checkpointed > Math.min(CHECKPOINT_BYTES, maxBytes / 4)) {
@@ -125,6 +142,79 @@ public final class ChangeLog {
         } else {
             log.read(from, end(), entries, completion);
         }
+    }
+
+    /**
+     * Logs the writes of the keyspaces that are sent to other regions from now on.
+     *
+     * @param afterAppends runs a task once the appends that have begun have ended
+     */
+    public void send(Set<String> keyspaces, Consumer<Runnable> afterAppends) {
+        if (!keyspaces.equals(sent)) {
+            sent = keyspaces;
+            covered.retainAll(keyspaces);
+            whenOpen(() -> afterAppends.accept(() -> covered.addAll(sent == keyspaces ? keyspaces : Set.of())));
+        }
+    }
+
+    /** The entries that are to be sent to other regions. */
+    public Backlog backlog() {
+        return new SentWrites();
+    }
+
+    private final class SentWrites implements Backlog {
+        @Override
+        public boolean covers(String keyspace) {
+            return covered.contains(keyspace);
+        }
+
+        @Override
+        public long first() {
+            return log.first();
+        }
+
+        @Override
+        public long end() {
+            return ChangeLog.this.end();
+        }
+
+        @Override
+        public long next() {
+            return log.next();
+        }
+
+        @Override
+        public long recordBytes() {
+            return recordBytes;
+        }
+
+        @Override
+        public void read(long from, long to, int entries, Completion<Batch> completion) {
+            log.read(
+                    from,
+                    to,
+                    entries,
+                    Completion.of(
+                            batch -> completion.onResult(new Batch(
+                                    batch.entries().stream()
+                                            .filter(entry -> entry.hash() != RELAYED && entry.key().length > 0)
+                                            .map(entry -> new Write(entry.keyspace(), entry.key()))
+                                            .toList(),
+                                    batch.next(),
+                                    batch.isWhole())),
+                            completion::onFailure));
+        }
+
+        @Override
+        public Cancellable listen(Runnable listener) {
+            listeners.add(listener);
+            return () -> listeners.remove(listener);
+        }
+    }
+
+    private void ended(long position) {
+        appending.remove(position);
+        listeners.forEach(Runnable::run);
     }
 
     private void whenOpen(Runnable task) {

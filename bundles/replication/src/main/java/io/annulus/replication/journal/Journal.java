@@ -44,7 +44,7 @@ public final class Journal {
             byte[] record,
             Completion<Durability> done,
             Consumer<Completion<Durability>> append) {
-        changes.around(keyspace, key, note(keyspace, token, key, record, done), append);
+        changes.around(keyspace, key, record.length, note(keyspace, token, key, record, done), append);
     }
 
     private Completion<Durability> note(

@@ -106,7 +106,7 @@ public final class ClientWrites {
             this.request = request;
             this.completion = completion;
             this.level = request.options();
-            this.session = SessionKey.of(level.session(), keyspace.name(), request.token());
+            this.session = SessionKey.of(level.session(), node, keyspace.name(), request.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
             this.expiryMillis = level.ttlMillis() == 0 ? 0 : node.clock().millis() + level.ttlMillis();
             this.floor = session.isPresent() ? session.get().floor() : Floor.NONE;

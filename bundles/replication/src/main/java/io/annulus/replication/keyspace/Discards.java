@@ -28,12 +28,16 @@ public final class Discards {
         listeners.remove(listener);
     }
 
+    public boolean hasListeners() {
+        return !listeners.isEmpty();
+    }
+
     long count() {
         return count;
     }
 
     /** Called on the event loop only. */
-    void tell(DiscardedWrite write) {
+    public void tell(DiscardedWrite write) {
         count = count + 1;
         for (DiscardListener listener : listeners) {
             // A listener that falls behind misses writes; its lane reports that as a problem.

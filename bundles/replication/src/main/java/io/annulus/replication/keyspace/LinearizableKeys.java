@@ -55,7 +55,8 @@ final class LinearizableKeys {
                 "a read at level " + options.level()
                         + options.fallback().map(any -> " with a fallback").orElse(""));
         return submit(
-                KeyCommand.read(key, Optional.empty()),
+                KeyCommand.read(key, Optional.empty())
+                        .withSession(options.session().isPresent()),
                 Operation.GET,
                 options.timeoutMillis(),
                 LinearizableKeys::readResult);
@@ -153,7 +154,7 @@ final class LinearizableKeys {
     private KeyCommand command(byte[] key, Optional<Expected> expected, Optional<byte[]> value, WriteOptions options) {
         check(options);
         return new KeyCommand(
-                key, true, expected, value, value.isPresent() ? options.ttlMillis() : 0, options.writeId());
+                key, true, expected, value, value.isPresent() ? options.ttlMillis() : 0, options.writeId(), false);
     }
 
     private void check(WriteOptions options) {

@@ -51,15 +51,15 @@ import java.util.function.Function;
  */
 public final class Operations {
     /** The parts that settle a write among all owners: its unknown outcome, or its place in a linearizable keyspace. */
-    public record Resolvers(Outcomes outcomes, Consensus consensus) {}
+    public record Resolvers(Outcomes outcomes, Consensus consensus, AwayKeys away) {}
 
     private final NodeContext node;
     private final Admission admission;
     private final ClientReads reads;
     private final LocalReads localReads;
     private final ClientWrites writes;
-    private final Outcomes outcomes;
-    private final Consensus consensus;
+
+    private final Resolvers resolvers;
     private final WriteIds writeIds;
     private final LongAdder answeredLocally = new LongAdder();
 
@@ -81,8 +81,7 @@ public final class Operations {
         this.reads = reads;
         this.localReads = localReads;
         this.writes = writes;
-        this.outcomes = resolvers.outcomes();
-        this.consensus = resolvers.consensus();
+        this.resolvers = resolvers;
         this.writeIds = writeIds;
         readForIds();
     }
@@ -120,18 +119,20 @@ public final class Operations {
     }
 
     void outcome(String keyspace, Access access, GetCommand command, WriteId id, StoreStage<WriteFate> stage) {
-        Body<WriteFate> body = (state, leftMillis, done) -> outcomes.resolve(
-                state,
-                command.at(command.options(), leftMillis),
-                id,
-                Completion.of(
-                        fate -> {
-                            if (fate != WriteFate.UNKNOWN) {
-                                writeIds.settled(keyspace, command.key(), id);
-                            }
-                            done.onResult(fate);
-                        },
-                        done::onFailure));
+        Body<WriteFate> body = (state, leftMillis, done) -> resolvers
+                .outcomes()
+                .resolve(
+                        state,
+                        command.at(command.options(), leftMillis),
+                        id,
+                        Completion.of(
+                                fate -> {
+                                    if (fate != WriteFate.UNKNOWN) {
+                                        writeIds.settled(keyspace, command.key(), id);
+                                    }
+                                    done.onResult(fate);
+                                },
+                                done::onFailure));
         Asked asked = new Asked(keyspace, Operation.OUTCOME, Optional.of(id), false);
         submit(new Task<>(asked, access, command.key().length, command.timeoutMillis(), stage, body));
     }
@@ -170,8 +171,13 @@ public final class Operations {
                 request.bytes(),
                 request.timeoutMillis(settings),
                 stage,
-                (state, leftMillis, done) ->
-                        writes.put(narrowed(state, request.firstOwners()), request, leftMillis, done)));
+                (state, leftMillis, done) -> Arrivals.whenArrived(
+                        node,
+                        state,
+                        request.options().session(),
+                        leftMillis,
+                        done,
+                        left -> writes.put(narrowed(state, request.firstOwners()), request, left, done))));
     }
 
     void get(String keyspace, Access access, GetCommand command, StoreStage<ReadResult> stage) {
@@ -207,7 +213,13 @@ public final class Operations {
                 stage,
                 (state, leftMillis, done) -> {
                     localReads.renew(state, command.options());
-                    reads.get(narrowed(state, firstOwners), command, beginNanos, leftMillis, done);
+                    Arrivals.whenArrived(
+                            node,
+                            state,
+                            command.options().session(),
+                            leftMillis,
+                            done,
+                            left -> reads.get(narrowed(state, firstOwners), command, beginNanos, left, done));
                 }));
     }
 
@@ -227,11 +239,15 @@ public final class Operations {
             int timeoutMillis,
             Function<KeyOutcome, T> result,
             StoreStage<T> stage) {
-        Body<T> body = (state, leftMillis, done) -> consensus.submit(
-                state,
-                command,
-                leftMillis,
-                Completion.of(outcome -> done.onResult(result.apply(outcome)), done::onFailure));
+        Body<T> body = (state, leftMillis, done) -> {
+            Completion<KeyOutcome> decided =
+                    Completion.of(outcome -> done.onResult(result.apply(outcome)), done::onFailure);
+            if (resolvers.away().homeOf(state).isPresent()) {
+                resolvers.away().submit(state, command, leftMillis, decided);
+            } else {
+                resolvers.consensus().submit(state, command, leftMillis, decided);
+            }
+        };
         submit(new Task<>(
                 new Asked(keyspace, operation, command.writeId(), false),
                 access,

@@ -4,6 +4,7 @@ import io.annulus.api.Session;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Floors;
+import io.annulus.replication.context.NodeContext;
 import java.util.Optional;
 
 /**
@@ -19,7 +20,10 @@ final class SessionKey {
     private final boolean mayBeUnlisted;
     private final boolean isCausal;
 
-    private SessionKey(Session session, String keyspace, Token token) {
+    private final int region;
+
+    private SessionKey(Session session, String keyspace, Token token, int region) {
+        this.region = region;
         Floors floors = session.floors();
         this.session = session;
         this.hash = Floors.hash(keyspace, token);
@@ -29,7 +33,12 @@ final class SessionKey {
     }
 
     static Optional<SessionKey> of(Optional<Session> session, String keyspace, Token token) {
-        return session.isEmpty() ? Optional.empty() : Optional.of(new SessionKey(session.get(), keyspace, token));
+        return session.isEmpty() ? Optional.empty() : Optional.of(new SessionKey(session.get(), keyspace, token, 0));
+    }
+
+    /** For an operation that may see something which the token cannot list. */
+    static Optional<SessionKey> of(Optional<Session> session, NodeContext node, String keyspace, Token token) {
+        return session.map(given -> new SessionKey(given, keyspace, token, Arrivals.regionOf(node, keyspace)));
     }
 
     /** What the session has seen of the key, as far as it is listed. */
@@ -57,7 +66,9 @@ final class SessionKey {
         if (seen.isNone() || !isCausal && session.saw(hash, floor, seen)) {
             return true;
         }
-        if (held) {
+        if (held && region != 0) {
+            session.sawMoreIn(region);
+        } else if (held) {
             session.sawMore();
         }
         return held;

@@ -11,6 +11,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.Environment;
 import io.annulus.replication.Replication;
 import io.annulus.replication.ReplicationConfig;
+import io.annulus.spi.region.RegionHost;
 import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.system.KarafValues;
 import java.util.Map;
@@ -31,6 +32,7 @@ import org.osgi.service.component.annotations.Reference;
         configurationPolicy = ConfigurationPolicy.OPTIONAL)
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.Annulus\"")
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.replication.Replication\"")
+@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.spi.region.RegionHost\"")
 public final class ReplicationComponent {
 
     private static final int DRAIN_MILLIS = 3_000;
@@ -39,6 +41,7 @@ public final class ReplicationComponent {
     private final NodeRuntime runtime;
     private final Replication replication;
     private final ServiceRegistration<Annulus> annulus;
+    private final ServiceRegistration<RegionHost> regions;
     private final ServiceRegistration<Replication> host;
 
     @Activate
@@ -62,6 +65,7 @@ public final class ReplicationComponent {
             return created;
         });
         annulus = context.registerService(Annulus.class, replication.annulus(), null);
+        regions = context.registerService(RegionHost.class, replication.regionHost(), null);
         host = context.registerService(Replication.class, replication, null);
     }
 
@@ -74,6 +78,7 @@ public final class ReplicationComponent {
                 DRAIN_SECONDS,
                 "Draining the node");
         host.unregister();
+        regions.unregister();
         annulus.unregister();
         LoopCalls.call(runtime.loop(), () -> {
             replication.close();

@@ -469,7 +469,7 @@ final class ReadAttempt {
                     .collect(Collectors.joining(", "));
             return new GuaranteeNotMetException(
                     "The session has seen a newer version of the key than the owners that replied; "
-                            + (others.isEmpty() ? "a stand-in" : others)
+                            + (others.isEmpty() ? "a stand-in or another region" : others)
                             + " may have it. Retry later, or start a new session.",
                     Effect.NOT_APPLIED,
                     receipt);

@@ -172,6 +172,11 @@ public final class DirectoryAge {
         system.write(NAME, value, Completion.of(done -> {}, failure -> {}));
     }
 
+    /** Whether this node reaches most members, and none of them has a newer ring. */
+    public boolean isCurrent() {
+        return isInTouch() && isNewestRing();
+    }
+
     /** Whether the ring cannot have gone on without this node: the members that are not reached are no majority. */
     private boolean isInTouch() {
         List<RingMember> members = node.ring().state().ring().map(Ring::members).orElse(List.of());

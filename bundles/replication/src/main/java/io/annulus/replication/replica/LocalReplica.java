@@ -209,6 +209,12 @@ public final class LocalReplica {
         return storage.integrity().doubts().within(range).isEmpty() ? ReplicaStatus.DONE : ReplicaStatus.IN_DOUBT;
     }
 
+    /** Whether a part of a range cannot be read. */
+    public boolean isCorrupt(KeyspaceRange range) {
+        return storage.integrity().quarantined().stream()
+                .anyMatch(corrupt -> range.overlaps(new KeyspaceRange(corrupt.table(), corrupt.from(), corrupt.to())));
+    }
+
     /** Records that the commit log has failed. */
     public void logFailed() {
         fenced = true;

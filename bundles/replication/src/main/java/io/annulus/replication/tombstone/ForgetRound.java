@@ -37,7 +37,7 @@ import java.util.function.IntConsumer;
  *   <li>All owners purge it. One that is not reached keeps it and returns it through anti-entropy, and a later round purges it.
  * </ol>
  *
- * <p>{@link LiveKeys} that have grown take the same steps. Under another ring the round ends, and what was agreed is void. Owned by the event loop.
+ * <p>In a linked keyspace each step includes the other regions ({@link LinkedPurge}). Elsewhere {@link LiveKeys} that have grown take the same steps. Under another ring the round ends, and what was agreed is void. Owned by the event loop.
  */
 final class ForgetRound implements PurgeScan.Round {
     /** Enough for 15 million keys of 24 bytes, which is the quiet time at the full rate. */
@@ -93,6 +93,7 @@ final class ForgetRound implements PurgeScan.Round {
     private final HintClearance clearance;
     private final Teller teller;
     private final OwnerPoll owners;
+    private final LinkedPurge regions;
     private final PurgeScan scan;
     private final Deque<Group> groups = new ArrayDeque<>();
     private long position;
@@ -114,8 +115,9 @@ final class ForgetRound implements PurgeScan.Round {
         this.means = means;
         this.clearance = clearance;
         this.teller = teller;
-        this.owners = new OwnerPoll(node, node.ring().epoch(), this::hindered);
-        this.scan = new PurgeScan(means, owners, this);
+        this.owners = new OwnerPoll(node, node.ring().epoch(), false, this::hindered);
+        this.regions = new LinkedPurge(node, this::hindered);
+        this.scan = new PurgeScan(means, owners, regions, this);
         this.position = means.log().end();
         this.groupedNanos = node.now();
     }
@@ -253,7 +255,7 @@ final class ForgetRound implements PurgeScan.Round {
                                         groups.removeFirst();
                                         means.log().checkpoint(position, new byte[0]);
                                     }
-                                    purge(new ArrayDeque<>(batch.entries()));
+                                    purge(group, new ArrayDeque<>(batch.entries()));
                                 },
                                 failure -> {
                                     problem = "the list of waiting tombstones cannot be read: " + failure.getMessage();
@@ -261,7 +263,7 @@ final class ForgetRound implements PurgeScan.Round {
                                 }));
     }
 
-    private void purge(Deque<LoggedKey> left) {
+    private void purge(Group group, Deque<LoggedKey> left) {
         if (closed || left.isEmpty() || !owners.isSettled()) {
             look();
             return;
@@ -280,7 +282,7 @@ final class ForgetRound implements PurgeScan.Round {
             if (!closed) {
                 waiting -= isLive ? 0 : page.size();
                 teller.tell(isLive ? 0 : gone, waiting, problem);
-                timer = node.loop().schedule(pauseNanos(node.now() - began, page.size()), () -> purge(left));
+                timer = node.loop().schedule(pauseNanos(node.now() - began, page.size()), () -> purge(group, left));
             }
         };
         Optional<KeyspaceState> keyspace = node.keyspaces().find(isLive ? name.substring(LIVE.length()) : name);
@@ -290,7 +292,12 @@ final class ForgetRound implements PurgeScan.Round {
         } else if (isLive) {
             retire(keyspace.get(), page, ended);
         } else {
-            forgetEverywhere(keyspace.get(), page, ended);
+            regions.purge(
+                    keyspace.get(),
+                    page,
+                    group.quietEndNanos(),
+                    agreed -> forgetEverywhere(
+                            keyspace.get(), !closed && owners.isSettled() ? agreed : List.of(), ended));
         }
     }
 

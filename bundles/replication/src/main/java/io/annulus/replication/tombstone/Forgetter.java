@@ -116,6 +116,11 @@ public final class Forgetter {
         routes.replies(Verb.FORGET_REPLY, ForgetReply.class, ForgetReply::requestId);
     }
 
+    /** Creates this node's part in the purges that other regions lead. */
+    public GuestPurge newGuest() {
+        return new GuestPurge(node, new HintClearance(node, mayHoldHints, views, horizon));
+    }
+
     /** A node that cannot store the sender's horizon does not reply, so that it does not count toward the majority. */
     private void onHintCheck(Sender from, HintCheckRequest request) {
         horizon.raise(request.horizonMillis(), isStored -> {

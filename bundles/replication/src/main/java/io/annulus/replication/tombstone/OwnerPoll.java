@@ -27,9 +27,14 @@ final class OwnerPoll {
     private final NodeContext node;
     private final long epoch;
     private final Consumer<String> refusals;
+    private final boolean asksSelf;
 
-    /** @param refusals is told why an owner did not take part */
-    OwnerPoll(NodeContext node, long epoch, Consumer<String> refusals) {
+    /**
+     * @param asksSelf whether this node is asked too, where it is an owner
+     * @param refusals is told why an owner did not take part
+     */
+    OwnerPoll(NodeContext node, long epoch, boolean asksSelf, Consumer<String> refusals) {
+        this.asksSelf = asksSelf;
         this.refusals = refusals;
         this.node = node;
         this.epoch = epoch;
@@ -55,7 +60,7 @@ final class OwnerPoll {
         for (Tombstone tombstone : tombstones) {
             for (RingMember owner :
                     node.ring().place(keyspace, Token.of(tombstone.key())).readers()) {
-                if (!node.isSelf(owner)) {
+                if (asksSelf || !node.isSelf(owner)) {
                     byOwner.computeIfAbsent(owner, same -> new ArrayList<>()).add(tombstone);
                 }
             }

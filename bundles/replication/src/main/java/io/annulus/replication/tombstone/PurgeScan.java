@@ -62,6 +62,7 @@ final class PurgeScan {
     private final Retention retention;
     private final LiveKeys live;
     private final OwnerPoll owners;
+    private final LinkedPurge regions;
     private final Round round;
 
     /** Where the scan of each keyspace has got to. The next scan begins there, so that no arc is always last. */
@@ -75,7 +76,8 @@ final class PurgeScan {
     private Cancellable timer = () -> {};
     private boolean closed;
 
-    PurgeScan(ForgetRound.Means means, OwnerPoll owners, Round round) {
+    PurgeScan(ForgetRound.Means means, OwnerPoll owners, LinkedPurge regions, Round round) {
+        this.regions = regions;
         this.node = means.node();
         this.versioning = means.versioning();
         this.retention = means.retention();
@@ -185,19 +187,27 @@ final class PurgeScan {
                 old.add(key);
             }
         }
-        owners.ask(stretch.keyspace(), old, false, agreed -> {
-            if (!closed) {
-                agreed.stream().filter(alive::contains).forEach(key -> round.due(stretch.keyspace(), key));
-                agreed.stream()
-                        .filter(key -> !alive.contains(key))
-                        .forEach(key -> round.agreed(stretch.keyspace(), key));
-                later(ForgetRound.pauseNanos(node.now() - beganNanos, entries.size()));
-            }
-        });
+        owners.ask(
+                stretch.keyspace(),
+                old,
+                false,
+                here -> regions.confirm(stretch.keyspace(), here, agreed -> {
+                    if (!closed) {
+                        agreed.stream().filter(alive::contains).forEach(key -> round.due(stretch.keyspace(), key));
+                        agreed.stream()
+                                .filter(key -> !alive.contains(key))
+                                .forEach(key -> round.agreed(stretch.keyspace(), key));
+                        later(ForgetRound.pauseNanos(node.now() - beganNanos, entries.size()));
+                    }
+                }));
     }
 
     /** A corrupt record is never due; the scrub finds it. */
     private Optional<Tombstone> dueLiveKey(Stretch stretch, Entry entry) {
+        if (regions.isLinked(stretch.keyspace())) {
+            // Another region would bring the retired origins back, and would count folded writers twice.
+            return Optional.empty();
+        }
         try {
             return live.due(stretch.keyspace(), entry, oldMillis).stream()
                     .mapToObj(tag -> new Tombstone(entry.key(), tag))

@@ -13,6 +13,8 @@ public final class Rules {
     private static final Map<String, String> COSTS = Map.of(
             "annulus.repair",
             "",
+            "annulus.regions",
+            "",
             "annulus.ring",
             "the node reloads its ring, and does not serve until then",
             "annulus.replication",

@@ -47,7 +47,7 @@ class BundleManifestIT {
                         "annulus-jcache",
                         "annulus-json",
                         "annulus-membership",
-                        "annulus-repair",
+                        "annulus-regions", "annulus-repair",
                         "annulus-replication",
                         "annulus-ring",
                         "annulus-runtime",

@@ -6,14 +6,12 @@ import io.annulus.api.NodeStatus;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.version.Dot;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
-import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.simulator.workload.Gateway;
 import io.annulus.simulator.workload.WorkloadPlan;
@@ -25,8 +23,6 @@ import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.testkit.wiring.Upkeep;
 import io.annulus.testkit.wiring.Wiring;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -58,24 +54,18 @@ final class Cluster implements Gateway {
 
     /** The same with any keys of the configuration files. */
     Cluster(SimulatedWorld world, RunConfig config, Configuration keys, Upkeep upkeep) {
+        this(world, config, keys, upkeep, "n");
+    }
+
+    /** One of several rings in a world, whose nodes' names have a prefix. */
+    Cluster(SimulatedWorld world, RunConfig config, Configuration keys, Upkeep upkeep, String prefix) {
         Wiring wiring = new Wiring(keys, List.of(), List.of());
         config.store().useIn(world);
         keyspaces = wiring.keyspaces().size();
         Seams seams = new IssuedDots(config.seams().dotsReserved())
                 .under(config.seams())
                 .under(timestamps.listening());
-        List<SimulatedNode> all = new ArrayList<>(world.addNodes(config.nodes()));
-        List<Endpoint> founders = all.get(0).settings().founders();
-        for (int i = config.nodes() + 1; i <= config.nodes() + config.spares(); i++) {
-            all.add(world.addNode(new NodeSettings(
-                    new NodeId("n" + i),
-                    SimulatedWorld.endpoint(i),
-                    "r" + i,
-                    100,
-                    founders,
-                    Path.of("/simulated/n" + i))));
-        }
-        nodes = all.stream()
+        nodes = world.addRing(prefix, config.nodes(), config.spares()).stream()
                 .map(node -> new SimulatedAnnulus(node, wiring, seams, upkeep))
                 .toList();
     }

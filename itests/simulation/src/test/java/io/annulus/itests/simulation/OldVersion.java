@@ -19,7 +19,8 @@ final class OldVersion implements Seams {
             Verb.BALLOT_REQUEST,
             Verb.OUTLINE_REQUEST,
             Verb.SCAN_REQUEST,
-            Verb.FEED_REQUEST);
+            Verb.FEED_REQUEST,
+            Verb.REGION_REQUEST);
 
     private boolean isUpgraded;
 

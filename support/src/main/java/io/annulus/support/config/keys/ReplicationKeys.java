@@ -60,8 +60,8 @@ public final class ReplicationKeys {
             "max.feed.bytes",
             Types.longs(Unit.BYTES, 1024, 1L << 40),
             "1073741824",
-            "Maximum size of the change log that the keyspaces with feed = true share on this node. A write takes its key, the keyspace's name "
-                    + "and 12 bytes. A reader that is further behind gets a gap.");
+            "Maximum size of this node's change log, which serves the keyspaces with feed = true and is the backlog of the links to other regions. A write takes its key, the keyspace's name "
+                    + "and 12 bytes. A reader that is further behind gets a gap, and a link a full sync.");
 
     public static final Setting<Long> MAX_JOURNAL_BYTES = FILE.declare(
             "max.journal.bytes",

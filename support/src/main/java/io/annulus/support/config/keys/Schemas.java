@@ -17,6 +17,7 @@ public final class Schemas {
             RingKeys.FILE,
             ReplicationKeys.FILE,
             RepairKeys.FILE,
+            RegionKeys.FILE,
             KeyspaceKeys.FILE,
             ClientKeys.FILE);
 

@@ -1,4 +1,4 @@
-package io.annulus.repair;
+package io.annulus.spi.repair;
 
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
@@ -10,7 +10,7 @@ import java.util.Deque;
  * Lets in so many bytes a second. Who wants some waits for a turn, and charges what it expects before the turn ends; what came in
  * truth is charged, or given back, later. What was not used is not saved up for more than a moment. Owned by the event loop.
  */
-final class Pacer {
+public final class Pacer {
 
     private static final double NANOS = 1e9;
     private static final long SAVED_NANOS = 50_000_000;
@@ -26,7 +26,7 @@ final class Pacer {
     /** When all that was charged is paid for. */
     private long paidNanos;
 
-    Pacer(EventLoop loop, TimeSource time, long bytesPerSecond, boolean paused) {
+    public Pacer(EventLoop loop, TimeSource time, long bytesPerSecond, boolean paused) {
         this.loop = loop;
         this.time = time;
         this.bytesPerSecond = bytesPerSecond;
@@ -35,7 +35,7 @@ final class Pacer {
     }
 
     /** Changes the pace; a debt of bytes stays the same debt. */
-    void set(long newBytesPerSecond, boolean isPaused) {
+    public void set(long newBytesPerSecond, boolean isPaused) {
         long now = time.nanos();
         double factor = (double) bytesPerSecond / newBytesPerSecond;
         paidNanos = now + (long) (Math.max(0, paidNanos - now) * factor);
@@ -45,12 +45,12 @@ final class Pacer {
         serve();
     }
 
-    long bytesPerSecond() {
+    public long bytesPerSecond() {
         return bytesPerSecond;
     }
 
     /** Runs a task when its turn has come, at once if that is now. */
-    void await(Runnable turn) {
+    public void await(Runnable turn) {
         if (closed) {
             return;
         }
@@ -61,7 +61,7 @@ final class Pacer {
     }
 
     /** Takes bytes into account; fewer than 0 are given back. */
-    void charge(long bytes) {
+    public void charge(long bytes) {
         paidNanos = Math.max(paidNanos, time.nanos() - SAVED_NANOS) + (long) (bytes * NANOS / bytesPerSecond);
         if (bytes < 0 && !waiting.isEmpty()) {
             timer.cancel();
@@ -70,7 +70,7 @@ final class Pacer {
     }
 
     /** Nobody gets a turn any more. */
-    void close() {
+    public void close() {
         closed = true;
         timer.cancel();
         waiting.clear();

@@ -1,4 +1,4 @@
-package io.annulus.replication.catchup;
+package io.annulus.spi.repair;
 
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
@@ -9,11 +9,11 @@ import java.util.List;
 import java.util.Optional;
 
 /** Reads the local records of several keys, a few at a time, so that large records do not pile up in memory. Used once, on the event loop. */
-final class RecordReads {
+public final class RecordReads {
     private static final int AT_ONCE = 16;
 
     /** Takes the results, in any order. */
-    interface Reader {
+    public interface Reader {
         /** @param record empty if the key is absent or its record is corrupt */
         void accept(int index, Optional<byte[]> record);
 
@@ -41,7 +41,7 @@ final class RecordReads {
     }
 
     /** @param ended takes the number of keys that were read, or fails if storage is overloaded or closed */
-    static void read(EventLoop loop, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
+    public static void read(EventLoop loop, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
         new RecordReads(loop, table, keys, reader, ended).readSome();
     }
 

@@ -1,0 +1,153 @@
+package io.annulus.transport.codec;
+
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.spi.region.RegionRequest.Item;
+import io.annulus.transport.sbe.RegionReplyDecoder;
+import io.annulus.transport.sbe.RegionReplyEncoder;
+import io.annulus.transport.sbe.RegionRequestDecoder;
+import io.annulus.transport.sbe.RegionRequestEncoder;
+import java.util.ArrayList;
+import java.util.List;
+import org.agrona.MutableDirectBuffer;
+
+/** The messages of the links between regions. An unknown ordinal is out of bounds, which the decoder reports as a malformed message. */
+final class RegionCodec {
+    private RegionCodec() {}
+
+    private static long bytesOf(List<Long> numbers, List<Item> items) {
+        return (long) Long.BYTES * numbers.size()
+                + items.stream()
+                        .mapToLong(item -> Codec.ENTRY_BYTES + item.key().length + item.record().length)
+                        .sum();
+    }
+
+    static final class OfRegionRequest extends Codec<RegionRequest> {
+        private final RegionRequestEncoder encoder = new RegionRequestEncoder();
+        private final RegionRequestDecoder decoder = new RegionRequestDecoder();
+
+        OfRegionRequest() {
+            super(RegionRequest.class, RegionRequestDecoder.TEMPLATE_ID, RegionRequestDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(RegionRequest message) {
+            return bytesOf(message.numbers(), message.items()) + message.note().length();
+        }
+
+        @Override
+        int encode(RegionRequest message, MutableDirectBuffer buffer, int offset) {
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(message.requestId())
+                    .ticket(message.ticket())
+                    .kind((short) message.kind().ordinal());
+            RegionRequestEncoder.NumbersEncoder numbers = encoder.numbersCount(
+                    Texts.count("numbers", message.numbers().size()));
+            message.numbers().forEach(number -> numbers.next().number(number));
+            RegionRequestEncoder.ItemsEncoder items =
+                    encoder.itemsCount(Texts.count("items", message.items().size()));
+            message.items().forEach(item -> items.next()
+                    .hash(item.hash())
+                    .putKey(item.key(), 0, item.key().length)
+                    .putRecord(item.record(), 0, item.record().length));
+            byte[] subject = Texts.utf8("subject", message.subject());
+            encoder.putSubject(subject, 0, subject.length);
+            byte[] note = Texts.utf8("note", message.note());
+            encoder.putNote(note, 0, note.length);
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        RegionRequest decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, RegionRequestDecoder.BLOCK_LENGTH, VERSION);
+            RegionRequestDecoder.NumbersDecoder numberGroup = decoder.numbers();
+            payload.group("numbers", numberGroup.actingBlockLength(), Long.BYTES, numberGroup.count());
+            List<Long> numbers = new ArrayList<>();
+            while (numberGroup.hasNext()) {
+                numbers.add(numberGroup.next().number());
+            }
+            RegionRequestDecoder.ItemsDecoder itemGroup = decoder.items();
+            payload.group("items", itemGroup.actingBlockLength(), Long.BYTES, itemGroup.count());
+            List<Item> items = new ArrayList<>();
+            while (itemGroup.hasNext()) {
+                long hash = itemGroup.next().hash();
+                itemGroup.wrapKey(payload.part());
+                byte[] key = payload.bytes();
+                itemGroup.wrapRecord(payload.part());
+                items.add(new Item(key, hash, payload.bytes()));
+            }
+            decoder.wrapSubject(payload.part());
+            String subject = payload.text();
+            decoder.wrapNote(payload.part());
+            String note = payload.text();
+            payload.end(decoder.limit());
+            return new RegionRequest(
+                    decoder.requestId(),
+                    RegionRequest.Kind.values()[decoder.kind()],
+                    decoder.ticket(),
+                    subject,
+                    note,
+                    numbers,
+                    items);
+        }
+    }
+
+    static final class OfRegionReply extends Codec<RegionReply> {
+        private final RegionReplyEncoder encoder = new RegionReplyEncoder();
+        private final RegionReplyDecoder decoder = new RegionReplyDecoder();
+
+        OfRegionReply() {
+            super(RegionReply.class, RegionReplyDecoder.TEMPLATE_ID, RegionReplyDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(RegionReply message) {
+            return bytesOf(message.numbers(), message.items()) + message.note().length();
+        }
+
+        @Override
+        int encode(RegionReply message, MutableDirectBuffer buffer, int offset) {
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(message.requestId())
+                    .status((short) message.status().ordinal());
+            RegionReplyEncoder.NumbersEncoder numbers = encoder.numbersCount(
+                    Texts.count("numbers", message.numbers().size()));
+            message.numbers().forEach(number -> numbers.next().number(number));
+            RegionReplyEncoder.ItemsEncoder items =
+                    encoder.itemsCount(Texts.count("items", message.items().size()));
+            message.items().forEach(item -> items.next()
+                    .hash(item.hash())
+                    .putKey(item.key(), 0, item.key().length)
+                    .putRecord(item.record(), 0, item.record().length));
+            byte[] note = Texts.utf8("note", message.note());
+            encoder.putNote(note, 0, note.length);
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        RegionReply decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, RegionReplyDecoder.BLOCK_LENGTH, VERSION);
+            RegionReplyDecoder.NumbersDecoder numberGroup = decoder.numbers();
+            payload.group("numbers", numberGroup.actingBlockLength(), Long.BYTES, numberGroup.count());
+            List<Long> numbers = new ArrayList<>();
+            while (numberGroup.hasNext()) {
+                numbers.add(numberGroup.next().number());
+            }
+            RegionReplyDecoder.ItemsDecoder itemGroup = decoder.items();
+            payload.group("items", itemGroup.actingBlockLength(), Long.BYTES, itemGroup.count());
+            List<Item> items = new ArrayList<>();
+            while (itemGroup.hasNext()) {
+                long hash = itemGroup.next().hash();
+                itemGroup.wrapKey(payload.part());
+                byte[] key = payload.bytes();
+                itemGroup.wrapRecord(payload.part());
+                items.add(new Item(key, hash, payload.bytes()));
+            }
+            decoder.wrapNote(payload.part());
+            String note = payload.text();
+            payload.end(decoder.limit());
+            return new RegionReply(
+                    decoder.requestId(), RegionReply.Status.values()[decoder.status()], note, numbers, items);
+        }
+    }
+}

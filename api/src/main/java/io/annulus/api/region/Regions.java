@@ -1,0 +1,71 @@
+package io.annulus.api.region;
+
+import io.annulus.api.WriteResult;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * The links of this node's ring to other regions. One OSGi service per node, from the feature {@code annulus-regions}. Any thread.
+ *
+ * <p>A change is voted on and holds for the whole ring. If it makes no sense, its stage fails with an {@link IllegalArgumentException} or {@link
+ * IllegalStateException}, and nothing has changed.
+ */
+@ProviderType
+public interface Regions {
+    int MOST_LINKS = 16;
+
+    /** The name of this region, which it gets with its first link. */
+    Optional<String> name();
+
+    /** The links as this node sees them, in order of region. It never waits. */
+    List<LinkStatus> links();
+
+    /** The links as all members together see them. It takes up to two seconds. */
+    CompletionStage<List<LinkStatus>> survey();
+
+    /**
+     * Adds a link, or changes its settings. A full sync follows once the other region has added its side.
+     *
+     * @param ownName the name of this region
+     * @param acceptsOldData whether to take the data of a region that was detached and not emptied since, which can bring deleted keys back
+     */
+    CompletionStage<RegionLink> add(String ownName, RegionLink link, boolean acceptsOldData);
+
+    /** Stops or resumes the traffic in both directions. The backlog is kept meanwhile, and so are tombstones. */
+    CompletionStage<RegionLink> pause(String region, boolean paused);
+
+    /** Starts a full sync of what this region sends. */
+    CompletionStage<RegionLink> sync(String region);
+
+    /** Removes a link. Its backlog is dropped, and tombstone purge stops waiting for the region. */
+    CompletionStage<RegionLink> detach(String region);
+
+    /**
+     * Waits until a majority of a key's owners in another region holds a write, or something that has replaced it.
+     *
+     * @return the region's name; fails with an {@link io.annulus.api.UnavailableException} after the timeout, and the write still follows later
+     */
+    CompletionStage<String> awaitWrite(String region, String keyspace, byte[] key, WriteResult write, Duration timeout);
+
+    /**
+     * Waits until this region has every write that owners in another one had acknowledged before the call. All members there must be up.
+     *
+     * @return the region's name; fails with an {@link io.annulus.api.UnavailableException} after the timeout
+     */
+    CompletionStage<String> catchUp(String region, Duration timeout);
+
+    /**
+     * Creates the credentials of one link: {@code ONE.to.OTHER.p12} for every node of the first region, and {@code OTHER.to.ONE.p12} for every node
+     * of the second. Blocks for a few seconds.
+     *
+     * @param directory empty for the one from which this node reads its credentials
+     * @return the two files
+     * @throws IOException also if one of them exists
+     */
+    List<Path> createCredentials(String one, String other, Optional<Path> directory) throws IOException;
+}

@@ -1,0 +1,47 @@
+package io.annulus.spi.region;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Table;
+import java.util.List;
+import java.util.Optional;
+
+/** A keyspace as links use it. Event loop only. */
+public interface LinkedKeyspace {
+    KeyspaceSettings settings();
+
+    /** The name of its merge function; empty for none. */
+    String merge();
+
+    /** The name in messages within the ring. */
+    String wireName();
+
+    /** This node's records, for reading only. */
+    Table table();
+
+    /** Whether this node is known to lack no acknowledged write of a range that it owns. */
+    boolean isWhole(Token first, Token last);
+
+    /** Whether a quorum has no record of the keyspace, not even a tombstone. */
+    void isEmpty(Completion<Boolean> completion);
+
+    /** The joined record of some owners. */
+    void read(byte[] key, ReadOptions replicas, Completion<Optional<byte[]>> completion);
+
+    /** Stores a record from another region on a majority of its owners, who do not send it on. */
+    void store(byte[] key, byte[] record, Completion<Receipt> completion);
+
+    /** Whether the value in a linearizable keyspace's record is the one that consensus has decided last. */
+    void isDecided(byte[] key, byte[] record, Completion<Boolean> completion);
+
+    /**
+     * Asks all owners whether they hold tombstones, or has them purged. Fails unless the ring is at rest and has that epoch.
+     *
+     * @param completion gets those that all owners hold, or have purged
+     */
+    void tombstones(long ringEpoch, List<Tombstone> tombstones, boolean purges, Completion<List<Tombstone>> completion);
+}

@@ -1,0 +1,35 @@
+package io.annulus.spi.region;
+
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.runtime.Completion;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** What a node's request path and tombstone purge need from the links to other regions. Event loop only. */
+public interface OtherRegions {
+    /**
+     * What the other regions said.
+     *
+     * @param problem why some tombstones are missing, if a region could not take part; otherwise empty
+     */
+    record Agreed(List<Tombstone> tombstones, String problem) {}
+
+    /** One round of purge. Once the ring of another region has changed, it agrees to nothing more. */
+    interface Purge {
+        /** Finds the tombstones that every owner in every linked region holds. */
+        void confirm(String keyspace, List<Tombstone> tombstones, Consumer<Agreed> receiver);
+
+        /**
+         * Purges confirmed tombstones in the other regions.
+         *
+         * @param quietEndNanos every node there must have been without hints at some moment since then
+         * @param receiver gets those that this region may purge too
+         */
+        void purge(String keyspace, List<Tombstone> tombstones, long quietEndNanos, Consumer<Agreed> receiver);
+    }
+
+    Purge beginPurge();
+
+    /** Waits until this region has all that the regions which send to it have acknowledged up to now. Fails with an {@link io.annulus.api.AnnulusException}. */
+    void catchUp(int timeoutMillis, Completion<Boolean> completion);
+}

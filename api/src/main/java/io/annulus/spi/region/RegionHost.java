@@ -1,0 +1,41 @@
+package io.annulus.spi.region;
+
+import io.annulus.api.DiscardedWrite;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.runtime.Cancellable;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.osgi.annotation.versioning.ProviderType;
+
+/** What links to other regions need from a node's request path, which offers this service. Event loop only. */
+@ProviderType
+public interface RegionHost {
+    /** A keyspace that the node serves now. */
+    Optional<LinkedKeyspace> keyspace(String name);
+
+    Backlog backlog();
+
+    /** Whether this node has the newest ring and reaches most members. Otherwise its records may hold what was deleted and purged. */
+    boolean isInTouch();
+
+    /** Whether this node is an owner whose data directory is checked and current. */
+    boolean hasCurrentData();
+
+    /** The minimum age of a tombstone that is purged; 0 if none is. */
+    long keepMillis();
+
+    /** The wait between the owners' agreement on a tombstone and its purge. No record may be in flight for so long. */
+    long quietMillis();
+
+    /** Finds the nodes that have not been without hints at any moment since a time. */
+    void hintHolders(long sinceNanos, Consumer<Set<NodeId>> receiver);
+
+    /** Whether anybody listens to {@link #discarded}. */
+    boolean hasDiscardListeners();
+
+    void discarded(DiscardedWrite write);
+
+    /** Lets the node use the links until that is cancelled. Without them it purges no tombstone of a linked keyspace. */
+    Cancellable attach(OtherRegions others);
+}

@@ -1,0 +1,124 @@
+package io.annulus.benchmarks.regions;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.benchmarks.harness.LatencyHistogram;
+import java.nio.charset.StandardCharsets;
+import java.util.Locale;
+import java.util.Map;
+import java.util.SplittableRandom;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
+
+/** Writes new keys on a fixed schedule, so that a process in another region knows when each was due. All processes share the monotonic clock. */
+final class SteadyWrites {
+    static final int VALUE_BYTES = 1_000;
+    static final long INTERVAL_NANOS = 500_000;
+
+    private static final int SAMPLED = 100;
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final int BATCH = 5_000;
+
+    private final Keyspace keyspace;
+    private final SplittableRandom random = new SplittableRandom(1);
+
+    private final AtomicBoolean isStopped = new AtomicBoolean();
+
+    SteadyWrites(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
+
+    static byte[] key(long number) {
+        return String.format(Locale.ROOT, "key%09d", number).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    /** Writes incompressible values as fast as they are taken. */
+    void fill(int keys) {
+        for (int first = 0; first < keys; first += BATCH) {
+            keyspace.putAll(
+                            IntStream.range(first, Math.min(keys, first + BATCH))
+                                    .mapToObj(number -> Map.entry(key(number), value()))
+                                    .toList(),
+                            WriteOptions.all().withTimeoutMillis(30_000))
+                    .toCompletableFuture()
+                    .join()
+                    .forEach(KeyResult::orElseThrow);
+        }
+    }
+
+    /** Returns the p99 latency in microseconds from the time at which a write was due, the number of writes and that of the failed ones. */
+    long[] write(int first, int count, long startNanos) {
+        LatencyHistogram latencies = LatencyHistogram.shared();
+        Semaphore ended = new Semaphore(0);
+        AtomicLong failed = new AtomicLong();
+        int begun = 0;
+        for (; begun < count && !isStopped.getAndSet(false); begun++) {
+            int number = first + begun;
+            long dueNanos = startNanos + begun * INTERVAL_NANOS;
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+            keyspace.put(key(number), value()).whenComplete((result, failure) -> {
+                latencies.record(System.nanoTime() - dueNanos);
+                failed.addAndGet(failure == null ? 0 : 1);
+                ended.release();
+            });
+        }
+        ended.acquireUninterruptibly(begun);
+        return new long[] {latencies.percentile(99) / 1_000, begun, failed.get()};
+    }
+
+    void stop() {
+        isStopped.set(true);
+    }
+
+    /** In the other region: returns the p99 of the time until a quorum read finds a write, in milliseconds. */
+    long lag(int first, int count, long startNanos) {
+        LatencyHistogram lags = LatencyHistogram.local();
+        for (int offset = 0; offset < count; offset += SAMPLED) {
+            long dueNanos = startNanos + offset * INTERVAL_NANOS;
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+            while (!isFound(first + offset) && System.nanoTime() - dueNanos < PATIENCE_NANOS) {
+                LockSupport.parkNanos(LOOK_NANOS);
+            }
+            lags.record(System.nanoTime() - dueNanos);
+        }
+        return lags.percentile(99) / 1_000_000;
+    }
+
+    /** The number of some keys that a quorum read finds. */
+    long found(int first, int count) {
+        return IntStream.iterate(first, from -> from < first + count, from -> from + BATCH)
+                .mapToLong(from -> keyspace
+                        .getAll(
+                                IntStream.range(from, Math.min(first + count, from + BATCH))
+                                        .mapToObj(SteadyWrites::key)
+                                        .toList(),
+                                ReadOptions.quorum().withTimeoutMillis(30_000))
+                        .toCompletableFuture()
+                        .join()
+                        .stream()
+                        .filter(each -> each.orElseThrow() instanceof ReadResult.Found)
+                        .count())
+                .sum();
+    }
+
+    private boolean isFound(int number) {
+        return keyspace.get(key(number))
+                .handle((result, failure) -> result instanceof ReadResult.Found)
+                .toCompletableFuture()
+                .join();
+    }
+
+    private byte[] value() {
+        byte[] value = new byte[VALUE_BYTES];
+        random.nextBytes(value);
+        return value;
+    }
+}

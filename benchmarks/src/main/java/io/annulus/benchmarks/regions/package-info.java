@@ -1,0 +1,2 @@
+/** Measures a link between two regions of real nodes in network namespaces. */
+package io.annulus.benchmarks.regions;

@@ -1,0 +1,132 @@
+package io.annulus.regions;
+
+import io.annulus.api.admin.Problem;
+import io.annulus.api.region.LinkStatus;
+import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Ring;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.repair.Pacer;
+import java.util.Optional;
+
+/** One link on this node: its channel and, if the link sends, its shipper. Owned by the event loop. */
+final class ActiveLink {
+    private static final long TOLERATED_MILLIS = 60_000;
+    private static final long TOLERATED_LAG_MILLIS = 300_000;
+
+    private final RegionsEnvironment environment;
+    private final Members members;
+    private final Pacer syncReads;
+    private final Channel channel;
+    private final Credit credit;
+    private final CatchUps catchUps;
+    private Optional<Shipper> shipper = Optional.empty();
+    private long wellNanos;
+
+    ActiveLink(RegionsEnvironment environment, String ownName, Link link, Members members, Pacer syncReads) {
+        this.environment = environment;
+        this.members = members;
+        this.syncReads = syncReads;
+        this.channel = new Channel(environment, ownName, link);
+        this.credit = new Credit(environment);
+        this.catchUps = new CatchUps(environment, channel);
+        this.wellNanos = environment.nanos();
+    }
+
+    Channel channel() {
+        return channel;
+    }
+
+    Credit credit() {
+        return credit;
+    }
+
+    CatchUps catchUps() {
+        return catchUps;
+    }
+
+    void tick() {
+        RegionLink settings = channel.link().settings();
+        int senders = environment.ring().map(Ring::owningMembers).orElse(1);
+        credit.limit((settings.bytesPerSecond() + senders - 1) / senders);
+        channel.tick();
+        if (!settings.direction().sends()) {
+            shipper.ifPresent(Shipper::close);
+            shipper = Optional.empty();
+        } else if (shipper.isEmpty()
+                && settings.keyspaces().stream().allMatch(environment.host().backlog()::covers)) {
+            shipper = Optional.of(new Shipper(environment, channel, credit, members, syncReads));
+        }
+        shipper.ifPresent(Shipper::tick);
+        catchUps.tick();
+        wellNanos = status().problem().isEmpty() ? environment.nanos() : wellNanos;
+    }
+
+    void close(String why) {
+        shipper.ifPresent(Shipper::close);
+        credit.close();
+        channel.close(why);
+        catchUps.close(why);
+    }
+
+    /** The wall time after which a write of this region may not have reached the other one. */
+    long sentMillis() {
+        return shipper.filter(Shipper::isComplete)
+                .map(running -> environment.runtime().clock().millis() - running.lagMillis())
+                .orElse(0L);
+    }
+
+    Progress progress() {
+        return shipper.map(running -> running.progress(status()))
+                .orElseGet(() -> new Progress(environment.epoch(), status(), Progress.NOT_SENDING, false, false));
+    }
+
+    LinkStatus status() {
+        Link link = channel.link();
+        Optional<String> refusal = link.settings().keyspaces().stream()
+                .flatMap(name ->
+                        channel.refusal(name).map(why -> "keyspace '" + name + "' is not replicated: " + why).stream())
+                .findFirst();
+        LinkStatus.State state;
+        if (!channel.isUp()) {
+            state = link.isPaused()
+                    ? LinkStatus.State.PAUSED
+                    : channel.isRefused() ? LinkStatus.State.REFUSED : LinkStatus.State.DOWN;
+        } else if (refusal.isPresent()) {
+            state = LinkStatus.State.REFUSED;
+        } else {
+            state = shipper.map(Shipper::isSyncing)
+                            .orElse(link.settings().direction().sends())
+                    ? LinkStatus.State.SYNCING
+                    : LinkStatus.State.UP;
+        }
+        return new LinkStatus(
+                link.settings(),
+                state,
+                shipper.map(Shipper::lagMillis).orElse(0L),
+                shipper.map(Shipper::lagBytes).orElse(0L),
+                shipper.map(Shipper::lastSyncMillis).orElse(0L),
+                channel.sentBytes(),
+                channel.isUp()
+                        ? refusal.or(() -> shipper.flatMap(Shipper::problem)).orElse("")
+                        : channel.problem());
+    }
+
+    /** What an operator must know. A short failure is no problem yet. */
+    Optional<Problem> problem() {
+        LinkStatus status = status();
+        String region = status.link().region();
+        if (environment.millisSince(wellNanos) > TOLERATED_MILLIS) {
+            return Optional.of(Problem.degraded(
+                    Problem.REGIONS,
+                    "The link to region " + region + " is held up: " + status.problem()
+                            + ". Writes wait in the backlog, and tombstones are not purged. Check kv:regions. If that region is lost, run kv:region detach "
+                            + region + "."));
+        }
+        return Optional.of(
+                        Problem.degraded(
+                                Problem.REGIONS,
+                                "The link to region " + region
+                                        + " is more than 5 minutes behind. Check its bandwidth and rate limit with kv:regions."))
+                .filter(any -> status.lagMillis() > TOLERATED_LAG_MILLIS);
+    }
+}

@@ -1,0 +1,84 @@
+package io.annulus.regions;
+
+import io.annulus.api.OverloadedException;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.spi.region.RegionRequest.Kind;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+
+/** Those who wait until this region has all that another one had acknowledged when they began. They share their requests. Owned by the event loop. */
+final class CatchUps {
+    private static final int MOST_WAITING = 65_536;
+
+    private record Waiter(long sinceNanos, long timeoutMillis, Completion<Boolean> completion) {}
+
+    private final RegionsEnvironment environment;
+    private final Channel channel;
+    private final Map<Waiter, Cancellable> waiting = new LinkedHashMap<>();
+    private String obstacle = "it has not replied yet";
+    private boolean isAsking;
+
+    CatchUps(RegionsEnvironment environment, Channel channel) {
+        this.environment = environment;
+        this.channel = channel;
+    }
+
+    void await(long timeoutMillis, Completion<Boolean> completion) {
+        if (waiting.size() >= MOST_WAITING) {
+            completion.onFailure(new OverloadedException(
+                    MOST_WAITING + " operations already wait for region "
+                            + channel.link().region() + ". This one was not applied; retry later.",
+                    Receipt.none(0)));
+            return;
+        }
+        Waiter waiter = new Waiter(environment.nanos(), timeoutMillis, completion);
+        waiting.put(waiter, environment.after(timeoutMillis, () -> fail(waiter)));
+        tick();
+    }
+
+    /** The other region measures its lag after the request has left, so no clocks are compared. */
+    void tick() {
+        if (isAsking || waiting.isEmpty()) {
+            return;
+        }
+        long askedNanos = environment.nanos();
+        isAsking = true;
+        channel.ask(RegionRequest.of(Kind.LAG, "", List.of(), List.of()), reply -> {
+            isAsking = false;
+            if (!reply.isDone() || reply.numbers().isEmpty()) {
+                obstacle = reply.note();
+                return;
+            }
+            obstacle = "the link is " + reply.numbers().get(0) + " ms behind";
+            long sentNanos =
+                    askedNanos - TimeUnit.MILLISECONDS.toNanos(reply.numbers().get(0));
+            for (Waiter waiter : waiting.keySet().stream()
+                    .takeWhile(each -> each.sinceNanos() - sentNanos <= 0)
+                    .toList()) {
+                waiting.remove(waiter).cancel();
+                waiter.completion().onResult(true);
+            }
+        });
+    }
+
+    void close(String why) {
+        obstacle = why;
+        List.copyOf(waiting.keySet()).forEach(this::fail);
+    }
+
+    private void fail(Waiter waiter) {
+        waiting.remove(waiter).cancel();
+        waiter.completion()
+                .onFailure(new UnavailableException(
+                        "This region did not catch up with region "
+                                + channel.link().region() + " within " + waiter.timeoutMillis() + " ms: " + obstacle
+                                + ". The operation was not applied. Retry with a longer timeout, or start a new session.",
+                        Receipt.none(0)));
+    }
+}

@@ -1,0 +1,236 @@
+package io.annulus.regions;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.region.RegionLink;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.spi.region.RegionRequest.Kind;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
+/** This node's connection to one gateway of another region. It greets once a second, and moves on to the next gateway after a failure. Owned by the event loop. */
+final class Channel {
+    private static final long HELLO_MILLIS = 1_000;
+    private static final long TIMEOUT_MILLIS = 20_000;
+
+    /** A gateway that is silent or refuses everything for so long is given up. */
+    private static final long PATIENCE_MILLIS = 10_000;
+
+    /** What a hybrid clock tolerates within a ring, too. */
+    private static final long MOST_CLOCK_OFFSET_MILLIS = 500;
+
+    private static final int HELLO_NUMBERS = 3;
+
+    /** What a gateway has replied to a greeting. */
+    private record Welcome(
+            long ticket, long linkId, long clockOffsetMillis, Set<String> offered, Map<String, String> refusals) {}
+
+    private final RegionsEnvironment environment;
+    private final String ownName;
+    private final Calls calls;
+    private Link link;
+    private Optional<LinkNetwork.Connection> connection = Optional.empty();
+    private Optional<Welcome> welcome = Optional.empty();
+    private String problem = "connecting";
+    private boolean isRefused;
+    private boolean isGreeting;
+    private int turn;
+    private long greetedNanos;
+    private long heardNanos;
+    private OptionalLong failingNanos = OptionalLong.empty();
+    private long sentBytes;
+
+    Channel(RegionsEnvironment environment, String ownName, Link link) {
+        this.environment = environment;
+        this.ownName = ownName;
+        this.link = link;
+        this.calls = new Calls(environment);
+        this.turn = environment.runtime().random().nextInt(RegionLink.MOST_GATEWAYS);
+        this.greetedNanos = environment.nanos() - TimeUnit.MILLISECONDS.toNanos(HELLO_MILLIS);
+    }
+
+    Link link() {
+        return link;
+    }
+
+    /** Takes new settings of the link. */
+    void follow(Link changed) {
+        boolean reconnects =
+                changed.isPaused() != link.isPaused() || !changed.settings().equals(link.settings());
+        link = changed;
+        if (reconnects) {
+            close("connecting");
+        }
+    }
+
+    void tick() {
+        if (connection.isPresent() && environment.millisSince(heardNanos) > PATIENCE_MILLIS) {
+            close("gateway " + gateway() + " does not reply; check the network and that node");
+        } else if (failingNanos.isPresent()
+                && environment.millisSince(failingNanos.getAsLong()) > PATIENCE_MILLIS
+                && link.settings().gateways().size() > 1) {
+            boolean wasRefused = isRefused;
+            close(wasRefused ? problem : "connecting");
+            isRefused = wasRefused;
+        }
+        if (!link.isPaused() && !isGreeting && environment.millisSince(greetedNanos) >= HELLO_MILLIS) {
+            greet();
+        }
+    }
+
+    void close(String why) {
+        connection.ifPresent(LinkNetwork.Connection::close);
+        connection = Optional.empty();
+        welcome = Optional.empty();
+        failingNanos = OptionalLong.empty();
+        isRefused = false;
+        problem = why;
+        turn++;
+        calls.failAll(why);
+    }
+
+    boolean isUp() {
+        return welcome.isPresent();
+    }
+
+    /** Whether the gateway is reachable, but refuses the link as a whole. */
+    boolean isRefused() {
+        return isRefused;
+    }
+
+    /** Why it is not up. */
+    String problem() {
+        return link.isPaused() ? "the link is paused" : problem;
+    }
+
+    /** Take it before the records of a request are read. */
+    long ticket() {
+        return welcome.map(Welcome::ticket).orElse(0L);
+    }
+
+    /** The id of the other region's side of the link; 0 while it is not up. */
+    long remoteId() {
+        return welcome.map(Welcome::linkId).orElse(0L);
+    }
+
+    long sentBytes() {
+        return sentBytes;
+    }
+
+    /** Why a keyspace is not sent although the link is up. */
+    Optional<String> refusal(String name) {
+        Optional<LinkedKeyspace> keyspace = environment.host().keyspace(name);
+        return welcome.flatMap(known -> {
+            if (keyspace.isEmpty() || !known.offered().contains(name)) {
+                return Optional.of(environment.self() + " does not serve it; configure it on every node");
+            }
+            KeyspaceSettings settings = keyspace.get().settings();
+            if (settings.mode() == KeyspaceMode.LAST_WRITE_WINS
+                    && !settings.linearizable()
+                    && known.clockOffsetMillis() > MOST_CLOCK_OFFSET_MILLIS) {
+                return Optional.of("the clocks of the regions differ by more than " + MOST_CLOCK_OFFSET_MILLIS
+                        + " ms, so one would win every last-write-wins race; correct the clocks");
+            }
+            return Optional.ofNullable(known.refusals().get(name));
+        });
+    }
+
+    /** Sends a request. The receiver gets a refusal, perhaps at once, if the link is not up or fails. */
+    void ask(RegionRequest request, Consumer<RegionReply> receiver) {
+        if (isUp()) {
+            send(request, reply -> {
+                if (request.kind() == Kind.SHIP || request.kind() == Kind.OFFER) {
+                    note(reply);
+                }
+                receiver.accept(reply);
+            });
+        } else {
+            receiver.accept(RegionReply.refused(problem()));
+        }
+    }
+
+    private void note(RegionReply reply) {
+        failingNanos = reply.isDone() || connection.isEmpty()
+                ? OptionalLong.empty()
+                : OptionalLong.of(failingNanos.orElse(environment.nanos()));
+    }
+
+    private Endpoint gateway() {
+        return link.settings()
+                .gateways()
+                .get(Math.floorMod(turn, link.settings().gateways().size()));
+    }
+
+    private void send(RegionRequest request, Consumer<RegionReply> receiver) {
+        connection.orElseThrow().send(calls.begin(request, "gateway " + gateway(), TIMEOUT_MILLIS, receiver));
+    }
+
+    private void greet() {
+        greetedNanos = environment.nanos();
+        if (connection.isEmpty()) {
+            heardNanos = greetedNanos;
+            connection = Optional.of(environment.network().open(ownName, link.region(), gateway(), new Client()));
+        }
+        long sentMillis = environment.runtime().clock().millis();
+        RegionRequest hello = Terms.hello(environment, link);
+        isGreeting = true;
+        send(hello, reply -> {
+            isGreeting = false;
+            if (connection.isPresent()) {
+                onWelcome(hello, sentMillis, reply);
+            }
+        });
+    }
+
+    /** The gateway read its clock between the sending and now, so the offset counts only what lies outside that time. */
+    private void onWelcome(RegionRequest hello, long sentMillis, RegionReply reply) {
+        if (isRefused || !reply.isDone()) {
+            note(reply);
+        }
+        isRefused = !reply.isDone() || reply.numbers().size() < HELLO_NUMBERS;
+        if (isRefused) {
+            welcome = Optional.empty();
+            problem = reply.note();
+            return;
+        }
+        long theirMillis = reply.numbers().get(1);
+        Map<String, String> refusals = new HashMap<>();
+        reply.items().forEach(item -> refusals.put(Terms.text(item.key()), Terms.text(item.record())));
+        welcome = Optional.of(new Welcome(
+                reply.numbers().get(0),
+                reply.numbers().get(2),
+                Math.max(
+                        sentMillis - theirMillis,
+                        theirMillis - environment.runtime().clock().millis()),
+                hello.items().stream().map(item -> Terms.text(item.key())).collect(Collectors.toSet()),
+                refusals));
+    }
+
+    private final class Client implements LinkNetwork.Client {
+        @Override
+        public void onReply(RegionReply reply) {
+            heardNanos = environment.nanos();
+            calls.answer(reply);
+        }
+
+        @Override
+        public void onSent(long bytes) {
+            sentBytes += bytes;
+        }
+
+        @Override
+        public void onClosed(String why) {
+            close("gateway " + gateway() + ": " + why);
+        }
+    }
+}

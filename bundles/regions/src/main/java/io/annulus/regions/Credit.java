@@ -1,0 +1,81 @@
+package io.annulus.regions;
+
+import io.annulus.spi.repair.Pacer;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.function.Consumer;
+
+/**
+ * Limits the bytes in flight on a link, and their rate. A step reserves a page before it reads any record, so nothing that was read waits here. The
+ * window grows while steps are quick, and halves when one is slow. Owned by the event loop.
+ */
+final class Credit {
+    private static final int PAGE_BYTES = 256 << 10;
+    private static final int FIRST_PAGES = 4;
+    private static final int MOST_PAGES = 32;
+    private static final long SLOW_MILLIS = 3_000;
+
+    private final RegionsEnvironment environment;
+    private final Pacer pacer;
+
+    /** Bounded by the steps that the passes and the full sync begin at a time. */
+    private final Deque<Consumer<Runnable>> backlog = new ArrayDeque<>();
+
+    private final Deque<Consumer<Runnable>> sync = new ArrayDeque<>();
+    private int window = FIRST_PAGES;
+    private int inFlight;
+    private boolean isWaiting;
+
+    Credit(RegionsEnvironment environment) {
+        this.environment = environment;
+        this.pacer = new Pacer(environment.loop(), environment.runtime().time(), Long.MAX_VALUE, false);
+    }
+
+    /** @param bytesPerSecond 0 for no limit */
+    void limit(long bytesPerSecond) {
+        long rate = bytesPerSecond == 0 ? Long.MAX_VALUE : bytesPerSecond;
+        if (rate != pacer.bytesPerSecond()) {
+            pacer.set(rate, false);
+        }
+    }
+
+    /** How much one step should read. */
+    int pageBytes() {
+        return (int) Math.min(PAGE_BYTES, pacer.bytesPerSecond() / FIRST_PAGES + 1);
+    }
+
+    /** Runs a step in a later turn of the loop, and hands it what ends it. Those of the backlog go first. */
+    void acquire(boolean isBacklog, Consumer<Runnable> step) {
+        (isBacklog ? backlog : sync).add(step);
+        next();
+    }
+
+    void charge(long bytes) {
+        pacer.charge(bytes);
+    }
+
+    void close() {
+        pacer.close();
+    }
+
+    private void next() {
+        if (!isWaiting && inFlight < window && !(backlog.isEmpty() && sync.isEmpty())) {
+            isWaiting = true;
+            environment.loop().execute(() -> pacer.await(this::begin));
+        }
+    }
+
+    private void begin() {
+        long beganNanos = environment.nanos();
+        isWaiting = false;
+        inFlight++;
+        (backlog.isEmpty() ? sync : backlog).remove().accept(() -> {
+            window = environment.millisSince(beganNanos) > SLOW_MILLIS
+                    ? Math.max(1, window / 2)
+                    : Math.min(MOST_PAGES, window + 1);
+            inFlight--;
+            next();
+        });
+        next();
+    }
+}

@@ -1,0 +1,147 @@
+package io.annulus.regions;
+
+import io.annulus.api.region.RegionLink;
+import io.annulus.api.region.Regions;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How an operator's commands change the agreed values. Each method throws {@link IllegalArgumentException} where that makes no sense. Pure.
+ *
+ * <p>Agreed values: {@code detached/REGION/KEYSPACE} is the wall time since which tombstone purge has not waited for that region, and {@code
+ * empty/KEYSPACE} the last one at which a link was added while the keyspace was empty.
+ */
+final class LinkChanges {
+    private static final String DETACHED = "detached/";
+    private static final String EMPTY = "empty/";
+
+    /**
+     * A request to add or change a link.
+     *
+     * @param linearizable those of its keyspaces that are linearizable
+     * @param empty those that are known to be empty
+     */
+    record Addition(
+            String ownName, RegionLink link, boolean acceptsOldData, Set<String> linearizable, Set<String> empty) {}
+
+    private LinkChanges() {}
+
+    /** When a keyspace was last known to be empty, or 0. */
+    static long emptyMillis(AgreedValues agreed, String keyspace) {
+        return Math.max(
+                Generation.of(agreed, keyspace).millis(),
+                agreed.get(EMPTY + keyspace).map(Long::parseLong).orElse(0L));
+    }
+
+    /** When a keyspace was last detached from a region, or 0. */
+    static long detachedMillis(AgreedValues agreed, String region, String keyspace) {
+        return agreed.get(DETACHED + region + "/" + keyspace)
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    /** A changed link counts as a request for a full sync, because the backlog has no entries for what it did not send before. */
+    static AgreedValues added(AgreedValues before, Addition addition, long newId, long nowMillis) {
+        Links links = new Links(before);
+        RegionLink link = addition.link();
+        Optional<Link> old = links.to(link.region());
+        refuseIf(
+                link.region().equals(addition.ownName()),
+                "Region " + link.region() + " cannot be linked to itself",
+                "Give each ring a name of its own.");
+        refuseIf(
+                !links.name().isEmpty() && !links.name().equals(addition.ownName()),
+                "This region is named " + links.name() + ", not " + addition.ownName(),
+                "Use that name.");
+        refuseIf(
+                old.isEmpty() && links.all().size() >= Regions.MOST_LINKS,
+                "This region already has " + Regions.MOST_LINKS + " links",
+                "Detach one.");
+        AgreedValues agreed = old.map(known -> withDetached(before, known, link.keyspaces(), nowMillis))
+                .orElse(before);
+        for (String keyspace : link.keyspaces()) {
+            refuseIf(
+                    Generation.of(before, keyspace).isDropped(),
+                    "Keyspace '" + keyspace + "' was dropped",
+                    "Leave it out.");
+            agreed = addition.acceptsOldData() ? agreed.without(DETACHED + link.region() + "/" + keyspace) : agreed;
+            agreed = addition.empty().contains(keyspace)
+                    ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis))
+                    : agreed;
+            agreed = addition.linearizable().contains(keyspace) ? withHome(agreed, addition, keyspace) : agreed;
+        }
+        return old.map(known -> new Link(link, known.id(), known.syncs() + 1, known.isPaused()))
+                .orElse(new Link(link, newId, 0, false))
+                .addTo(agreed, addition.ownName());
+    }
+
+    static AgreedValues paused(AgreedValues agreed, String region, boolean isPaused) {
+        Link link = find(agreed, region);
+        return new Link(link.settings(), link.id(), link.syncs(), isPaused).addTo(agreed, new Links(agreed).name());
+    }
+
+    static AgreedValues synced(AgreedValues agreed, String region) {
+        Link link = find(agreed, region);
+        refuseIf(
+                !link.settings().direction().sends(),
+                "This region only receives from region " + region,
+                "Run the command there.");
+        return new Link(link.settings(), link.id(), link.syncs() + 1, link.isPaused())
+                .addTo(agreed, new Links(agreed).name());
+    }
+
+    static AgreedValues detached(AgreedValues agreed, String region, long nowMillis) {
+        Link link = find(agreed, region);
+        return link.removeFrom(withDetached(agreed, link, Set.of(), nowMillis));
+    }
+
+    static Link find(AgreedValues agreed, String region) {
+        Links links = new Links(agreed);
+        return links.to(region)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("There is no link to region '" + region + "'. The links are "
+                                + links.all().stream().map(Link::region).toList() + "."));
+    }
+
+    private static AgreedValues withDetached(AgreedValues before, Link link, Set<String> kept, long nowMillis) {
+        AgreedValues agreed = before;
+        for (String keyspace : link.settings().keyspaces()) {
+            agreed = kept.contains(keyspace)
+                    ? agreed
+                    : agreed.with(DETACHED + link.region() + "/" + keyspace, Long.toString(nowMillis));
+        }
+        return agreed;
+    }
+
+    private static AgreedValues withHome(AgreedValues agreed, Addition addition, String keyspace) {
+        RegionLink link = addition.link();
+        Optional<String> home = new Links(agreed).homeOf(keyspace);
+        String what = "Keyspace '" + keyspace + "' is linearizable";
+        refuseIf(
+                link.direction() == RegionLink.Direction.BOTH,
+                what + ", so only its home region takes writes",
+                "Use --direction send there, and --direction receive in the others.");
+        refuseIf(
+                home.isPresent() && (link.direction().sends() || !home.get().equals(link.region())),
+                what + ", and is a copy of that in region " + home.orElse(""),
+                "Link it only to that region, or truncate it first.");
+        if (link.direction().sends() || home.isPresent()) {
+            return agreed;
+        }
+        refuseIf(
+                !addition.empty().contains(keyspace),
+                what + ", and has data or other links here",
+                "Truncate it before it becomes a copy.");
+        return Links.withHome(agreed, keyspace, link.region());
+    }
+
+    private static void refuseIf(boolean isRefused, String why, String advice) {
+        if (isRefused) {
+            throw new IllegalArgumentException(why + ". Nothing was changed. " + advice);
+        }
+    }
+}

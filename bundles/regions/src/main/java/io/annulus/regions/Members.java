@@ -1,0 +1,74 @@
+package io.annulus.regions;
+
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
+import java.util.ArrayList;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Requests to the members of this node's own ring. Owned by the event loop. */
+final class Members {
+    private final RegionsEnvironment environment;
+    private final Calls calls;
+
+    Members(RegionsEnvironment environment) {
+        this.environment = environment;
+        this.calls = new Calls(environment);
+    }
+
+    /** Answers the requests of other members until that is cancelled. */
+    Cancellable serve(LinkNetwork.Session handler) {
+        Cancellable listening = environment
+                .messenger()
+                .listen(EnumSet.of(Verb.REGION_REQUEST, Verb.REGION_REPLY), (from, message) -> {
+                    if (message instanceof RegionRequest request) {
+                        handler.onRequest(request, reply -> environment
+                                .messenger()
+                                .send(from.endpoint(), reply.withId(request.requestId())));
+                    } else {
+                        calls.answer((RegionReply) message);
+                    }
+                });
+        return () -> {
+            listening.cancel();
+            calls.failAll("the node is stopping");
+        };
+    }
+
+    /** Asks some members at once. The receiver gets the replies in their order; one that is down refuses. */
+    void ask(
+            List<RingMember> members,
+            Function<RingMember, RegionRequest> request,
+            long timeoutMillis,
+            Consumer<List<RegionReply>> receiver) {
+        List<RegionReply> replies = new ArrayList<>(members.stream()
+                .map(member -> RegionReply.refused(member.node() + " is down"))
+                .toList());
+        Countdown open = new Countdown(() -> receiver.accept(replies));
+        for (int i = 0; i < members.size(); i++) {
+            int index = i;
+            RingMember member = members.get(i);
+            if (environment.isReachable(member)) {
+                Runnable ended = open.add();
+                Endpoint endpoint = environment
+                        .membership()
+                        .member(member.node())
+                        .map(view -> view.member().endpoint())
+                        .orElse(member.endpoint());
+                environment
+                        .messenger()
+                        .send(endpoint, calls.begin(request.apply(member), member.node(), timeoutMillis, reply -> {
+                            replies.set(index, reply);
+                            ended.run();
+                        }));
+            }
+        }
+        open.start();
+    }
+}

@@ -1,0 +1,280 @@
+package io.annulus.regions.tls;
+
+import io.annulus.api.Client;
+import io.annulus.api.Session;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.runtime.EventLoop;
+import io.annulus.regions.LinkNetwork;
+import io.annulus.spi.region.MessageFormat;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.RegionKeys;
+import java.io.EOFException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.Supplier;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.SSLException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** The connections of one node to other regions, and its listening socket if it is a gateway. Open and close it outside the event loop. */
+public final class TlsNetwork implements LinkNetwork, AutoCloseable {
+    private static final Logger LOG = LoggerFactory.getLogger(TlsNetwork.class);
+    private static final int MOST_CONNECTIONS = 2_048;
+    private static final int MOST_HANDSHAKES = 64;
+    private static final int CONNECT_MILLIS = 3_000;
+    private static final long HANDSHAKE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final long WARNING_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final EventLoop loop;
+    private final Supplier<MessageFormat> formats;
+    private final Credentials credentials;
+    private final Optional<ServerSocket> listener;
+    private final Threads threads = new Threads();
+    private final Set<Wire> wires = ConcurrentHashMap.newKeySet();
+    private final Semaphore handshakes = new Semaphore(MOST_HANDSHAKES);
+    private final AtomicLong warnedNanos = new AtomicLong(System.nanoTime() - WARNING_NANOS);
+
+    /** Written by the thread that closes, read by all. */
+    private volatile boolean closed;
+
+    private TlsNetwork(
+            EventLoop loop, Supplier<MessageFormat> formats, Credentials credentials, Optional<ServerSocket> listener) {
+        this.loop = loop;
+        this.formats = formats;
+        this.credentials = credentials;
+        this.listener = listener;
+    }
+
+    /**
+     * @param values those of {@link RegionKeys#FILE}
+     * @param host the node's host
+     * @param directory that of the credentials unless the values name one
+     * @throws IOException if the gateway's port cannot be bound
+     */
+    public static TlsNetwork open(
+            Values values, String host, Path directory, EventLoop loop, Supplier<MessageFormat> formats)
+            throws IOException {
+        int port = values.get(RegionKeys.GATEWAY_PORT);
+        return new TlsNetwork(
+                loop,
+                formats,
+                new Credentials(values.get(RegionKeys.CREDENTIALS_DIRECTORY).orElse(directory)),
+                port == 0
+                        ? Optional.empty()
+                        : Optional.of(bind(
+                                new Endpoint(values.get(RegionKeys.GATEWAY_HOST).orElse(host), port))));
+    }
+
+    @Override
+    public void serve(Server server) {
+        listener.ifPresent(socket -> threads.start("accept", () -> accept(socket, server)));
+    }
+
+    @Override
+    public Connection open(String ownName, String region, Endpoint gateway, Client client) {
+        Caller caller = new Caller(client);
+        threads.start("call", () -> caller.run(ownName, region, gateway));
+        return caller;
+    }
+
+    @Override
+    public List<Path> createCredentials(String one, String other, Optional<Path> directory) throws IOException {
+        return directory.map(Credentials::new).orElse(credentials).create(one, other);
+    }
+
+    @Override
+    public void close() throws IOException {
+        closed = true;
+        wires.forEach(wire -> wire.close("the node is stopping"));
+        if (listener.isPresent()) {
+            listener.get().close();
+        }
+        threads.join();
+    }
+
+    /** With TLS 1.3, a caller learns only from its first read that the gateway has refused its certificate. */
+    static String describe(Exception failure) {
+        if (failure instanceof EOFException) {
+            return "it closed the connection";
+        }
+        boolean isCertificate = failure instanceof SSLException
+                && String.valueOf(failure.getMessage()).contains("certificate");
+        return isCertificate
+                ? "it refuses this node's credentials; copy them from another node of this region"
+                : Objects.toString(failure.getMessage(), failure.toString());
+    }
+
+    private static ServerSocket bind(Endpoint address) throws IOException {
+        ServerSocket socket = new ServerSocket();
+        try {
+            socket.setReuseAddress(true);
+            socket.bind(new InetSocketAddress(address.host(), address.port()), MOST_CONNECTIONS);
+            return socket;
+        } catch (IOException e) {
+            socket.close();
+            throw new IOException(
+                    "The gateway cannot listen on " + address + " (" + e.getMessage()
+                            + "). Set gateway.port or gateway.host in annulus.regions.cfg.",
+                    e);
+        }
+    }
+
+    private Wire wire(Socket socket) {
+        Wire wire = new Wire(socket, threads, loop, formats);
+        wires.add(wire);
+        if (closed) {
+            wire.close("the node is stopping");
+        }
+        return wire;
+    }
+
+    private void accept(ServerSocket socket, Server server) {
+        while (!closed) {
+            try {
+                Wire wire = wire(socket.accept());
+                if (wires.size() <= MOST_CONNECTIONS && handshakes.tryAcquire()) {
+                    threads.start("serve", () -> serve(wire, server));
+                } else {
+                    wires.remove(wire);
+                    warn(
+                            wire.socket().getRemoteSocketAddress(),
+                            wire.close("the gateway is at its limit of " + MOST_CONNECTIONS + " connections or "
+                                    + MOST_HANDSHAKES + " handshakes"));
+                }
+            } catch (IOException e) {
+                warn("a peer", describe(e));
+                LockSupport.parkNanos(closed ? 0 : TimeUnit.MILLISECONDS.toNanos(100));
+            }
+        }
+    }
+
+    private void serve(Wire wire, Server server) {
+        try {
+            Handshake.Accepted peer = authenticate(wire, server);
+            AtomicReference<Session> session = new AtomicReference<>();
+            wire.run(
+                    peer.socket(),
+                    RegionRequest.class,
+                    request -> {
+                        if (!closed) {
+                            session.updateAndGet(known -> known == null ? server.accept(peer.region()) : known)
+                                    .onRequest(request, wire::send);
+                        }
+                    },
+                    bytes -> {});
+        } catch (EOFException e) {
+            LOG.debug("{} has closed its connection.", wire.socket().getRemoteSocketAddress());
+        } catch (IOException e) {
+            warn(wire.socket().getRemoteSocketAddress(), wire.close(describe(e)));
+        } finally {
+            wire.close("the connection has ended");
+            wires.remove(wire);
+        }
+    }
+
+    /** The deadline covers the whole handshake, so that a slow stranger cannot keep its place. */
+    private Handshake.Accepted authenticate(Wire wire, Server server) throws IOException {
+        AtomicBoolean isOver = new AtomicBoolean();
+        loop.execute(() -> loop.schedule(HANDSHAKE_NANOS, () -> {
+            if (!isOver.get()) {
+                wire.close("its handshake took too long");
+            }
+        }));
+        try {
+            return Handshake.asGateway(wire.socket(), credentials, server.links());
+        } finally {
+            isOver.set(true);
+            handshakes.release();
+        }
+    }
+
+    private void warn(Object peer, String why) {
+        long last = warnedNanos.get();
+        if (!closed
+                && System.nanoTime() - last >= WARNING_NANOS
+                && warnedNanos.compareAndSet(last, System.nanoTime())) {
+            LOG.warn(
+                    "The gateway closed the connection of {}: {}. Further ones are not logged for a minute.",
+                    peer,
+                    why);
+        }
+    }
+
+    /** A connection that this node has opened. Its user gives up a handshake that takes too long. */
+    private final class Caller implements Connection {
+        private final Wire wire = wire(new Socket(Proxy.NO_PROXY));
+        private final Client client;
+        private final AtomicLong sentBytes = new AtomicLong();
+
+        /** Owned by the event loop. */
+        private boolean isAbandoned;
+
+        Caller(Client client) {
+            this.client = client;
+        }
+
+        @Override
+        public void send(RegionRequest request) {
+            wire.send(request);
+        }
+
+        @Override
+        public void close() {
+            isAbandoned = true;
+            wire.close("the connection was given up");
+        }
+
+        void run(String ownName, String region, Endpoint gateway) {
+            String why = "the connection has ended";
+            try {
+                SSLContext context = credentials.context(ownName, region);
+                wire.socket().connect(new InetSocketAddress(gateway.host(), gateway.port()), CONNECT_MILLIS);
+                wire.run(
+                        Handshake.asCaller(wire.socket(), context, ownName, region),
+                        RegionReply.class,
+                        this::onReply,
+                        sentBytes::addAndGet);
+            } catch (IOException e) {
+                why = describe(e);
+            } finally {
+                String first = wire.close(why);
+                wires.remove(wire);
+                if (!closed) {
+                    loop.execute(() -> onClosed(first));
+                }
+            }
+        }
+
+        private void onReply(RegionReply reply) {
+            client.onSent(sentBytes.getAndSet(0));
+            if (!isAbandoned) {
+                client.onReply(reply);
+            }
+        }
+
+        private void onClosed(String why) {
+            client.onSent(sentBytes.getAndSet(0));
+            if (!isAbandoned) {
+                client.onClosed(why);
+            }
+        }
+    }
+}

@@ -1,0 +1,71 @@
+package io.annulus.replication.keyspace;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.Receipt;
+import io.annulus.api.Session;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.version.Floors;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.region.Links;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntConsumer;
+
+/**
+ * Delays the first operation of a session that comes from another region until this one has caught up. Only a session that has seen more than
+ * its token lists needs that; for listed keys the read itself waits. Event loop only.
+ */
+final class Arrivals {
+    private Arrivals() {}
+
+    /** This region's mark in session tokens, or 0 if the keyspace has no link. */
+    static int regionOf(NodeContext node, String keyspace) {
+        Links links = node.ring().links();
+        return links.of(keyspace).isEmpty() ? 0 : Links.markOf(links.name());
+    }
+
+    /** Runs an operation with the time that is left by then. */
+    static void whenArrived(
+            NodeContext node,
+            KeyspaceState keyspace,
+            Optional<Session> session,
+            int leftMillis,
+            Completion<?> done,
+            IntConsumer operation) {
+        int region = session.isEmpty() ? 0 : regionOf(node, keyspace.name());
+        Floors seen = session.map(Session::floors).orElse(Floors.NONE);
+        if (region == 0 || seen.region() == 0 || seen.region() == region) {
+            operation.accept(leftMillis);
+        } else {
+            afterCatchingUp(node, leftMillis, done, left -> {
+                session.orElseThrow().movedTo(region, seen);
+                whenArrived(node, keyspace, session, left, done, operation);
+            });
+        }
+    }
+
+    static void afterCatchingUp(NodeContext node, int leftMillis, Completion<?> done, IntConsumer operation) {
+        long startNanos = node.now();
+        node.otherRegions()
+                .orElseThrow(() -> new UnavailableException(
+                        "The session comes from another region, and this node has no links. The operation was not applied. Install the feature annulus-regions on every node.",
+                        Receipt.none(0)))
+                .catchUp(
+                        leftMillis,
+                        Completion.of(
+                                caughtUp -> {
+                                    try {
+                                        operation.accept(Math.max(
+                                                1,
+                                                leftMillis
+                                                        - (int) TimeUnit.NANOSECONDS.toMillis(
+                                                                node.now() - startNanos)));
+                                    } catch (AnnulusException e) {
+                                        done.onFailure(e);
+                                    }
+                                },
+                                done::onFailure));
+    }
+}

@@ -1,0 +1,186 @@
+package io.annulus.replication.region;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Table;
+import io.annulus.api.version.Versioning;
+import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
+import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.read.Reads;
+import io.annulus.replication.replica.LocalReplica;
+import io.annulus.replication.scan.PageScan;
+import io.annulus.replication.tombstone.GuestPurge;
+import io.annulus.replication.write.PutCommand;
+import io.annulus.replication.write.Writes;
+import io.annulus.spi.consensus.AcceptorRecords;
+import io.annulus.spi.consensus.AcceptorState;
+import io.annulus.spi.consensus.KeyBallot;
+import io.annulus.spi.region.LinkedKeyspace;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+
+/** A keyspace as links use it. Owned by the event loop. */
+public final class HostedKeyspace implements LinkedKeyspace {
+    /** The parts of the node that all keyspaces share. */
+    public record Parts(
+            NodeContext node,
+            Versioning versioning,
+            LocalReplica local,
+            Reads reads,
+            Writes writes,
+            Consensus consensus,
+            GuestPurge purge) {}
+
+    private static final int TIMEOUT_MILLIS = 5_000;
+
+    private final NodeContext node;
+    private final Parts parts;
+    private final KeyspaceState keyspace;
+    private final KeyspaceState relayed;
+    private final String merge;
+
+    HostedKeyspace(Parts parts, KeyspaceState keyspace, String merge) {
+        this.node = parts.node();
+        this.parts = parts;
+        this.keyspace = keyspace;
+        this.relayed = keyspace.relayed();
+        this.merge = merge;
+    }
+
+    @Override
+    public KeyspaceSettings settings() {
+        return keyspace.settings();
+    }
+
+    @Override
+    public String merge() {
+        return merge;
+    }
+
+    @Override
+    public String wireName() {
+        return keyspace.wireName();
+    }
+
+    @Override
+    public Table table() {
+        return keyspace.table();
+    }
+
+    @Override
+    public boolean isWhole(Token first, Token last) {
+        KeyspaceRange range = new KeyspaceRange(keyspace.name(), first, last);
+        return !parts.local().isChecking()
+                && !parts.local().isCorrupt(range)
+                && parts.local().statusOf(range, node.ring().epoch()) == ReplicaStatus.DONE;
+    }
+
+    @Override
+    public void isEmpty(Completion<Boolean> completion) {
+        isEmptyFrom(Cursor.start().keysOnly(), completion);
+    }
+
+    private void isEmptyFrom(Cursor cursor, Completion<Boolean> completion) {
+        Completion<Chunk<PageScan.Scanned>> scanned = Completion.of(
+                page -> {
+                    if (page.items().isEmpty() && page.next().isPresent()) {
+                        isEmptyFrom(page.next().get(), completion);
+                    } else {
+                        completion.onResult(page.items().isEmpty());
+                    }
+                },
+                completion::onFailure);
+        try {
+            new PageScan(
+                            node,
+                            parts.reads(),
+                            parts.versioning(),
+                            keyspace,
+                            ReadOptions.quorum().withTimeoutMillis(TIMEOUT_MILLIS),
+                            scanned)
+                    .start(cursor);
+        } catch (AnnulusException e) {
+            completion.onFailure(e);
+        }
+    }
+
+    @Override
+    public void read(byte[] key, ReadOptions replicas, Completion<Optional<byte[]>> completion) {
+        parts.reads()
+                .get(
+                        keyspace,
+                        new GetCommand(Token.of(key), key, replicas, TIMEOUT_MILLIS),
+                        Completion.of(outcome -> completion.onResult(outcome.record()), completion::onFailure));
+    }
+
+    /** The record's writes are not counted here, so with a bound on versions it must reach every owner. */
+    @Override
+    public void store(byte[] key, byte[] record, Completion<Receipt> completion) {
+        Token token = Token.of(key);
+        PutCommand command = keyspace.rules().isBounded()
+                ? PutCommand.toAllOwners(token, key, TIMEOUT_MILLIS)
+                : PutCommand.toMajority(token, key, TIMEOUT_MILLIS);
+        Optional<Placement> placement = node.ring().placeAgain(keyspace, token);
+        if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
+            node.clock().observe(parts.versioning().floor(record).timestamp());
+        }
+        if (node.isClosed()
+                || placement.isEmpty()
+                || !parts.writes().replicate(relayed, placement.get(), command, record, completion)) {
+            completion.onFailure(new UnavailableException("Too few owners of a key are reachable.", Receipt.none(0)));
+        }
+    }
+
+    @Override
+    public void isDecided(byte[] key, byte[] record, Completion<Boolean> completion) {
+        AcceptorState state = ((AcceptorRecords) parts.versioning()).decode(record);
+        try {
+            parts.consensus()
+                    .submit(
+                            keyspace,
+                            KeyCommand.read(key, Optional.empty()),
+                            TIMEOUT_MILLIS,
+                            Completion.of(
+                                    decided -> completion.onResult(state.accepted()
+                                                    .equals(KeyBallot.NONE)
+                                            || decided.seen().version()
+                                                            == state.value().version()
+                                                    && Arrays.equals(
+                                                            decided.seen()
+                                                                    .at(node.clock()
+                                                                            .millis())
+                                                                    .value()
+                                                                    .orElse(null),
+                                                            state.value()
+                                                                    .at(node.clock()
+                                                                            .millis())
+                                                                    .value()
+                                                                    .orElse(null))),
+                                    completion::onFailure));
+        } catch (AnnulusException e) {
+            completion.onFailure(e);
+        }
+    }
+
+    @Override
+    public void tombstones(
+            long ringEpoch, List<Tombstone> tombstones, boolean purges, Completion<List<Tombstone>> completion) {
+        parts.purge().ask(keyspace, ringEpoch, tombstones, purges, completion);
+    }
+}

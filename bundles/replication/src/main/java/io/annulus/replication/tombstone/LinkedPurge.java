@@ -1,0 +1,66 @@
+package io.annulus.replication.tombstone;
+
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.region.OtherRegions;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+
+/** The part of the other regions in one round of purge. A region that purged by itself would get the deleted values back. Owned by the event loop. */
+final class LinkedPurge {
+    private final NodeContext node;
+    private final Consumer<String> problems;
+    private final Optional<OtherRegions.Purge> others;
+
+    LinkedPurge(NodeContext node, Consumer<String> problems) {
+        this.node = node;
+        this.problems = problems;
+        this.others = node.otherRegions().map(OtherRegions::beginPurge);
+    }
+
+    boolean isLinked(KeyspaceState keyspace) {
+        return !node.ring().links().of(keyspace.name()).isEmpty();
+    }
+
+    /** See {@link OtherRegions.Purge#confirm}. */
+    void confirm(KeyspaceState keyspace, List<Tombstone> tombstones, Consumer<List<Tombstone>> receiver) {
+        ask(keyspace, tombstones, receiver, (purge, agreed) -> purge.confirm(keyspace.name(), tombstones, agreed));
+    }
+
+    /** See {@link OtherRegions.Purge#purge}. */
+    void purge(
+            KeyspaceState keyspace,
+            List<Tombstone> tombstones,
+            long quietEndNanos,
+            Consumer<List<Tombstone>> receiver) {
+        ask(
+                keyspace,
+                tombstones,
+                receiver,
+                (purge, agreed) -> purge.purge(keyspace.name(), tombstones, quietEndNanos, agreed));
+    }
+
+    private void ask(
+            KeyspaceState keyspace,
+            List<Tombstone> tombstones,
+            Consumer<List<Tombstone>> receiver,
+            BiConsumer<OtherRegions.Purge, Consumer<OtherRegions.Agreed>> step) {
+        if (tombstones.isEmpty() || !isLinked(keyspace)) {
+            receiver.accept(tombstones);
+        } else if (others.isEmpty()) {
+            problems.accept("keyspace '" + keyspace.name()
+                    + "' is linked to other regions, but this node lacks the feature annulus-regions");
+            receiver.accept(List.of());
+        } else {
+            step.accept(others.get(), agreed -> {
+                if (!agreed.problem().isEmpty()) {
+                    problems.accept(agreed.problem());
+                }
+                receiver.accept(agreed.tombstones());
+            });
+        }
+    }
+}

@@ -1,0 +1,225 @@
+package io.annulus.embedded;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.message.Gossip;
+import io.annulus.api.message.Message;
+import io.annulus.api.region.RegionLink;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.spi.region.RegionRequest.Item;
+import io.annulus.spi.region.RegionRequest.Kind;
+import io.annulus.transport.codec.SbeFormat;
+import java.io.ByteArrayInputStream;
+import java.io.DataInputStream;
+import java.io.IOException;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.FileAlreadyExistsException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
+import java.security.GeneralSecurityException;
+import java.security.KeyStore;
+import java.time.Duration;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import java.util.stream.Stream;
+import java.util.zip.InflaterInputStream;
+import javax.net.ssl.KeyManagerFactory;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Real nodes and TLS on loopback. Region west shares "carts" with east, and "notes" with north. */
+@TestInstance(TestInstance.Lifecycle.PER_CLASS)
+class LinkSecurityTest {
+    private static final char[] PASSWORD = "annulus".toCharArray();
+    private static final String HOST = "127.0.0.1";
+
+    private final SbeFormat format = new SbeFormat();
+    private Path keys;
+    private Endpoint gateway;
+    private AnnulusNode west;
+    private AnnulusNode east;
+    private Set<Thread> threadsBefore;
+
+    @BeforeAll
+    void link(@TempDir Path directory) throws IOException {
+        threadsBefore = LoneNode.threads();
+        keys = directory.resolve("keys");
+        gateway = freeAddress();
+        west = start(directory.resolve("west"), gateway);
+        Endpoint eastern = freeAddress();
+        east = start(directory.resolve("east"), eastern);
+        west.regions().createCredentials("west", "east", Optional.empty());
+        west.regions().createCredentials("west", "north", Optional.empty());
+        join(west.regions().add("west", RegionLink.to("east", List.of(eastern), Set.of("carts")), false));
+        join(west.regions().add("west", RegionLink.to("north", List.of(gateway), Set.of("notes")), false));
+        join(east.regions().add("east", RegionLink.to("west", List.of(gateway), Set.of("carts")), false));
+    }
+
+    @AfterAll
+    void noThreadIsLeft() {
+        east.close();
+        west.close();
+        assertEquals(
+                List.of(),
+                LoneNode.threads().stream()
+                        .filter(thread -> !threadsBefore.contains(thread)
+                                && thread.getName().startsWith("kv-region"))
+                        .toList());
+    }
+
+    @Test
+    void aWriteCrossesTheLinkAndALinkToTheOwnRingNamesTheCause() {
+        join(east.keyspace("carts").put(LoneNode.KEY, new byte[1 << 20]));
+        join(west.regions().catchUp("east", Duration.ofSeconds(60)));
+
+        assertEquals(
+                1 << 20, join(west.keyspace("carts").get(LoneNode.KEY)).value().orElseThrow().length);
+        assertTrue(join(east.regions().survey()).get(0).sentBytes() < 1 << 18);
+        String problem = join(west.regions().survey()).get(1).problem();
+        assertTrue(problem.contains("it belongs to this region itself"), problem);
+    }
+
+    @Test
+    void credentialsAreSecretAndNeverOverwritten() throws IOException {
+        assertEquals(
+                "rw-------",
+                PosixFilePermissions.toString(Files.getPosixFilePermissions(keys.resolve("east.to.west.p12"))));
+        assertThrows(FileAlreadyExistsException.class, () -> east.regions()
+                .createCredentials("east", "west", Optional.empty()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "north.to.west.p12", "west.to.east.p12"})
+    void aPeerWithoutThisLinksKeyGetsNoReply(String keyFile) {
+        assertThrows(IOException.class, () -> {
+            try (Socket socket = connect("east", keyFile)) {
+                ask(socket, hello("carts"));
+            }
+        });
+    }
+
+    @Test
+    void aPeerCanUseOnlyTheKeyspacesOfItsLink() throws IOException, GeneralSecurityException {
+        join(west.keyspace("notes").put(LoneNode.KEY, LoneNode.KEY));
+        byte[] record = join(west.keyspace("notes").records().read(Cursor.start()))
+                .items()
+                .get(0)
+                .record();
+        List<Item> items = List.of(new Item(new byte[] {'x'}, 0, record));
+        try (Socket socket = connect("north", "north.to.west.p12")) {
+            long ticket = ask(socket, hello("carts", "notes")).numbers().get(0);
+
+            for (Kind kind : List.of(Kind.SHIP, Kind.OFFER, Kind.HASHES)) {
+                assertFalse(
+                        ask(
+                                        socket,
+                                        RegionRequest.of(kind, "carts", List.of(), items)
+                                                .withTicket(ticket))
+                                .isDone(),
+                        kind.name());
+            }
+            assertFalse(ask(socket, RegionRequest.of(Kind.SUMS, "carts", List.of(8L, 0L, 0L), List.of()))
+                    .isDone());
+            assertTrue(ask(
+                            socket,
+                            RegionRequest.of(Kind.SHIP, "notes", List.of(), items)
+                                    .withTicket(ticket))
+                    .isDone());
+            assertThrows(IOException.class, () -> ask(socket, new Gossip(false, List.of())));
+        }
+        assertEquals(
+                List.of(), join(west.keyspace("carts").get(new byte[] {'x'})).values());
+    }
+
+    private AnnulusNode start(Path directory, Endpoint address) throws IOException {
+        return LoneNode.serving(LoneNode.config(directory)
+                .withKeyspaces(
+                        KeyspaceSettings.of("carts", KeyspaceMode.CAUSAL, 1),
+                        KeyspaceSettings.of("notes", KeyspaceMode.CAUSAL, 1))
+                .with("gateway.port", Integer.toString(address.port()))
+                .with("credentials.directory", keys.toString()));
+    }
+
+    /** Opens a connection in a region's name with the key of some file, and trusts the gateway. */
+    private Socket connect(String region, String keyFile) throws IOException, GeneralSecurityException {
+        KeyManagerFactory own = KeyManagerFactory.getInstance("SunX509");
+        own.init(
+                keyFile.isEmpty()
+                        ? null
+                        : KeyStore.getInstance(keys.resolve(keyFile).toFile(), PASSWORD),
+                PASSWORD);
+        TrustManagerFactory trust = TrustManagerFactory.getInstance("PKIX");
+        trust.init(KeyStore.getInstance(keys.resolve(region + ".to.west.p12").toFile(), PASSWORD));
+        SSLContext context = SSLContext.getInstance("TLSv1.3");
+        context.init(own.getKeyManagers(), trust.getTrustManagers(), null);
+        Socket socket = new Socket(HOST, gateway.port());
+        socket.getOutputStream()
+                .write(String.format(Locale.ROOT, "ANNULUS1%-32s%-32s", region, "west")
+                        .getBytes(StandardCharsets.US_ASCII));
+        assertEquals(0, socket.getInputStream().read());
+        return context.getSocketFactory().createSocket(socket, HOST, gateway.port(), true);
+    }
+
+    private RegionReply ask(Socket socket, Message request) throws IOException {
+        byte[] bytes = format.encode(request);
+        socket.getOutputStream()
+                .write(ByteBuffer.allocate(8 + bytes.length)
+                        .putInt(bytes.length)
+                        .putInt(bytes.length)
+                        .put(bytes)
+                        .array());
+        DataInputStream in = new DataInputStream(socket.getInputStream());
+        int length = in.readInt();
+        boolean isPlain = in.readInt() == length;
+        byte[] reply = in.readNBytes(length);
+        return (RegionReply) format.decode(
+                isPlain ? reply : new InflaterInputStream(new ByteArrayInputStream(reply)).readAllBytes());
+    }
+
+    private static RegionRequest hello(String... keyspaces) {
+        return RegionRequest.of(
+                        Kind.HELLO,
+                        "",
+                        List.of(),
+                        Stream.of(keyspaces)
+                                .map(name -> new Item(
+                                        name.getBytes(StandardCharsets.UTF_8),
+                                        0,
+                                        "mode causal".getBytes(StandardCharsets.UTF_8)))
+                                .toList())
+                .withNote("both");
+    }
+
+    private static Endpoint freeAddress() throws IOException {
+        try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            return new Endpoint(HOST, socket.getLocalPort());
+        }
+    }
+
+    private static <T> T join(CompletionStage<T> stage) {
+        return stage.toCompletableFuture().join();
+    }
+}

@@ -1,0 +1,106 @@
+package io.annulus.itests.simulation;
+
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.message.WriteRequest;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Messenger;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.region.OtherRegions;
+import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.storage.compaction.Purge;
+import io.annulus.testkit.wiring.Seams;
+import java.lang.reflect.Proxy;
+import java.util.List;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
+
+/** Bugs that are planted in the links to show that {@link RegionRun} finds them. */
+enum RegionBug {
+    /** Records count as stored when they leave. */
+    CURSOR_BEFORE_ACK("lost", new TappedLinks((node, region, request, client) -> {
+        if (request.kind() == RegionRequest.Kind.SHIP) {
+            node.loop().execute(() -> client.onReply(RegionReply.done(List.of()).withId(request.requestId())));
+        }
+    })),
+
+    /** A region purges tombstones without the others. */
+    PURGING_ALONE("resurrected", new Seams() {
+        @Override
+        public RegionHost regionHost(SimulatedNode node, RegionHost real) {
+            return (RegionHost) Proxy.newProxyInstance(
+                    RegionHost.class.getClassLoader(),
+                    new Class<?>[] {RegionHost.class},
+                    (proxy, method, arguments) -> method.getName().equals("attach")
+                            ? real.attach(new Unasked())
+                            : method.invoke(real, arguments));
+        }
+    }),
+
+    /** Owners take a record from another region for a write of their own. */
+    ECHO("echoed", new Seams() {
+        @Override
+        public Messenger messenger(SimulatedNode node, Messenger real) {
+            return (Messenger) Proxy.newProxyInstance(
+                    Messenger.class.getClassLoader(),
+                    new Class<?>[] {Messenger.class},
+                    (proxy, method, arguments) ->
+                            method.getName().equals("send") && arguments[1] instanceof WriteRequest write
+                                    ? real.send((Endpoint) arguments[0], unmarked(write))
+                                    : method.invoke(real, arguments));
+        }
+    });
+
+    /** How the violations that it causes begin. */
+    final String symptom;
+
+    final Seams seams;
+
+    RegionBug(String symptom, Seams seams) {
+        this.symptom = symptom;
+        this.seams = seams;
+    }
+
+    /** The first of some seeds that shows it. */
+    OptionalLong firstSeed(int seeds) {
+        return LongStream.rangeClosed(1, seeds)
+                .filter(seed -> RegionRun.of(seed, seams).violations().stream()
+                        .anyMatch(violation -> violation.startsWith(symptom)))
+                .findFirst();
+    }
+
+    private static WriteRequest unmarked(WriteRequest write) {
+        return new WriteRequest(
+                write.requestId(),
+                write.ringEpoch(),
+                write.keyspace().replace("<", ""),
+                write.hintFor(),
+                write.key(),
+                write.record());
+    }
+
+    private static final class Unasked implements OtherRegions, OtherRegions.Purge {
+        @Override
+        public Purge beginPurge() {
+            return this;
+        }
+
+        @Override
+        public void confirm(String keyspace, List<Tombstone> tombstones, Consumer<Agreed> receiver) {
+            receiver.accept(new Agreed(tombstones, ""));
+        }
+
+        @Override
+        public void purge(String keyspace, List<Tombstone> tombstones, long quietEndNanos, Consumer<Agreed> receiver) {
+            confirm(keyspace, tombstones, receiver);
+        }
+
+        @Override
+        public void catchUp(int timeoutMillis, Completion<Boolean> completion) {
+            completion.onResult(true);
+        }
+    }
+}

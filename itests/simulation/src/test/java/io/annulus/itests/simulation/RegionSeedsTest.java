@@ -1,0 +1,26 @@
+package io.annulus.itests.simulation;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.testkit.wiring.Seams;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class RegionSeedsTest {
+    @ParameterizedTest
+    @ValueSource(longs = {2, 3, 4})
+    void regionsConvergeWithoutLossOrResurrection(long seed) {
+        RegionRun.Result result = RegionRun.of(seed, Seams.NONE);
+        assertEquals(List.of(), result.violations());
+        assertTrue(result.writes() > 0);
+    }
+
+    @ParameterizedTest
+    @EnumSource(RegionBug.class)
+    void theCheckFindsAPlantedBug(RegionBug bug) {
+        assertTrue(bug.firstSeed(30).isPresent());
+    }
+}
