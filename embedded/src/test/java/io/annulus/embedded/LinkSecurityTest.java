@@ -132,7 +132,7 @@ class LinkSecurityTest {
         try (Socket socket = connect("north", "north.to.west.p12")) {
             long ticket = ask(socket, hello("carts", "notes")).numbers().get(0);
 
-            for (Kind kind : List.of(Kind.SHIP, Kind.OFFER, Kind.HASHES)) {
+            for (Kind kind : List.of(Kind.SHIP, Kind.OFFER, Kind.HASHES, Kind.PROGRESS)) {
                 assertFalse(
                         ask(
                                         socket,

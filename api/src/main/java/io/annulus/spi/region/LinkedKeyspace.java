@@ -2,10 +2,10 @@ package io.annulus.spi.region;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
-import io.annulus.api.Receipt;
 import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
 import java.util.List;
 import java.util.Optional;
@@ -32,8 +32,15 @@ public interface LinkedKeyspace {
     /** The joined record of some owners. */
     void read(byte[] key, ReadOptions replicas, Completion<Optional<byte[]>> completion);
 
-    /** Stores a record from another region on a majority of its owners, who do not send it on. */
-    void store(byte[] key, byte[] record, Completion<Receipt> completion);
+    /** Whether a write must reach every owner, and not only a majority. */
+    boolean needsAllOwners();
+
+    /**
+     * Stores records from another region on this node, which does not send them on. Its journal brings them to owners that miss them.
+     *
+     * @param ringEpoch that of the ring by which this node was chosen; it fails if the owners have changed since
+     */
+    void store(long ringEpoch, List<Entry> records, Completion<Boolean> completion);
 
     /** Whether the value in a linearizable keyspace's record is the one that consensus has decided last. */
     void isDecided(byte[] key, byte[] record, Completion<Boolean> completion);

@@ -44,6 +44,8 @@ public record RegionRequest(
         HINTS(2),
         /** Within a ring: keys. The reply has the hash of each record. */
         HASHES(0),
+        /** Within a ring: the gateway's ring epoch, and keys with their records, which the owner stores. */
+        STORE(1),
         /** Within a ring: the subject is a region. The reply describes the node's progress on that link. */
         PROGRESS(0);
 

@@ -46,13 +46,13 @@ public record Generation(long epoch, long millis, Cause cause) {
         return agreed.under(PREFIX).keySet();
     }
 
-    /** Whether a {@linkplain #wireName wire name}, with or without a suffix, is that of a generation that has ended. */
+    /** Whether a {@linkplain #wireName wire name} is that of a generation that has ended. */
     public static boolean hasEnded(AgreedValues agreed, String wireName) {
-        if (agreed.all().isEmpty()) {
-            return false;
-        }
-        String[] parts = wireName.split("[^A-Za-z0-9_-]");
-        return (wireName.indexOf(SEPARATOR) < 0 ? 0 : Long.parseLong(parts[1])) < of(agreed, parts[0]).epoch;
+        int separator = wireName.indexOf(SEPARATOR);
+        return separator < 0
+                ? of(agreed, wireName).epoch > 0
+                : Long.parseLong(wireName.substring(separator + 1))
+                        < of(agreed, wireName.substring(0, separator)).epoch;
     }
 
     /** The name of the keyspace in messages and hints. */

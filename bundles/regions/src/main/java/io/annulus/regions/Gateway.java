@@ -43,7 +43,7 @@ final class Gateway implements LinkNetwork.Server {
         this.active = active;
         this.surveys = surveys;
         this.holdings = new Holdings(environment, members);
-        this.sink = new Sink(environment);
+        this.sink = new Sink(environment, members);
         this.purge = new PurgeGuest(environment, holdings);
     }
 
@@ -139,7 +139,7 @@ final class Gateway implements LinkNetwork.Server {
                     shared.ifPresentOrElse(keyspace -> purge.tombstones(links, link, keyspace, request, reply), refuse);
                 case HINTS -> purge.hints(request, reply);
                 case LAG -> surveys.lag(link.settings(), reply);
-                case HELLO, HASHES, PROGRESS -> refuse.run();
+                case HELLO, HASHES, STORE, PROGRESS -> refuse.run();
             }
         }
 

@@ -127,7 +127,8 @@ final class Holdings {
                 .toList());
     }
 
-    private static RegionRequest about(LinkedKeyspace keyspace, Kind kind, List<Long> numbers, List<Item> items) {
+    /** A request to an owner. */
+    static RegionRequest about(LinkedKeyspace keyspace, Kind kind, List<Long> numbers, List<Item> items) {
         return RegionRequest.of(kind, keyspace.settings().name(), numbers, items)
                 .withNote(keyspace.wireName());
     }

@@ -63,10 +63,19 @@ final class MemberHandler implements LinkNetwork.Session {
                     failure -> {
                         running--;
                         reply.accept(
-                                refusal("cannot read keyspace '" + request.subject() + "': " + failure.getMessage()));
+                                refusal("cannot use keyspace '" + request.subject() + "': " + failure.getMessage()));
                     });
             if (request.kind() == Kind.SUMS) {
                 sums(keyspace.get(), request.numbers(), done);
+            } else if (request.kind() == Kind.STORE) {
+                List<Entry> records = request.items().stream()
+                        .map(item -> new Entry(Token.of(item.key()), item.key(), item.record()))
+                        .toList();
+                keyspace.get()
+                        .store(
+                                request.numbers().get(0),
+                                records,
+                                Completion.of(stored -> done.onResult(List.of()), done::onFailure));
             } else {
                 hashes(keyspace.get(), request.items().stream().map(Item::key).toList(), done);
             }

@@ -4,9 +4,11 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.function.Consumer;
@@ -47,28 +49,34 @@ final class Members {
             Function<RingMember, RegionRequest> request,
             long timeoutMillis,
             Consumer<List<RegionReply>> receiver) {
-        List<RegionReply> replies = new ArrayList<>(members.stream()
-                .map(member -> RegionReply.refused(member.node() + " is down"))
-                .toList());
+        List<RegionReply> replies = new ArrayList<>(Collections.nCopies(members.size(), null));
         Countdown open = new Countdown(() -> receiver.accept(replies));
         for (int i = 0; i < members.size(); i++) {
             int index = i;
-            RingMember member = members.get(i);
-            if (environment.isReachable(member)) {
-                Runnable ended = open.add();
-                Endpoint endpoint = environment
-                        .membership()
-                        .member(member.node())
-                        .map(view -> view.member().endpoint())
-                        .orElse(member.endpoint());
-                environment
-                        .messenger()
-                        .send(endpoint, calls.begin(request.apply(member), member.node(), timeoutMillis, reply -> {
-                            replies.set(index, reply);
-                            ended.run();
-                        }));
-            }
+            Runnable ended = open.add();
+            ask(members.get(i), request.apply(members.get(i)), timeoutMillis, reply -> {
+                replies.set(index, reply);
+                ended.run();
+            });
         }
         open.start();
+    }
+
+    /** Asks one member. If it is down or the message cannot be sent, the receiver gets a refusal at once. */
+    void ask(RingMember member, RegionRequest request, long timeoutMillis, Consumer<RegionReply> receiver) {
+        if (!environment.isReachable(member)) {
+            receiver.accept(RegionReply.refused(member.node() + " is down"));
+            return;
+        }
+        Endpoint endpoint = environment
+                .membership()
+                .member(member.node())
+                .map(view -> view.member().endpoint())
+                .orElse(member.endpoint());
+        RegionRequest numbered = calls.begin(request, member.node(), timeoutMillis, receiver);
+        if (!environment.messenger().send(endpoint, numbered)) {
+            calls.answer(RegionReply.refused("the queue to " + member.node() + " is full")
+                    .withId(numbered.requestId()));
+        }
     }
 }

@@ -4,20 +4,23 @@ import io.annulus.api.DiscardedWrite;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
-import io.annulus.api.Receipt;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Versioned;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionRequest.Item;
+import java.util.ArrayList;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
- * Stores a record from another region, and reports the loser if it meets a last-write-wins value that its writer cannot have seen. That costs a
+ * Finds the losers where records from another region meet last-write-wins values that their writers cannot have seen. That costs a
  * read, so it is done only while somebody listens. Owned by the event loop.
  */
 final class Races {
@@ -32,30 +35,32 @@ final class Races {
         this.environment = environment;
     }
 
-    /** @param sentMillis the wall time after which the sender may not have had this region's writes */
-    void store(LinkedKeyspace keyspace, Item item, long sentMillis, Completion<Receipt> completion) {
+    /**
+     * Call it before the records are stored. A key that cannot be read is left out, because its record must be stored all the same.
+     *
+     * @param sentMillis the wall time after which the sender may not have had this region's writes
+     */
+    void find(LinkedKeyspace keyspace, List<Item> items, long sentMillis, Consumer<List<DiscardedWrite>> receiver) {
         KeyspaceSettings settings = keyspace.settings();
-        if (settings.mode() != KeyspaceMode.LAST_WRITE_WINS
-                || settings.linearizable()
-                || !environment.host().hasDiscardListeners()) {
-            keyspace.store(item.key(), item.record(), completion);
-            return;
+        boolean mayRace = settings.mode() == KeyspaceMode.LAST_WRITE_WINS
+                && !settings.linearizable()
+                && environment.host().hasDiscardListeners();
+        List<DiscardedWrite> losers = new ArrayList<>();
+        Countdown open = new Countdown(() -> receiver.accept(losers));
+        for (Item item : mayRace ? items : List.<Item>of()) {
+            Runnable ended = open.add();
+            keyspace.read(
+                    item.key(),
+                    ReadOptions.quorum(),
+                    Completion.of(
+                            held -> {
+                                loser(item, held, sentMillis)
+                                        .ifPresent(record -> losers.add(describe(settings.name(), item.key(), record)));
+                                ended.run();
+                            },
+                            failure -> ended.run()));
         }
-        keyspace.read(
-                item.key(),
-                ReadOptions.quorum(),
-                Completion.of(
-                        held -> keyspace.store(
-                                item.key(),
-                                item.record(),
-                                Completion.of(
-                                        receipt -> {
-                                            loser(item, held, sentMillis)
-                                                    .ifPresent(record -> report(settings.name(), item.key(), record));
-                                            completion.onResult(receipt);
-                                        },
-                                        completion::onFailure)),
-                        completion::onFailure));
+        open.start();
     }
 
     private Optional<byte[]> loser(Item item, Optional<byte[]> held, long sentMillis) {
@@ -80,16 +85,14 @@ final class Races {
         return foreign.contains(version.dots().get(0).origin());
     }
 
-    private void report(String keyspace, byte[] key, byte[] record) {
+    private DiscardedWrite describe(String keyspace, byte[] key, byte[] record) {
         Optional<byte[]> value = environment.versioning().view(record).siblings().stream()
                 .map(Versioned::value)
                 .findAny();
-        environment
-                .host()
-                .discarded(new DiscardedWrite(
-                        keyspace,
-                        key,
-                        value,
-                        environment.versioning().floor(record).dots().get(0)));
+        return new DiscardedWrite(
+                keyspace,
+                key,
+                value,
+                environment.versioning().floor(record).dots().get(0));
     }
 }

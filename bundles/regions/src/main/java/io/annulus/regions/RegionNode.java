@@ -5,6 +5,7 @@ import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.Regions;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.OtherRegions;

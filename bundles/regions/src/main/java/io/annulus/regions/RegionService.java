@@ -7,6 +7,7 @@ import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.Regions;
 import io.annulus.api.runtime.Completion;
+import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.RegionRequest.Item;

@@ -9,6 +9,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.region.Backlog;
+import io.annulus.spi.region.LateCopies;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.repair.Pacer;
@@ -239,7 +240,7 @@ final class Shipper {
         Link link = channel.link();
         return Token.of(Terms.bytes(ledger.remoteId() + " " + link.syncs() + " "
                         + environment.ring().map(Ring::settledEpoch).orElse(0L) + " "
-                        + environment.membership().self().storeId()))
+                        + environment.membership().self().storeId() + " " + LateCopies.count(environment.system())))
                 .high();
     }
 

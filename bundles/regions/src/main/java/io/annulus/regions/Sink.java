@@ -1,40 +1,44 @@
 package io.annulus.regions;
 
 import io.annulus.api.KeyspaceMode;
-import io.annulus.api.runtime.Completion;
+import io.annulus.api.ring.ReplicaSet;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.api.version.RecordKind;
+import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.spi.region.RegionRequest.Item;
-import java.util.ArrayDeque;
-import java.util.Deque;
-import java.util.Iterator;
+import io.annulus.spi.region.RegionRequest.Kind;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Optional;
+import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
-/** Stores the records that a gateway receives. The requests take turns, so a full sync does not hold up the backlog. Owned by the event loop. */
+/** Stores the records that a gateway receives, with one message for each owner. Owned by the event loop. */
 final class Sink {
-    private static final int MOST_IN_FLIGHT = 256;
     private static final long MOST_WAITING_BYTES = 64 << 20;
+    private static final long TIMEOUT_MILLIS = 5_000;
 
     private final RegionsEnvironment environment;
+    private final Members members;
     private final Races races;
-    private final Deque<Shipment> turns = new ArrayDeque<>();
-    private int inFlight;
     private long waitingBytes;
-    private boolean isPumping;
 
-    Sink(RegionsEnvironment environment) {
+    Sink(RegionsEnvironment environment, Members members) {
         this.environment = environment;
+        this.members = members;
         this.races = new Races(environment);
     }
 
     /**
-     * @param deadlineNanos no record is stored later, because a tombstone that replaces it could be purged by then
+     * @param deadlineNanos no record is passed on later, because a tombstone that replaces it could be purged by then
      * @param sentMillis the wall time after which the sender may not have had this region's writes
      */
     void take(
@@ -49,8 +53,15 @@ final class Sink {
         } else if (waitingBytes > MOST_WAITING_BYTES) {
             reply.accept(RegionReply.refused("the gateway " + environment.self() + " is overloaded"));
         } else {
-            turns.add(new Shipment(keyspace, request, deadlineNanos, sentMillis, reply));
-            pump();
+            long bytes = request.bytes();
+            waitingBytes += bytes;
+            races.find(keyspace, request.items(), sentMillis, losers -> {
+                Shipment shipment = new Shipment(keyspace, request.items(), result -> {
+                    losers.stream().filter(any -> result.isDone()).forEach(environment.host()::discarded);
+                    reply.accept(result);
+                });
+                shipment.start(deadlineNanos, () -> waitingBytes -= bytes);
+            });
         }
     }
 
@@ -66,68 +77,89 @@ final class Sink {
         }
     }
 
-    private void pump() {
-        if (isPumping) {
-            return;
-        }
-        isPumping = true;
-        try {
-            while (inFlight < MOST_IN_FLIGHT && !turns.isEmpty()) {
-                turns.remove().storeNext();
-            }
-        } finally {
-            isPumping = false;
-        }
-    }
-
-    /** The records of one request. */
+    /** The records of one request. Those of a full sync wait for every owner that is up, so that the slowest one sets the pace. */
     private final class Shipment {
         private final LinkedKeyspace keyspace;
-        private final Iterator<Item> items;
-        private final long deadlineNanos;
-        private final long sentMillis;
-        private final Countdown open;
-        private Optional<String> failure = Optional.empty();
+        private final List<Item> items;
+        private final Consumer<RegionReply> reply;
+        private final long epoch = environment.epoch();
+        private final Set<List<RingMember>> ownerSets = new HashSet<>();
+        private final Set<RingMember> stored = new HashSet<>();
+        private String failure = "its ring is changing";
+        private boolean isAnswered;
 
-        Shipment(
-                LinkedKeyspace keyspace,
-                RegionRequest request,
-                long deadlineNanos,
-                long sentMillis,
-                Consumer<RegionReply> reply) {
+        Shipment(LinkedKeyspace keyspace, List<Item> items, Consumer<RegionReply> reply) {
             this.keyspace = keyspace;
-            this.items = request.items().iterator();
-            this.deadlineNanos = deadlineNanos;
-            this.sentMillis = sentMillis;
-            long bytes = request.bytes();
-            waitingBytes += bytes;
-            this.open = new Countdown(() -> {
-                waitingBytes -= bytes;
-                reply.accept(failure.map(RegionReply::refused).orElse(RegionReply.done(List.of())));
-            });
+            this.items = items;
+            this.reply = reply;
         }
 
-        void storeNext() {
-            if (environment.nanos() - deadlineNanos > 0) {
-                failure = Optional.of("records took too long to arrive; check the link's bandwidth");
-            }
-            if (failure.isPresent() || !items.hasNext()) {
-                open.start();
+        /** @param ended runs when no owner is awaited any more */
+        void start(long deadlineNanos, Runnable ended) {
+            if (epoch == 0 || environment.nanos() - deadlineNanos > 0) {
+                ended.run();
+                reply.accept(RegionReply.refused(
+                        epoch == 0
+                                ? "the gateway has no ring"
+                                : "records took too long to arrive; check the link's bandwidth"));
                 return;
             }
-            Runnable stored = open.add();
-            Runnable ended = () -> {
-                inFlight--;
-                stored.run();
-                pump();
-            };
-            inFlight++;
-            turns.add(this);
-            races.store(keyspace, items.next(), sentMillis, Completion.of(receipt -> ended.run(), cause -> {
-                failure = Optional.of(
-                        "keyspace '" + keyspace.settings().name() + "' cannot be written there: " + cause.getMessage());
+            boolean isUrgent = items.stream().anyMatch(item -> item.hash() == Transfer.FROM_BACKLOG);
+            Countdown open = new Countdown(() -> {
                 ended.run();
-            }));
+                answer();
+            });
+            byOwner().forEach((owner, own) -> {
+                Runnable answered = open.add();
+                members.ask(
+                        owner, Holdings.about(keyspace, Kind.STORE, List.of(epoch), own), TIMEOUT_MILLIS, result -> {
+                            failure = result.isDone() ? failure : result.note();
+                            if (result.isDone() && stored.add(owner) && isUrgent && isEnough()) {
+                                answer();
+                            }
+                            answered.run();
+                        });
+            });
+            open.start();
+        }
+
+        /** A key that moves has two sets of owners. */
+        private Map<RingMember, List<Item>> byOwner() {
+            Map<RingMember, List<Item>> byOwner = new LinkedHashMap<>();
+            for (Item item : items) {
+                for (ReplicaSet set : environment
+                        .replicas(keyspace, Token.of(item.key()))
+                        .orElseThrow()
+                        .write()) {
+                    ownerSets.add(set.list().owners());
+                    for (RingMember owner : set.list().owners()) {
+                        List<Item> own = byOwner.computeIfAbsent(owner, same -> new ArrayList<>());
+                        if (own.isEmpty() || own.get(own.size() - 1) != item) {
+                            own.add(item);
+                        }
+                    }
+                }
+            }
+            return byOwner;
+        }
+
+        private boolean isEnough() {
+            return environment.epoch() == epoch
+                    && ownerSets.stream()
+                            .allMatch(owners ->
+                                    owners.stream().filter(stored::contains).count()
+                                            >= (keyspace.needsAllOwners() ? owners.size() : owners.size() / 2 + 1));
+        }
+
+        private void answer() {
+            if (!isAnswered) {
+                isAnswered = true;
+                reply.accept(
+                        isEnough()
+                                ? RegionReply.done(List.of())
+                                : RegionReply.refused("too few owners there have stored records of keyspace '"
+                                        + keyspace.settings().name() + "': " + failure));
+            }
         }
     }
 }

@@ -2,6 +2,7 @@ package io.annulus.regions;
 
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
+import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;

@@ -8,8 +8,11 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.region.LateCopies;
+import io.annulus.spi.region.Links;
 import io.annulus.spi.repair.Pacer;
 import io.annulus.spi.repair.Span;
 import java.util.Map;
@@ -31,6 +34,9 @@ final class HandoverHandler {
     private final Pacer pacer;
     private final ServedKeyspaces served;
     private final Map<NodeId, Pull> pulls = new TreeMap<>();
+
+    /** Whether {@link LateCopies} covers what an earlier incarnation of this node has copied. */
+    private boolean hasNoted;
 
     HandoverHandler(RepairEnvironment environment, Asking asking, Pacer pacer, ServedKeyspaces served) {
         this.environment = environment;
@@ -96,6 +102,7 @@ final class HandoverHandler {
         private HandoverRequest request;
         private Optional<RangePass> pass = Optional.empty();
         private Cancellable timer = () -> {};
+        private boolean hasUnnotedRecords;
 
         Pull(Sender from, HandoverRequest request) {
             this.request = request;
@@ -110,7 +117,7 @@ final class HandoverHandler {
                     .filter(pull -> pull.pass.isPresent())
                     .count();
             if (source.isEnded()) {
-                reply(from, request, ReplicaStatus.DONE);
+                confirm(from);
             } else if (pass.isEmpty() && running >= environment.config().parallelRanges()) {
                 reply(from, request, ReplicaStatus.OVERLOADED);
             } else {
@@ -131,9 +138,31 @@ final class HandoverHandler {
         }
 
         private void ended(Sender from) {
+            hasUnnotedRecords |= pass.orElseThrow().records() > 0;
             pass = Optional.empty();
             timer.cancel();
-            reply(from, request, source.isEnded() && isCurrent(request) ? ReplicaStatus.DONE : ReplicaStatus.FAILED);
+            if (source.isEnded() && isCurrent(request)) {
+                confirm(from);
+            } else {
+                reply(from, request, ReplicaStatus.FAILED);
+            }
+        }
+
+        private void confirm(Sender from) {
+            if (hasNoted && !hasUnnotedRecords
+                    || new Links(environment.agreed()).all().isEmpty()) {
+                reply(from, request, ReplicaStatus.DONE);
+                return;
+            }
+            LateCopies.note(
+                    environment.storage().system(),
+                    Completion.of(
+                            stored -> {
+                                hasNoted = true;
+                                hasUnnotedRecords = false;
+                                reply(from, request, isCurrent(request) ? ReplicaStatus.DONE : ReplicaStatus.FAILED);
+                            },
+                            failure -> reply(from, request, ReplicaStatus.FAILED)));
         }
 
         void close() {

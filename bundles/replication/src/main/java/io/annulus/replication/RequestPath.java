@@ -165,8 +165,8 @@ final class RequestPath {
     }
 
     private NodeHost newRegionHost(Retention retention) {
-        HostedKeyspace.Parts hosted = new HostedKeyspace.Parts(
-                node, environment.versioning(), local, reads, writes, consensus, forgetter.newGuest());
+        HostedKeyspace.Parts hosted =
+                new HostedKeyspace.Parts(node, environment.versioning(), local, reads, consensus, forgetter.newGuest());
         return new NodeHost(hosted, changes.backlog(), age, retention, discards, annulus::mergeOf);
     }
 

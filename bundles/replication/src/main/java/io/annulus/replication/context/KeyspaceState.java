@@ -40,11 +40,6 @@ public record KeyspaceState(
         return number == firstOwners ? this : new KeyspaceState(settings, rules, table, readTimes, number, wire);
     }
 
-    /** The same keyspace for writes that come from another region. */
-    public KeyspaceState relayed() {
-        return with(wire.relayed());
-    }
-
     KeyspaceState with(WireName other) {
         return new KeyspaceState(settings, rules, table, readTimes, firstOwners, other);
     }

@@ -84,7 +84,6 @@ public final class ServedKeyspaces {
                 (name, keyspace) -> names.get(name).map(keyspace::with).ifPresent(served -> {
                     byName.put(name, served);
                     byWireName.put(served.wireName(), served);
-                    byWireName.put(served.relayed().wireName(), served.relayed());
                 }));
     }
 }

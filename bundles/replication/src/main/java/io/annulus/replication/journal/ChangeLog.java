@@ -93,15 +93,17 @@ public final class ChangeLog {
     /**
      * Logs a write, if its keyspace has a feed or is sent to another region, and then starts it.
      *
+     * @param isRelayed whether the write came from another region
      * @param append appends the record; it is not called if the entry is refused
      */
     public void around(
             KeyspaceState keyspace,
             byte[] key,
             int bytes,
+            boolean isRelayed,
             Completion<Durability> done,
             Consumer<Completion<Durability>> append) {
-        boolean isRelayed = keyspace.wire().isRelayed();
+
         boolean isSent = !isRelayed && isOpen && sent.contains(keyspace.name());
         if (!isSent && !keyspace.rules().hasFeed()) {
             append.accept(done);

@@ -42,9 +42,10 @@ public final class Journal {
             Token token,
             byte[] key,
             byte[] record,
+            boolean isRelayed,
             Completion<Durability> done,
             Consumer<Completion<Durability>> append) {
-        changes.around(keyspace, key, record.length, note(keyspace, token, key, record, done), append);
+        changes.around(keyspace, key, record.length, isRelayed, note(keyspace, token, key, record, done), append);
     }
 
     private Completion<Durability> note(

@@ -1,11 +1,8 @@
 package io.annulus.replication.region;
 
 import io.annulus.api.AnnulusException;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
-import io.annulus.api.Receipt;
-import io.annulus.api.UnavailableException;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
@@ -13,24 +10,24 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.replication.context.Placement;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.scan.PageScan;
 import io.annulus.replication.tombstone.GuestPurge;
-import io.annulus.replication.write.PutCommand;
-import io.annulus.replication.write.Writes;
 import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
+import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -43,7 +40,6 @@ public final class HostedKeyspace implements LinkedKeyspace {
             Versioning versioning,
             LocalReplica local,
             Reads reads,
-            Writes writes,
             Consensus consensus,
             GuestPurge purge) {}
 
@@ -52,14 +48,14 @@ public final class HostedKeyspace implements LinkedKeyspace {
     private final NodeContext node;
     private final Parts parts;
     private final KeyspaceState keyspace;
-    private final KeyspaceState relayed;
+
     private final String merge;
 
     HostedKeyspace(Parts parts, KeyspaceState keyspace, String merge) {
         this.node = parts.node();
         this.parts = parts;
         this.keyspace = keyspace;
-        this.relayed = keyspace.relayed();
+
         this.merge = merge;
     }
 
@@ -129,22 +125,51 @@ public final class HostedKeyspace implements LinkedKeyspace {
                         Completion.of(outcome -> completion.onResult(outcome.record()), completion::onFailure));
     }
 
-    /** The record's writes are not counted here, so with a bound on versions it must reach every owner. */
+    /** The writes in a record from elsewhere are not counted, so a bound on versions holds only if all owners have it. */
     @Override
-    public void store(byte[] key, byte[] record, Completion<Receipt> completion) {
-        Token token = Token.of(key);
-        PutCommand command = keyspace.rules().isBounded()
-                ? PutCommand.toAllOwners(token, key, TIMEOUT_MILLIS)
-                : PutCommand.toMajority(token, key, TIMEOUT_MILLIS);
-        Optional<Placement> placement = node.ring().placeAgain(keyspace, token);
-        if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
-            node.clock().observe(parts.versioning().floor(record).timestamp());
+    public boolean needsAllOwners() {
+        return keyspace.rules().isBounded();
+    }
+
+    @Override
+    public void store(long ringEpoch, List<Entry> records, Completion<Boolean> completion) {
+        long acceptedEpoch = node.ring().epoch();
+        if (!takes(ringEpoch, records)) {
+            completion.onFailure(ringChanged());
+            return;
         }
-        if (node.isClosed()
-                || placement.isEmpty()
-                || !parts.writes().replicate(relayed, placement.get(), command, record, completion)) {
-            completion.onFailure(new UnavailableException("Too few owners of a key are reachable.", Receipt.none(0)));
+        List<Throwable> failures = new ArrayList<>();
+        Countdown open = new Countdown(() -> parts.local().beforeAcknowledging(() -> {
+            parts.local().acknowledge(ringEpoch);
+            if (node.ring().epoch() != acceptedEpoch && !takes(ringEpoch, records)) {
+                failures.add(ringChanged());
+            }
+            failures.stream().findFirst().ifPresentOrElse(completion::onFailure, () -> completion.onResult(true));
+        }));
+        for (Entry entry : records) {
+            Runnable ended = open.add();
+            parts.local()
+                    .appendRelayed(
+                            keyspace,
+                            entry.token(),
+                            entry.key(),
+                            entry.record(),
+                            Completion.of(stored -> ended.run(), failure -> {
+                                failures.add(failure);
+                                ended.run();
+                            }));
         }
+        open.start();
+    }
+
+    private boolean takes(long ringEpoch, List<Entry> records) {
+        return records.stream()
+                .allMatch(entry -> node.ring().takes(keyspace, entry.token(), ringEpoch, node.self())
+                        && parts.local().isSound(entry.record()));
+    }
+
+    private static IllegalStateException ringChanged() {
+        return new IllegalStateException("the ring is changing, or a record arrived corrupt");
     }
 
     @Override

@@ -110,6 +110,7 @@ public final class LocalReplica {
                 token,
                 key,
                 record,
+                false,
                 done,
                 noted -> intake.append(keyspace.table(), token, key, record, noted));
     }
@@ -125,6 +126,24 @@ public final class LocalReplica {
                 token,
                 key,
                 record,
+                false,
+                done,
+                noted -> intake.appendInTime(keyspace.table(), token, key, record, noted));
+    }
+
+    /** Appends a sound record from another region, without an entry in the backlog of the links. */
+    public void appendRelayed(
+            KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
+        if (isRefused(keyspace, done)) {
+            return;
+        }
+        observe(keyspace, record);
+        journal.write(
+                keyspace,
+                token,
+                key,
+                record,
+                true,
                 done,
                 noted -> intake.appendInTime(keyspace.table(), token, key, record, noted));
     }

@@ -86,11 +86,6 @@ public record PutCommand(
         return ofRecord(token, key, WriteOptions.all(), timeoutMillis);
     }
 
-    /** A write of an existing record to a majority of the owners. */
-    public static PutCommand toMajority(Token token, byte[] key, int timeoutMillis) {
-        return ofRecord(token, key, WriteOptions.quorum(), timeoutMillis);
-    }
-
     private static PutCommand ofRecord(Token token, byte[] key, WriteOptions level, int timeoutMillis) {
         return new PutCommand(
                 token,

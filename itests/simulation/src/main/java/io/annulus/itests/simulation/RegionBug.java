@@ -14,6 +14,7 @@ import io.annulus.storage.compaction.Purge;
 import io.annulus.testkit.wiring.Seams;
 import java.lang.reflect.Proxy;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import java.util.stream.LongStream;
@@ -45,12 +46,23 @@ enum RegionBug {
         @Override
         public Messenger messenger(SimulatedNode node, Messenger real) {
             return (Messenger) Proxy.newProxyInstance(
-                    Messenger.class.getClassLoader(),
-                    new Class<?>[] {Messenger.class},
-                    (proxy, method, arguments) ->
-                            method.getName().equals("send") && arguments[1] instanceof WriteRequest write
-                                    ? real.send((Endpoint) arguments[0], unmarked(write))
-                                    : method.invoke(real, arguments));
+                    Messenger.class.getClassLoader(), new Class<?>[] {Messenger.class}, (proxy, method, arguments) -> {
+                        if (method.getName().equals("send")
+                                && arguments[1] instanceof RegionRequest store
+                                && store.kind() == RegionRequest.Kind.STORE) {
+                            store.items()
+                                    .forEach(item -> real.send(
+                                            (Endpoint) arguments[0],
+                                            new WriteRequest(
+                                                    0,
+                                                    store.numbers().get(0),
+                                                    store.note(),
+                                                    Optional.empty(),
+                                                    item.key(),
+                                                    item.record())));
+                        }
+                        return method.invoke(real, arguments);
+                    });
         }
     });
 
@@ -70,16 +82,6 @@ enum RegionBug {
                 .filter(seed -> RegionRun.of(seed, seams).violations().stream()
                         .anyMatch(violation -> violation.startsWith(symptom)))
                 .findFirst();
-    }
-
-    private static WriteRequest unmarked(WriteRequest write) {
-        return new WriteRequest(
-                write.requestId(),
-                write.ringEpoch(),
-                write.keyspace().replace("<", ""),
-                write.hintFor(),
-                write.key(),
-                write.record());
     }
 
     private static final class Unasked implements OtherRegions, OtherRegions.Purge {

@@ -19,6 +19,7 @@ import io.annulus.simulator.workload.WorkloadPlan;
 import io.annulus.support.config.Configuration;
 import io.annulus.support.config.KeyspaceValues;
 import io.annulus.testkit.wiring.Seams;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.testkit.wiring.SimulatedLinks;
 import io.annulus.testkit.wiring.Upkeep;
 import java.time.Duration;
@@ -114,6 +115,10 @@ final class RegionWorld {
         isQuiet = true;
         links.heal();
         regions.forEach(region -> region.cluster().restartUnserving());
+        regions.stream()
+                .filter(region ->
+                        region.config().nodes() == 1 && faults.faults().contains(Fault.CLOCK_JUMP))
+                .forEach(RegionWorld::restart);
         changes.forEach(Reshaping::letGoOn);
         require(
                 () -> changes.stream().allMatch(Reshaping::isOver)
@@ -193,6 +198,14 @@ final class RegionWorld {
                 name,
                 config,
                 new Cluster(world, config, keys, new Upkeep(RepairConfig.defaults(), TOMBSTONES, 0), name));
+    }
+
+    /** A node follows a corrected clock only if others confirm it, or after a restart. */
+    private static void restart(Region region) {
+        for (SimulatedAnnulus node : region.cluster().running()) {
+            node.node().stop();
+            node.node().restart();
+        }
     }
 
     /** A cut may work in one direction only, and may last for longer than the backlog or a purge. */

@@ -10,8 +10,9 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class RegionSeedsTest {
+    /** In seed 292 a former owner hands a record over after the full sync that followed the topology change. */
     @ParameterizedTest
-    @ValueSource(longs = {2, 3, 4})
+    @ValueSource(longs = {2, 3, 292})
     void regionsConvergeWithoutLossOrResurrection(long seed) {
         RegionRun.Result result = RegionRun.of(seed, Seams.NONE);
         assertEquals(List.of(), result.violations());

@@ -1,21 +1,21 @@
-package io.annulus.regions;
+package io.annulus.spi.loop;
 
 /** Runs a task when all steps that were added before its start have ended. Owned by the event loop. */
-final class Countdown {
+public final class Countdown {
     private final Runnable then;
     private int open = 1;
 
-    Countdown(Runnable then) {
+    public Countdown(Runnable then) {
         this.then = then;
     }
 
     /** Adds a step, and returns what ends it. */
-    Runnable add() {
+    public Runnable add() {
         open++;
         return this::oneEnded;
     }
 
-    void start() {
+    public void start() {
         oneEnded();
     }
 
