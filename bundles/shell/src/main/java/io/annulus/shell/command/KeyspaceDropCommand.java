@@ -4,6 +4,7 @@ import io.annulus.shell.Node;
 import io.annulus.shell.osgi.KeyspaceCompleter;
 import io.annulus.shell.osgi.NodeAction;
 import java.io.PrintStream;
+import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -23,6 +24,13 @@ public final class KeyspaceDropCommand extends NodeAction {
     @Completion(KeyspaceCompleter.class)
     String keyspace;
 
+    @Argument(
+            index = 1,
+            name = "options",
+            multiValued = true,
+            description = "The options may also follow the arguments.")
+    List<String> trailing;
+
     @Option(name = "--confirm", description = "The name of the keyspace again.", valueToShowInHelp = "")
     String confirm;
 
@@ -33,6 +41,7 @@ public final class KeyspaceDropCommand extends NodeAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
+        TrailingOptions.apply(this, trailing);
         if (reuse) {
             Wipes.await(
                     node.annulus().reuseKeyspace(keyspace),

@@ -49,6 +49,13 @@ public final class RegionCommand extends NodeAction {
     @Argument(index = 1, name = "region", required = true, description = "Name of the other region.")
     String region;
 
+    @Argument(
+            index = 2,
+            name = "options",
+            multiValued = true,
+            description = "The options may also follow the arguments.")
+    List<String> trailing;
+
     @Option(
             name = "--as",
             description = "For credentials and add: the name of this region. Needed until it has a link.",
@@ -99,6 +106,7 @@ public final class RegionCommand extends NodeAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
+        TrailingOptions.apply(this, trailing);
         if (!ACTIONS.contains(action)) {
             throw new CommandException("'" + action + "' is not an action. Use one of " + String.join(", ", ACTIONS)
                     + ", and then the region's name.");
@@ -144,9 +152,8 @@ public final class RegionCommand extends NodeAction {
                 .filter(link -> link.region().equals(region))
                 .findAny();
         if (old.isEmpty() && (gateways == null || keyspaces == null)) {
-            throw new CommandException(
-                    "A new link needs --gateways and --keyspaces, as in kv:region --as east --gateways 10.1.0.1:7900 --keyspaces default add "
-                            + region + ". Nothing was changed.");
+            throw new CommandException("A new link needs --gateways and --keyspaces, as in kv:region add " + region
+                    + " --as east --gateways 10.1.0.1:7900 --keyspaces default. Nothing was changed.");
         }
         RegionLink link = new RegionLink(
                 region,
