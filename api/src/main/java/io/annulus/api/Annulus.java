@@ -169,7 +169,8 @@ public interface Annulus {
 
     /**
      * Deletes all data of a keyspace in the whole cluster, leases included, and frees its disk space. It needs a majority of the voters and feature
-     * level 2. A node that is down deletes its data when it returns, and brings nothing back. Operations on the keyspace fail for a moment.
+     * level 2. A node that is down or cut off deletes its data when it returns, including what it has
+     * acknowledged without a majority meanwhile. Operations on the keyspace fail for a moment.
      *
      * @return the members that have not confirmed it yet; fails with an {@link IllegalStateException} if nothing was changed
      */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.DiscardedWrite;
 import io.annulus.api.Guarantee;
+import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Session;
@@ -16,8 +17,10 @@ import io.annulus.api.type.Counter;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -134,6 +137,28 @@ class RegionDataTest extends RegionsFixture {
     }
 
     @Test
+    void aLinearizableKeyThatKeepsChangingReachesItsCopy() {
+        add("east", regions.linkTo("west", "agreed").with(RegionLink.Direction.SEND));
+        add("west", regions.linkTo("east", "agreed").with(RegionLink.Direction.RECEIVE));
+        regions.awaitInSync();
+        AtomicInteger last = new AtomicInteger();
+        Duration end = east.time().plusSeconds(3);
+        Stream.of(1, 2, 3, 1, 2, 3).forEach(node -> countUp(east.keyspace("agreed", node), last, end));
+        east.advance(Duration.ofMillis(500));
+        int acknowledged = last.get();
+
+        join(regions.service("west").catchUp("east", Duration.ofSeconds(2)));
+        assertTrue(get(west, "agreed", "hot").stream().anyMatch(value -> Integer.parseInt(value) >= acknowledged - 50));
+    }
+
+    private void countUp(Keyspace keyspace, AtomicInteger last, Duration end) {
+        if (east.time().compareTo(end) < 0) {
+            keyspace.put(bytes("hot"), bytes(Integer.toString(last.incrementAndGet())))
+                    .whenComplete((result, failure) -> countUp(keyspace, last, end));
+        }
+    }
+
+    @Test
     void aOneWayLinkCarriesNothingBack() {
         add("east", regions.linkTo("west", "carts").with(RegionLink.Direction.SEND));
         add("west", regions.linkTo("east", "carts").with(RegionLink.Direction.RECEIVE));
@@ -143,6 +168,12 @@ class RegionDataTest extends RegionsFixture {
 
         assertEquals(Set.of("tea"), get(west, "carts", "a"));
         assertEquals(Set.of(), get(east, "carts", "b"));
+        Session session = Session.causal();
+        join(west.keyspace("carts")
+                .put(bytes("c"), bytes("salt"), WriteOptions.defaults().withSession(session)));
+        assertFails(
+                east.keyspace("carts").get(bytes("c"), ReadOptions.defaults().withSession(session)),
+                "does not send to this one");
     }
 
     @Test

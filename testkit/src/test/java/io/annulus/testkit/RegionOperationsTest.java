@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.WriteOptions;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.Regions;
@@ -129,6 +130,27 @@ class RegionOperationsTest extends RegionsFixture {
         assertTrue(
                 again.lastSyncMillis() > filled.lastSyncMillis() && again.sentBytes() - filled.sentBytes() < 10_000,
                 again.toString());
+    }
+
+    @Test
+    void aFullSyncEndsWhileTheBacklogKeepsOverflowing() {
+        TestCluster north =
+                regions.add("north", 1, KEYSPACES, NodeSetup.defaults().with("max.feed.bytes", "1024"));
+        IntStream.range(0, 100).forEach(i -> put(north, "carts", "old" + i, "x".repeat(1_000)));
+        RegionLink link = regions.linkTo("west", "carts");
+        add("north", new RegionLink("west", link.gateways(), link.keyspaces(), link.direction(), 20_000));
+        add("west", regions.linkTo("north", "carts"));
+        for (int i = 0; i < 1_500; i++) {
+
+            join(north.keyspace("carts").put(bytes("hot" + i % 50), new byte[2_000], WriteOptions.overwriting()));
+            north.advance(Duration.ofMillis(30));
+        }
+
+        assertEquals(
+                100,
+                IntStream.range(0, 100)
+                        .filter(i -> !get(west, "carts", "old" + i).isEmpty())
+                        .count());
     }
 
     @Test

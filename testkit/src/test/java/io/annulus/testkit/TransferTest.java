@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Leases;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.map.Codecs;
@@ -202,6 +203,36 @@ class TransferTest {
         assertThrows(IllegalStateException.class, () -> importInto(source, "agreed", file, Import.Existing.MERGE));
         importInto(target, "agreed", file, Import.Existing.REFUSE);
         assertEquals(Map.of("a", 1L), contents(target, "agreed"));
+    }
+
+    @Test
+    void aNodeThatMissedTwoTruncationsKeepsLaterWritesOverARestart() {
+        source.crash(3);
+        source.awaitDown(3);
+        List.of("causal", "latest").forEach(source::truncate);
+        source.restart(3);
+        source.advance(Duration.ofSeconds(5));
+        List.of("causal", "latest").forEach(name -> source.keyspace(name)
+                .put(new byte[] {'a'}, new byte[] {'1'}, WriteOptions.all())
+                .toCompletableFuture()
+                .join());
+        source.crash(1);
+        source.crash(2);
+        source.crash(3);
+        source.restart(3);
+        source.advance(Duration.ofSeconds(30));
+
+        for (String name : List.of("causal", "latest")) {
+            assertEquals(
+                    1,
+                    source.keyspace(name, 3)
+                            .get(new byte[] {'a'}, ReadOptions.one())
+                            .toCompletableFuture()
+                            .join()
+                            .values()
+                            .size(),
+                    name);
+        }
     }
 
     @Test

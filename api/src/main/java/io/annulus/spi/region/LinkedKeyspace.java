@@ -42,8 +42,12 @@ public interface LinkedKeyspace {
      */
     void store(long ringEpoch, List<Entry> records, Completion<Boolean> completion);
 
-    /** Whether the value in a linearizable keyspace's record is the one that consensus has decided last. */
-    void isDecided(byte[] key, byte[] record, Completion<Boolean> completion);
+    /**
+     * Replaces a linearizable keyspace's record whose value is not the one that consensus has decided last.
+     *
+     * @param completion gets a record with that value, which later records of the key win over; empty if none was ever decided
+     */
+    void decided(byte[] key, byte[] record, Completion<Optional<byte[]>> completion);
 
     /**
      * Asks all owners whether they hold tombstones, or has them purged. Fails unless the ring is at rest and has that epoch.

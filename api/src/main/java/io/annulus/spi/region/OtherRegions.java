@@ -30,6 +30,6 @@ public interface OtherRegions {
 
     Purge beginPurge();
 
-    /** Waits until this region has all that the regions which send to it have acknowledged up to now. Fails with an {@link io.annulus.api.AnnulusException}. */
-    void catchUp(int timeoutMillis, Completion<Boolean> completion);
+    /** Waits until this region has all that some regions which send to it have acknowledged up to now. Fails with an {@link io.annulus.api.AnnulusException}. */
+    void catchUp(List<String> regions, int timeoutMillis, Completion<Boolean> completion);
 }

@@ -1,18 +1,19 @@
 package io.annulus.spi.ring;
 
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.HexFormat;
 import java.util.Set;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
 
 /**
  * The life of a keyspace's data between two truncations. Messages and hints name the generation together with the keyspace, so a node that has
  * missed a truncation can neither give nor take records. Immutable.
  *
- * <p>Agreed value {@code keyspace/NAME}: the epoch, the time and the cause, separated by spaces. Value {@value #STORED} of the system store: lines
- * {@code NAME=EPOCH} in ASCII for the generations to which this node's tables belong.
+ * <p>Agreed value {@code keyspace/NAME}: the epoch, the time and the cause, separated by spaces. Value {@code generation-TOKEN} of the system store, with the
+ * token of the name in hexadecimal: the epoch of the generation to which this node's table belongs, as a big-endian i64.
  *
  * @param epoch of the ring that began it; 0 for the first generation
  * @param millis the wall time at which it began
@@ -30,7 +31,7 @@ public record Generation(long epoch, long millis, Cause cause) {
     public static final Generation FIRST = new Generation(0, 0, Cause.TRUNCATED);
 
     private static final String PREFIX = "keyspace/";
-    private static final String STORED = "generations";
+    private static final String STORED = "generation-";
     private static final char SEPARATOR = '@';
 
     public static Generation of(AgreedValues agreed, String keyspace) {
@@ -70,19 +71,25 @@ public record Generation(long epoch, long millis, Cause cause) {
 
     /** Whether this node's table holds nothing of an earlier generation. */
     public boolean isStored(SystemStore system, String keyspace) {
-        return epoch == 0 || storedLines(system).anyMatch((keyspace + "=" + epoch)::equals);
+        return epoch == 0
+                || system.read(storedName(keyspace))
+                        .filter(bytes -> ByteBuffer.wrap(bytes).getLong() == epoch)
+                        .isPresent();
     }
 
     /** Records that this node's table has been emptied. */
     public void store(SystemStore system, String keyspace, Completion<String> completion) {
-        String lines = Stream.concat(
-                        storedLines(system).filter(line -> !line.startsWith(keyspace + "=")),
-                        Stream.of(keyspace + "=" + epoch))
-                .collect(Collectors.joining("\n"));
-        system.write(STORED, lines.getBytes(StandardCharsets.US_ASCII), completion);
+        system.write(
+                storedName(keyspace),
+                ByteBuffer.allocate(Long.BYTES).putLong(epoch).array(),
+                completion);
     }
 
-    private static Stream<String> storedLines(SystemStore system) {
-        return system.read(STORED).stream().flatMap(bytes -> new String(bytes, StandardCharsets.US_ASCII).lines());
+    /** Each keyspace has a value of its own, because several tables may be emptied at once. */
+    private static String storedName(String keyspace) {
+        Token token = Token.of(keyspace.getBytes(StandardCharsets.US_ASCII));
+        return STORED
+                + HexFormat.of().toHexDigits(token.high())
+                + HexFormat.of().toHexDigits(token.low());
     }
 }

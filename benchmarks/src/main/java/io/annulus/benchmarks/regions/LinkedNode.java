@@ -76,9 +76,11 @@ public final class LinkedNode {
                         .start();
             case "stop" -> writes.stop();
             case "lag" -> reply(writes.lag(number.applyAsInt(1), number.applyAsInt(2), Long.parseLong(words[3])));
-            case "found" -> reply(writes.found(number.applyAsInt(1), number.applyAsInt(2)));
+            case "found" -> reply(writes.isFound(number.applyAsInt(1)) ? 1 : 0);
+            case "count" -> reply(writes.count());
+            case "truncate" -> await(node.annulus().truncate(KEYSPACE));
             case "fill" -> {
-                writes.fill(number.applyAsInt(1));
+                writes.fill(number.applyAsInt(1), number.applyAsInt(2));
                 reply();
             }
             case "credentials" -> createCredentials(words);

@@ -70,14 +70,19 @@ public final class RegionBenchmark {
         east.get(0).ask("credentials", "east", "west");
     }
 
+    /** A smaller fill comes first, because the compilers of six JVMs would otherwise take half of the processors. */
     private void fill(int keys) throws IOException, InterruptedException {
-        east.get(0).ask("fill", keys);
+        east.get(0).ask("fill", 0, keys / 2);
+        link();
+        detach();
+        west.get(0).ask("truncate");
+        east.get(0).ask("fill", keys / 2, keys);
         written = keys;
         long start = System.nanoTime();
         link();
         double seconds = (System.nanoTime() - start) / 1e9;
         double rate = (double) keys * KEY_AND_VALUE_BYTES / seconds / 1e6;
-        long found = west.get(0).ask("found", 0, keys)[0];
+        long found = west.get(0).ask("count")[0];
         long before = travelled();
         long lastSync = east.get(1).ask("status")[2];
         east.get(0).ask("sync", "west");
@@ -97,14 +102,14 @@ public final class RegionBenchmark {
     /** Each region gets a processor of its own, so that the other region's work is not taken for the cost of the link. */
     private void steady() throws IOException, InterruptedException {
         window();
+        window();
         pin("0", "1");
         window();
         long start = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(100);
         west.get(0).tell("lag", written, WINDOW_WRITES, start);
         long linked = write(start);
         long lag = west.get(0).reply()[0];
-        east.get(0).ask("detach", "west");
-        west.get(0).ask("detach", "east");
+        detach();
         window();
         long alone = window();
         row(
@@ -133,8 +138,8 @@ public final class RegionBenchmark {
             for (int attempt = 0; attempt < 2; attempt++) {
                 TimeUnit.SECONDS.sleep(4);
                 isShutOut &= stranger.ask("status")[0] == LinkStatus.State.DOWN.ordinal()
-                        && stranger.ask("found", 0, 1_000)[0] == 0
-                        && west.get(0).ask("found", key, 1)[0] == 0;
+                        && stranger.ask("count")[0] == 1
+                        && west.get(0).ask("found", key)[0] == 0;
                 forgeCredentials();
             }
         }
@@ -177,8 +182,7 @@ public final class RegionBenchmark {
         long[] writes = east.get(0).ask("stop");
         TimeUnit.SECONDS.sleep(3);
         double times = (travelled() - before) / ((double) writes[1] * KEY_AND_VALUE_BYTES);
-        long lost =
-                east.get(0).ask("found", written, writes[1])[0] - west.get(0).ask("found", written, writes[1])[0];
+        long lost = east.get(0).ask("count")[0] - west.get(0).ask("count")[0];
         row(
                 "the link cut for " + seconds + " s under that load, with a node killed on each side",
                 "caught up within 2 minutes; at most 1.2 times the missing bytes",
@@ -197,13 +201,21 @@ public final class RegionBenchmark {
 
     private long write(long startNanos) throws IOException {
         written += WINDOW_WRITES;
-        return east.get(0).ask("write", written - WINDOW_WRITES, WINDOW_WRITES, startNanos)[0];
+        long[] result = east.get(0).ask("write", written - WINDOW_WRITES, WINDOW_WRITES, startNanos);
+        System.err.printf(
+                Locale.ROOT, "A window of writes had a p99 of %.1f ms and %d failures.%n", result[0] / 1e3, result[2]);
+        return result[0];
     }
 
     private void link() throws IOException, InterruptedException {
         west.get(0).ask("add", "west", "east", gateways(0));
         east.get(0).ask("add", "east", "west", gateways(1));
         awaitUp(0);
+    }
+
+    private void detach() throws IOException {
+        east.get(0).ask("detach", "west");
+        west.get(0).ask("detach", "east");
     }
 
     private void awaitUp(long syncedAfterMillis) throws IOException, InterruptedException {

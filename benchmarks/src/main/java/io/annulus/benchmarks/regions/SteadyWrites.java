@@ -4,11 +4,15 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.benchmarks.harness.LatencyHistogram;
 import java.nio.charset.StandardCharsets;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +28,7 @@ final class SteadyWrites {
 
     private static final int SAMPLED = 100;
     private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
-    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(60);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int BATCH = 5_000;
 
     private final Keyspace keyspace;
@@ -40,9 +44,9 @@ final class SteadyWrites {
         return String.format(Locale.ROOT, "key%09d", number).getBytes(StandardCharsets.US_ASCII);
     }
 
-    /** Writes incompressible values as fast as they are taken. */
-    void fill(int keys) {
-        for (int first = 0; first < keys; first += BATCH) {
+    /** Writes incompressible values to the keys from one number to before another, as fast as they are taken. */
+    void fill(int from, int keys) {
+        for (int first = from; first < keys; first += BATCH) {
             keyspace.putAll(
                             IntStream.range(first, Math.min(keys, first + BATCH))
                                     .mapToObj(number -> Map.entry(key(number), value()))
@@ -92,24 +96,20 @@ final class SteadyWrites {
         return lags.percentile(99) / 1_000_000;
     }
 
-    /** The number of some keys that a quorum read finds. */
-    long found(int first, int count) {
-        return IntStream.iterate(first, from -> from < first + count, from -> from + BATCH)
-                .mapToLong(from -> keyspace
-                        .getAll(
-                                IntStream.range(from, Math.min(first + count, from + BATCH))
-                                        .mapToObj(SteadyWrites::key)
-                                        .toList(),
-                                ReadOptions.quorum().withTimeoutMillis(30_000))
-                        .toCompletableFuture()
-                        .join()
-                        .stream()
-                        .filter(each -> each.orElseThrow() instanceof ReadResult.Found)
-                        .count())
-                .sum();
+    /** The number of keys that a quorum has. */
+    long count() {
+        long count = 0;
+        for (Optional<Cursor> next = Optional.of(Cursor.start().keysOnly()); next.isPresent(); ) {
+            Chunk<Item> page = keyspace.iterate(next.get(), ReadOptions.quorum().withTimeoutMillis(30_000))
+                    .toCompletableFuture()
+                    .join();
+            count += page.items().size();
+            next = page.next();
+        }
+        return count;
     }
 
-    private boolean isFound(int number) {
+    boolean isFound(int number) {
         return keyspace.get(key(number))
                 .handle((result, failure) -> result instanceof ReadResult.Found)
                 .toCompletableFuture()

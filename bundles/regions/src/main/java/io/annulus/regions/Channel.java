@@ -21,7 +21,7 @@ import java.util.stream.Collectors;
 /** This node's connection to one gateway of another region. It greets once a second, and moves on to the next gateway after a failure. Owned by the event loop. */
 final class Channel {
     private static final long HELLO_MILLIS = 1_000;
-    private static final long TIMEOUT_MILLIS = 20_000;
+    private static final long MOST_PATIENCE_MILLIS = 80_000;
 
     /** A gateway that is silent or refuses everything for so long is given up. */
     private static final long PATIENCE_MILLIS = 10_000;
@@ -45,6 +45,11 @@ final class Channel {
     private boolean isRefused;
     private boolean isGreeting;
     private int turn;
+    private int shipping;
+
+    /** It doubles after silence during a shipment, which may only be large for this link. */
+    private long silenceMillis = PATIENCE_MILLIS;
+
     private long greetedNanos;
     private long heardNanos;
     private OptionalLong failingNanos = OptionalLong.empty();
@@ -74,8 +79,9 @@ final class Channel {
     }
 
     void tick() {
-        if (connection.isPresent() && environment.millisSince(heardNanos) > PATIENCE_MILLIS) {
-            close("gateway " + gateway() + " does not reply; check the network and that node");
+        if (connection.isPresent() && environment.millisSince(heardNanos) > silenceMillis) {
+            silenceMillis = shipping > 0 ? Math.min(MOST_PATIENCE_MILLIS, 2 * silenceMillis) : PATIENCE_MILLIS;
+            close("gateway " + gateway() + " does not reply; check that node, the network and its bandwidth");
         } else if (failingNanos.isPresent()
                 && environment.millisSince(failingNanos.getAsLong()) > PATIENCE_MILLIS
                 && link.settings().gateways().size() > 1) {
@@ -148,7 +154,13 @@ final class Channel {
     /** Sends a request. The receiver gets a refusal, perhaps at once, if the link is not up or fails. */
     void ask(RegionRequest request, Consumer<RegionReply> receiver) {
         if (isUp()) {
+            int shipments = request.kind() == Kind.SHIP ? 1 : 0;
+            shipping += shipments;
             send(request, reply -> {
+                shipping -= shipments;
+                if (shipments > 0 && reply.isDone()) {
+                    silenceMillis = PATIENCE_MILLIS;
+                }
                 if (request.kind() == Kind.SHIP || request.kind() == Kind.OFFER) {
                     note(reply);
                 }
@@ -172,7 +184,7 @@ final class Channel {
     }
 
     private void send(RegionRequest request, Consumer<RegionReply> receiver) {
-        connection.orElseThrow().send(calls.begin(request, "gateway " + gateway(), TIMEOUT_MILLIS, receiver));
+        connection.orElseThrow().send(calls.begin(request, "gateway " + gateway(), 2 * silenceMillis, receiver));
     }
 
     private void greet() {

@@ -25,6 +25,7 @@ final class Credit {
     private int window = FIRST_PAGES;
     private int inFlight;
     private boolean isWaiting;
+    private boolean isTurnOfSync;
 
     Credit(RegionsEnvironment environment) {
         this.environment = environment;
@@ -44,7 +45,7 @@ final class Credit {
         return (int) Math.min(PAGE_BYTES, pacer.bytesPerSecond() / FIRST_PAGES + 1);
     }
 
-    /** Runs a step in a later turn of the loop, and hands it what ends it. Those of the backlog go first. */
+    /** Runs a step in a later turn of the loop, and hands it what ends it. The backlog and the full sync take turns. */
     void acquire(boolean isBacklog, Consumer<Runnable> step) {
         (isBacklog ? backlog : sync).add(step);
         next();
@@ -69,13 +70,16 @@ final class Credit {
         long beganNanos = environment.nanos();
         isWaiting = false;
         inFlight++;
-        (backlog.isEmpty() ? sync : backlog).remove().accept(() -> {
-            window = environment.millisSince(beganNanos) > SLOW_MILLIS
-                    ? Math.max(1, window / 2)
-                    : Math.min(MOST_PAGES, window + 1);
-            inFlight--;
-            next();
-        });
+        isTurnOfSync = !isTurnOfSync;
+        (backlog.isEmpty() || isTurnOfSync && !sync.isEmpty() ? sync : backlog)
+                .remove()
+                .accept(() -> {
+                    window = environment.millisSince(beganNanos) > SLOW_MILLIS
+                            ? Math.max(1, window / 2)
+                            : Math.min(MOST_PAGES, window + 1);
+                    inFlight--;
+                    next();
+                });
         next();
     }
 }

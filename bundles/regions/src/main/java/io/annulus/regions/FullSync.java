@@ -95,8 +95,13 @@ final class FullSync {
     }
 
     /** The keyspaces that will be in sync at its end. */
-    Set<String> keyspaces() {
+    Set<String> synced() {
         return keyspaces;
+    }
+
+    /** Notes that a write of a keyspace was skipped, perhaps in an arc that is done. */
+    void missed(String keyspace) {
+        keyspaces.remove(keyspace);
     }
 
     Optional<String> problem() {
@@ -144,15 +149,17 @@ final class FullSync {
     private void run(Task task, Runnable release) {
         Step step = new Step(task, release);
         Optional<LinkedKeyspace> keyspace = environment.host().keyspace(task.keyspace());
-        if (closed || !channel.isUp() || !environment.maySend()) {
+        if (!closed && !channel.link().sends(task.keyspace())) {
+            missed(task.keyspace());
+            step.end(Optional.empty());
+        } else if (closed || !channel.isUp() || !environment.maySend()) {
             step.end(Optional.of(
                     channel.isUp()
                             ? environment.self() + " is not admitted, or does not reach most members of its ring"
                             : channel.problem()));
-        } else if (keyspace.isEmpty()
-                || !keyspaces.contains(task.keyspace())
-                || channel.refusal(task.keyspace()).isPresent()) {
-            keyspaces.remove(task.keyspace());
+        } else if (keyspace.isEmpty() || channel.refusal(task.keyspace()).isPresent()) {
+
+            missed(task.keyspace());
             step.end(Optional.empty());
         } else if (environment
                 .replicas(keyspace.get(), task.first())

@@ -73,7 +73,7 @@ final class LinkLedger {
 
     void synced(Collection<String> keyspaces, long mark, long nowMillis) {
         keyspaces.forEach(keyspace -> synced.put(keyspace, mark));
-        lastSyncMillis = nowMillis;
+        lastSyncMillis = keyspaces.isEmpty() ? lastSyncMillis : nowMillis;
     }
 
     void needsSync(String keyspace) {

@@ -141,13 +141,13 @@ public final class RegionNode {
         }
 
         @Override
-        public void catchUp(int timeoutMillis, Completion<Boolean> completion) {
+        public void catchUp(List<String> regions, int timeoutMillis, Completion<Boolean> completion) {
             List<Throwable> failures = new ArrayList<>();
             Countdown open = new Countdown(() -> failures.stream()
                     .findFirst()
                     .ifPresentOrElse(completion::onFailure, () -> completion.onResult(true)));
             for (ActiveLink link : links.values()) {
-                if (link.channel().link().settings().direction().receives()) {
+                if (regions.contains(link.channel().link().region())) {
                     Runnable ended = open.add();
                     link.catchUps().await(timeoutMillis, Completion.of(caughtUp -> ended.run(), failure -> {
                         failures.add(failure);

@@ -25,7 +25,7 @@ import java.util.concurrent.TimeUnit;
  */
 final class Shipper {
     /** Writes are collected for so long. */
-    private static final long LINGER_MILLIS = 20;
+    private static final long LINGER_MILLIS = 80;
 
     private static final long POLL_MILLIS = 400;
     private static final long STORE_MILLIS = 2_000;
@@ -79,6 +79,10 @@ final class Shipper {
         ledger.noteRemote(channel.remoteId());
         if (second.cursor() < backlog.first() || ownsNothing()) {
             skipBacklog();
+        }
+        if (ownsNothing()) {
+            sync.ifPresent(FullSync::close);
+            sync = Optional.empty();
         }
         timeline.note(backlog.next(), backlog.recordBytes(), environment.nanos(), second.cursor());
         first.advanceTo(backlog.end());
@@ -169,7 +173,7 @@ final class Shipper {
 
     private void needsSync(String keyspace) {
         ledger.needsSync(keyspace);
-        sync.ifPresent(running -> running.keyspaces().remove(keyspace));
+        sync.ifPresent(running -> running.missed(keyspace));
     }
 
     private void onWrite() {
@@ -198,17 +202,12 @@ final class Shipper {
         });
     }
 
+    /** A full sync that is outdated still runs to its end, or a backlog that keeps overflowing would leave some arcs out for ever. */
     private void followSync() {
-        if (sync.isPresent()
-                && (syncMark != mark()
-                        || sync.get().keyspaces().isEmpty()
-                        || sync.get().isDone())) {
-            if (syncMark == mark() && !sync.get().keyspaces().isEmpty()) {
-                ledger.synced(sync.get().keyspaces(), syncMark, wallMillis());
-            }
-            sync.get().close();
+        sync.filter(FullSync::isDone).ifPresent(done -> {
+            ledger.synced(done.synced(), syncMark, wallMillis());
             sync = Optional.empty();
-        }
+        });
         if (sync.isEmpty() && !due().isEmpty() && environment.maySend()) {
             syncMark = mark();
             sync = Optional.of(new FullSync(environment, channel, credit, syncReads, due()));

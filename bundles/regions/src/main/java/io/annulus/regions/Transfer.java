@@ -34,7 +34,6 @@ final class Transfer {
     private final long ticket;
     private final boolean isBacklog;
     private final Consumer<Optional<String>> ended;
-    private boolean mayOmit = true;
 
     /**
      * Create it before the records are read.
@@ -80,18 +79,12 @@ final class Transfer {
         }
     }
 
-    /** Sends records without an offer, and fails rather than leave out one that is not decided. */
-    void startWhole(List<Entry> entries) {
-        mayOmit = false;
-        shipDecided(entries);
-    }
-
     void fail(Throwable cause) {
         ended.accept(
                 Optional.of("keyspace '" + keyspace.settings().name() + "' cannot be read: " + cause.getMessage()));
     }
 
-    /** An acceptor may hold a value that is never decided. The owners that have accepted the decided one send that. */
+    /** An acceptor may hold a value that is never decided.  */
     private void shipDecided(List<Entry> entries) {
         if (!keyspace.settings().linearizable()) {
             ship(entries);
@@ -103,16 +96,12 @@ final class Transfer {
                 new Countdown(() -> failures.stream().findFirst().ifPresentOrElse(this::fail, () -> ship(decided)));
         for (Entry entry : entries) {
             Runnable checked = open.add();
-            keyspace.isDecided(
+            keyspace.decided(
                     entry.key(),
                     entry.record(),
                     Completion.of(
-                            isDecided -> {
-                                if (isDecided) {
-                                    decided.add(entry);
-                                } else if (!mayOmit) {
-                                    failures.add(new IllegalStateException("a later write of the key is in flight"));
-                                }
+                            record -> {
+                                record.ifPresent(found -> decided.add(new Entry(entry.token(), entry.key(), found)));
                                 checked.run();
                             },
                             failure -> {

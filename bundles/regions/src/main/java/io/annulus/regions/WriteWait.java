@@ -75,9 +75,11 @@ final class WriteWait {
                         key,
                         replicas,
                         Completion.of(
-                                record -> transfer.startWhole(record.stream()
-                                        .map(found -> new Entry(Token.of(key), key, found))
-                                        .toList()),
+                                record -> transfer.start(
+                                        record.stream()
+                                                .map(found -> new Entry(Token.of(key), key, found))
+                                                .toList(),
+                                        false),
                                 transfer::fail));
     }
 

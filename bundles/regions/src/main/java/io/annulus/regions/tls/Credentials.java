@@ -1,7 +1,7 @@
 package io.annulus.regions.tls;
 
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileAlreadyExistsException;
@@ -12,8 +12,11 @@ import java.nio.file.attribute.PosixFilePermissions;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
@@ -29,7 +32,12 @@ final class Credentials {
     private static final String PASSWORD = "annulus";
     private static final long KEYTOOL_SECONDS = 60;
 
+    private record Opened(byte[] bytes, SSLContext context) {}
+
     private final Path directory;
+
+    /** Opening a file is expensive by design. There is one for each link. */
+    private final Map<Path, Opened> opened = new ConcurrentHashMap<>();
 
     Credentials(Path directory) {
         this.directory = directory.toAbsolutePath();
@@ -39,7 +47,12 @@ final class Credentials {
     SSLContext context(String ownName, String region) throws IOException {
         Path file = fileOf(ownName, region);
         try {
-            KeyStore store = load(file);
+            byte[] bytes = Files.readAllBytes(file);
+            Opened known = opened.get(file);
+            if (known != null && Arrays.equals(known.bytes(), bytes)) {
+                return known.context();
+            }
+            KeyStore store = load(bytes);
             Certificate peer = store.getCertificate(PEER);
             if (peer == null || !store.isKeyEntry(OWN)) {
                 throw new IOException("it lacks the entries '" + OWN + "' and '" + PEER + "'");
@@ -52,6 +65,7 @@ final class Credentials {
             trust.init(trusted);
             SSLContext context = SSLContext.getInstance("TLSv1.3");
             context.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+            opened.put(file, new Opened(bytes, context));
             return context;
         } catch (NoSuchFileException e) {
             throw new IOException(
@@ -128,7 +142,7 @@ final class Credentials {
                 throw new IOException("keytool did not create a key: "
                         + Files.readString(output, StandardCharsets.ISO_8859_1).strip());
             }
-            return load(file);
+            return load(Files.readAllBytes(file));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new IOException("The creation of the credentials was interrupted.", e);
@@ -146,12 +160,10 @@ final class Credentials {
         return store;
     }
 
-    private static KeyStore load(Path file) throws IOException, GeneralSecurityException {
-        try (InputStream in = Files.newInputStream(file)) {
-            KeyStore store = KeyStore.getInstance("PKCS12");
-            store.load(in, PASSWORD.toCharArray());
-            return store;
-        }
+    private static KeyStore load(byte[] bytes) throws IOException, GeneralSecurityException {
+        KeyStore store = KeyStore.getInstance("PKCS12");
+        store.load(new ByteArrayInputStream(bytes), PASSWORD.toCharArray());
+        return store;
     }
 
     private static void store(KeyStore store, Path file) throws IOException, GeneralSecurityException {

@@ -14,11 +14,15 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.consensus.AcceptorRecords;
+import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.spi.consensus.KeyBallot;
+import io.annulus.spi.consensus.KeyValue;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Optional;
 
 /** Runs the operations of linearizable keyspaces. Any node proposes, and each owner is an acceptor. Owned by the event loop. */
 public final class Consensus {
@@ -86,5 +90,12 @@ public final class Consensus {
                                 command.key(),
                                 () -> proposers.remove(key)))
                 .add(new Pending(command, ballots, completion), timeoutMillis);
+    }
+
+    /** A state with a decided value that loses to every state in which an acceptor holds that value or a later one. Empty if nothing was written. */
+    public static Optional<AcceptorState> leastStateOf(KeyValue decided) {
+        long place = decided.version() % Proposer.WRITES_PER_ROUND;
+        KeyBallot ballot = new KeyBallot(decided.version() - place, Long.MIN_VALUE + place);
+        return Optional.of(new AcceptorState(ballot, ballot, decided)).filter(any -> ballot.epoch() > 0);
     }
 }

@@ -1,6 +1,7 @@
 package io.annulus.replication.keyspace;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.Receipt;
 import io.annulus.api.Session;
 import io.annulus.api.UnavailableException;
@@ -9,6 +10,7 @@ import io.annulus.api.version.Floors;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.region.Links;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntConsumer;
@@ -39,20 +41,41 @@ final class Arrivals {
         if (region == 0 || seen.region() == 0 || seen.region() == region) {
             operation.accept(leftMillis);
         } else {
-            afterCatchingUp(node, leftMillis, done, left -> {
+            List<Links.Link> links = node.ring().links().all();
+            List<String> senders = links.stream()
+                    .filter(link -> link.settings().direction().receives())
+                    .map(Links.Link::region)
+                    .toList();
+            boolean canArrive = seen.region() < 0
+                    ? senders.size() == links.size()
+                    : senders.stream().anyMatch(name -> Links.markOf(name) == seen.region());
+            if (!canArrive) {
+                done.onFailure(unreachable());
+                return;
+            }
+            afterCatchingUp(node, senders, leftMillis, done, left -> {
                 session.orElseThrow().movedTo(region, seen);
                 whenArrived(node, keyspace, session, left, done, operation);
             });
         }
     }
 
-    static void afterCatchingUp(NodeContext node, int leftMillis, Completion<?> done, IntConsumer operation) {
+    static AnnulusException unreachable() {
+        return new GuaranteeNotMetException(
+                "The session has used a region that does not send to this one, so this one may never have what it has seen. The operation was not applied. Start a new session.",
+                AnnulusException.Effect.NOT_APPLIED,
+                Receipt.none(0));
+    }
+
+    static void afterCatchingUp(
+            NodeContext node, List<String> regions, int leftMillis, Completion<?> done, IntConsumer operation) {
         long startNanos = node.now();
         node.otherRegions()
                 .orElseThrow(() -> new UnavailableException(
                         "The session comes from another region, and this node has no links. The operation was not applied. Install the feature annulus-regions on every node.",
                         Receipt.none(0)))
                 .catchUp(
+                        regions,
                         leftMillis,
                         Completion.of(
                                 caughtUp -> {

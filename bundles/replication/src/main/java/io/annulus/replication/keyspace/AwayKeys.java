@@ -16,6 +16,7 @@ import io.annulus.replication.read.Reads;
 import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyValue;
+import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.IntConsumer;
@@ -63,8 +64,16 @@ public final class AwayKeys {
                                     outcome.receipt().promisingNothing()));
                         },
                         done::onFailure));
-        if (command.hasSession()) {
-            Arrivals.afterCatchingUp(node, leftMillis, done, read);
+        String home = homeOf(keyspace).orElseThrow();
+        if (command.hasSession()
+                && node.ring()
+                        .links()
+                        .to(home)
+                        .filter(link -> link.receives(keyspace.name()))
+                        .isEmpty()) {
+            throw Arrivals.unreachable();
+        } else if (command.hasSession()) {
+            Arrivals.afterCatchingUp(node, List.of(home), leftMillis, done, read);
         } else {
             read.accept(leftMillis);
         }

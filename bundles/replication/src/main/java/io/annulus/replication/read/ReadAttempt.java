@@ -470,7 +470,7 @@ final class ReadAttempt {
             return new GuaranteeNotMetException(
                     "The session has seen a newer version of the key than the owners that replied; "
                             + (others.isEmpty() ? "a stand-in or another region" : others)
-                            + " may have it. Retry later, or start a new session.",
+                            + " may have it, unless the key was purged or truncated. Retry later, or start a new session.",
                     Effect.NOT_APPLIED,
                     receipt);
         }

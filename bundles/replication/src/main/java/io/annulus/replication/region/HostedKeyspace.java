@@ -25,12 +25,13 @@ import io.annulus.replication.tombstone.GuestPurge;
 import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
+import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** A keyspace as links use it. Owned by the event loop. */
 public final class HostedKeyspace implements LinkedKeyspace {
@@ -173,31 +174,21 @@ public final class HostedKeyspace implements LinkedKeyspace {
     }
 
     @Override
-    public void isDecided(byte[] key, byte[] record, Completion<Boolean> completion) {
-        AcceptorState state = ((AcceptorRecords) parts.versioning()).decode(record);
+    public void decided(byte[] key, byte[] record, Completion<Optional<byte[]>> completion) {
+        AcceptorRecords records = (AcceptorRecords) parts.versioning();
+        AcceptorState held = records.decode(record);
+        Consumer<KeyValue> choose = decided -> completion.onResult(
+                held.accepted().equals(KeyBallot.NONE)
+                                || decided.version() == held.value().version()
+                        ? Optional.of(record)
+                        : Consensus.leastStateOf(decided).map(records::encode));
         try {
             parts.consensus()
                     .submit(
                             keyspace,
                             KeyCommand.read(key, Optional.empty()),
                             TIMEOUT_MILLIS,
-                            Completion.of(
-                                    decided -> completion.onResult(state.accepted()
-                                                    .equals(KeyBallot.NONE)
-                                            || decided.seen().version()
-                                                            == state.value().version()
-                                                    && Arrays.equals(
-                                                            decided.seen()
-                                                                    .at(node.clock()
-                                                                            .millis())
-                                                                    .value()
-                                                                    .orElse(null),
-                                                            state.value()
-                                                                    .at(node.clock()
-                                                                            .millis())
-                                                                    .value()
-                                                                    .orElse(null))),
-                                    completion::onFailure));
+                            Completion.of(outcome -> choose.accept(outcome.seen()), completion::onFailure));
         } catch (AnnulusException e) {
             completion.onFailure(e);
         }

@@ -19,9 +19,12 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Keeps this node's tables at the generations that its ring names. Owned by the event loop, except for {@link #problems}. */
 public final class Generations {
+    private static final Logger LOG = LoggerFactory.getLogger(Generations.class);
     private static final int RETRY_MILLIS = 1_000;
 
     private final NodeContext node;
@@ -88,6 +91,10 @@ public final class Generations {
 
     /** The table is opened even if the keyspace is no longer configured, because its files may still be there. */
     private void empty(String name, Generation generation) {
+        LOG.info(
+                "Keyspace '{}' was truncated or dropped in ring epoch {}. This node deletes its earlier data.",
+                name,
+                generation.epoch());
         Consumer<Throwable> retry = failure -> {
             failures.put(name, String.valueOf(failure.getMessage()));
             node.after(RETRY_MILLIS, () -> advance(name));

@@ -1,5 +1,6 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.shell.Answers;
@@ -9,6 +10,9 @@ import io.annulus.shell.Sentences;
 import io.annulus.shell.Spans;
 import io.annulus.shell.osgi.NodeAction;
 import io.annulus.shell.osgi.SnapshotCompleter;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
 import java.io.PrintStream;
 import java.util.Set;
 import java.util.function.Consumer;
@@ -86,6 +90,19 @@ public final class RestoreCommand extends NodeAction {
                         ? "This node will count toward read quorums immediately. Use --all-nodes only if you"
                                 + " restore every node, because newer writes on other nodes would still be read."
                         : "This node will not count toward read quorums until it has fetched newer writes from the other owners.");
+        node.now(Annulus.class).map(annulus -> AgreedValues.of(annulus.ring())).ifPresent(agreed -> warn(agreed, out));
+    }
+
+    private void warn(AgreedValues agreed, PrintStream out) {
+        if (!Generation.keyspacesOf(agreed).isEmpty()) {
+            out.println(
+                    "Keyspaces " + Generation.keyspacesOf(agreed)
+                            + " have been truncated or dropped. Their data from before that is deleted again, unless you stop every node before you start a restored one.");
+        }
+        if (allNodes && !new Links(agreed).all().isEmpty()) {
+            out.println(
+                    "This ring is linked to other regions. Detach it there first, and add it again afterwards; see docs/runbooks/regions.md.");
+        }
     }
 
     private String keepPresent(Node node, Snapshots snapshots) throws CommandException, InterruptedException {

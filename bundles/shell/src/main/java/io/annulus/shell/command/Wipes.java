@@ -27,8 +27,9 @@ final class Wipes {
         Set<NodeId> behind = Answers.await(change, MOST_MILLIS);
         out.println(result);
         if (!behind.isEmpty()) {
-            out.println("These members have not confirmed it, and follow when they are back: "
-                    + behind.stream().map(NodeId::name).collect(Collectors.joining(", ")) + ".");
+            out.println(
+                    "These members have not confirmed it. They delete their data when they are back, including what they take until then:  "
+                            + behind.stream().map(NodeId::name).collect(Collectors.joining(", ")) + ".");
         }
     }
 }

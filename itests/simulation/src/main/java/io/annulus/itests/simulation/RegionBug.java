@@ -101,7 +101,7 @@ enum RegionBug {
         }
 
         @Override
-        public void catchUp(int timeoutMillis, Completion<Boolean> completion) {
+        public void catchUp(List<String> regions, int timeoutMillis, Completion<Boolean> completion) {
             completion.onResult(true);
         }
     }
