@@ -257,7 +257,7 @@ final class FullSync {
             end(Optional.of(reply.note()).filter(any -> reply.status() == RegionReply.Status.REFUSED));
         }
 
-        /** Neighbouring parts of which the other region has nothing are copied together, in full pages. */
+        /** Neighbouring parts of which the other region has nothing are copied together, in full pages. So are neighbouring leaves that differ. */
         private void descend(TokenPrefix prefix, List<Long> own, List<Long> theirs) {
             int next = 0;
             while (next < PARTS) {
@@ -271,8 +271,13 @@ final class FullSync {
                         next++;
                     }
                     copyLater(first, prefix.part(MerkleLeaves.PART_BITS, next - 1L), false);
-                } else {
+                } else if (Sums.covers(environment, first)) {
                     tasks.addFirst(new Compare(task.keyspace(), first));
+                } else {
+                    while (next < PARTS && !own.get(next).equals(theirs.get(next))) {
+                        next++;
+                    }
+                    copyLater(first, prefix.part(MerkleLeaves.PART_BITS, next - 1L), true);
                 }
             }
         }
