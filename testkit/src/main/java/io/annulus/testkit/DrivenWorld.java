@@ -8,6 +8,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -112,6 +115,17 @@ final class DrivenWorld {
         if (!drive(orIdle(condition), MOST_WAIT)) {
             throw new IllegalStateException("An operation did not finish within " + MOST_WAIT.toHours()
                     + " hours of virtual time. This is a bug in Annulus (seed " + world.seed() + ").");
+        }
+    }
+
+    /** Runs the world until a stage ends. Its failure is thrown as it is. */
+    <T> T resultOf(CompletionStage<T> stage) {
+        CompletableFuture<T> result = stage.toCompletableFuture();
+        await(result::isDone);
+        try {
+            return result.getNow(null);
+        } catch (CompletionException e) {
+            throw e.getCause() instanceof RuntimeException cause ? cause : e;
         }
     }
 

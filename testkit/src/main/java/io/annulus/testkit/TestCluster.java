@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
@@ -229,13 +228,7 @@ public final class TestCluster implements AutoCloseable {
     }
 
     private void operate(Function<Annulus, CompletionStage<Set<NodeId>>> command) {
-        CompletableFuture<Set<NodeId>> result =
-                onFirstNode(node -> command.apply(node.annulus().orElseThrow())).toCompletableFuture();
-        try {
-            result.join();
-        } catch (CompletionException e) {
-            throw e.getCause() instanceof RuntimeException cause ? cause : e;
-        }
+        driven.resultOf(onFirstNode(node -> command.apply(node.annulus().orElseThrow())));
     }
 
     /** Starts something on the first node that runs. Waiting for its stage runs the cluster. */

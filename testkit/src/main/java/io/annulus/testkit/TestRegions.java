@@ -61,14 +61,8 @@ public final class TestRegions implements AutoCloseable {
 
     /** Links keyspaces of two regions in both directions, and waits until they are in sync. */
     public void link(String one, String other, String... keyspaces) {
-        service(one)
-                .add(one, linkTo(other, keyspaces), false)
-                .toCompletableFuture()
-                .join();
-        service(other)
-                .add(other, linkTo(one, keyspaces), false)
-                .toCompletableFuture()
-                .join();
+        driven.resultOf(service(one).add(one, linkTo(other, keyspaces), false));
+        driven.resultOf(service(other).add(other, linkTo(one, keyspaces), false));
         awaitInSync();
     }
 
