@@ -51,7 +51,7 @@ public final class SimulatedWorld {
      * of them as founders.
      */
     public List<SimulatedNode> addNodes(int count) {
-        return addRing("n", count, 0);
+        return addRing("n", count, 0, 0);
     }
 
     /**
@@ -60,7 +60,10 @@ public final class SimulatedWorld {
      * @param prefix their names are this and their numbers from 1 on
      */
     public List<SimulatedNode> addRing(String prefix, int founders, int spares) {
-        int first = nodes.size();
+        return addRing(prefix, founders, spares, nodes.size());
+    }
+
+    private List<SimulatedNode> addRing(String prefix, int founders, int spares, int first) {
         List<Endpoint> seeds = IntStream.rangeClosed(1, founders)
                 .mapToObj(i -> endpoint(first + i))
                 .toList();
