@@ -10,6 +10,7 @@ import java.util.Locale;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
@@ -29,9 +30,10 @@ public final class RegionRun {
 
     public static void main(String[] arguments) {
         long first = Long.parseLong(arguments[0]);
+        AtomicLong ended = new AtomicLong();
         List<Result> results = LongStream.range(first, first + Long.parseLong(arguments[1]))
                 .parallel()
-                .mapToObj(RegionRun::reporting)
+                .mapToObj(seed -> reporting(seed, ended))
                 .toList();
         long failed = results.stream()
                 .filter(result -> !result.violations().isEmpty())
@@ -83,7 +85,7 @@ public final class RegionRun {
                 .map(key -> "echoed: " + region + " has sent " + key + " from its backlog");
     }
 
-    private static Result reporting(long seed) {
+    private static Result reporting(long seed, AtomicLong ended) {
         Result result;
         try {
             result = of(seed, Seams.NONE);
@@ -93,6 +95,10 @@ public final class RegionRun {
         result.violations().stream()
                 .limit(2)
                 .forEach(violation -> System.err.println("Seed " + seed + ": " + violation));
+        long count = ended.incrementAndGet();
+        if (count % 500 == 0) {
+            System.err.println(count + " seeds have run.");
+        }
         return result;
     }
 }

@@ -41,6 +41,9 @@ final class RegionWorld {
     /** A request takes 5 s at most, and a ticket is valid for a third of the quiet time. */
     private static final TombstoneConfig TOMBSTONES = new TombstoneConfig(2_000, 8_000, Integer.MAX_VALUE);
 
+    /** A former owner must hand over no record that is old enough for a later tombstone to have been purged. */
+    private static final TombstoneConfig TOMBSTONES_OF_CHANGING_RINGS = new TombstoneConfig(2_000, 8_000, 9_000);
+
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MOST_CUT_MILLIS = 20_000;
 
@@ -194,10 +197,11 @@ final class RegionWorld {
                                 KeyspaceSettings.of(LATEST, KeyspaceMode.LAST_WRITE_WINS, copies)))
                 .with("max.feed.bytes", random.nextInt(3) == 0 ? "1024" : "1GB")
                 .with("sync.seconds", random.nextInt(8) == 0 ? "15" : "0");
+        TombstoneConfig tombstones = config.ring() == RingLife.CHANGING ? TOMBSTONES_OF_CHANGING_RINGS : TOMBSTONES;
         return new Region(
                 name,
                 config,
-                new Cluster(world, config, keys, new Upkeep(RepairConfig.defaults(), TOMBSTONES, 0), name));
+                new Cluster(world, config, keys, new Upkeep(RepairConfig.defaults(), tombstones, 0), name));
     }
 
     /** A node follows a corrected clock only if others confirm it, or after a restart. */
