@@ -1,6 +1,7 @@
 package io.annulus.testkit.wiring;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.TombstoneStatus;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Messenger;
@@ -68,6 +69,11 @@ record LayeredSeams(Seams lower, Seams upper) implements Seams {
     @Override
     public RegionHost regionHost(SimulatedNode node, RegionHost real) {
         return upper.regionHost(node, lower.regionHost(node, real));
+    }
+
+    @Override
+    public TombstoneStatus tombstones(SimulatedNode node, TombstoneStatus real) {
+        return upper.tombstones(node, lower.tombstones(node, real));
     }
 
     @Override

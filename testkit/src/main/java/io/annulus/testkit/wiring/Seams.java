@@ -1,6 +1,7 @@
 package io.annulus.testkit.wiring;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.TombstoneStatus;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Messenger;
@@ -73,6 +74,11 @@ public interface Seams {
 
     /** What the links to other regions get from the request path. */
     default RegionHost regionHost(SimulatedNode node, RegionHost real) {
+        return real;
+    }
+
+    /** What repair is told about purged tombstones, each time that it asks. */
+    default TombstoneStatus tombstones(SimulatedNode node, TombstoneStatus real) {
         return real;
     }
 

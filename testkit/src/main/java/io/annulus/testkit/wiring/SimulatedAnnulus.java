@@ -151,7 +151,7 @@ public final class SimulatedAnnulus {
                 environment.storage(),
                 environment.versioning(),
                 created.annulus()::keyspaces,
-                created.annulus()::tombstones,
+                () -> seams.tombstones(node, created.annulus().tombstones()),
                 upkeep.repair()));
         keeper.start();
         repairs = Optional.of(keeper);

@@ -2,6 +2,7 @@ package io.annulus.itests.simulation;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.TombstoneStatus;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
@@ -12,6 +13,7 @@ import io.annulus.replication.TombstoneConfig;
 import io.annulus.simulator.Fault;
 import io.annulus.simulator.FaultPlan;
 import io.annulus.simulator.RandomFaults;
+import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedRandom;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.simulator.history.Mode;
@@ -41,8 +43,13 @@ final class RegionWorld {
     /** A request takes 5 s at most, and a ticket is valid for a third of the quiet time. */
     private static final TombstoneConfig TOMBSTONES = new TombstoneConfig(2_000, 8_000, Integer.MAX_VALUE);
 
-    /** A former owner must hand over no record that is old enough for a later tombstone to have been purged. */
-    private static final TombstoneConfig TOMBSTONES_OF_CHANGING_RINGS = new TombstoneConfig(2_000, 8_000, 9_000);
+    /** A former owner hands over no record for which a tombstone could have been purged. So short a limit for directories would outdate every spare. */
+    private static final Seams HANDOVER_AGE = new Seams() {
+        @Override
+        public TombstoneStatus tombstones(SimulatedNode node, TombstoneStatus real) {
+            return new TombstoneStatus(real.forgotten(), real.waiting(), real.problem(), real.outdated(), 9_000);
+        }
+    };
 
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final int MOST_CUT_MILLIS = 20_000;
@@ -73,7 +80,10 @@ final class RegionWorld {
                 .every(Duration.ofMillis(random.between(400, 2_000)));
         int size = random.nextInt(4);
         for (String name : List.of("east", "west", "north").subList(0, random.nextInt(3) == 0 ? 3 : 2)) {
-            regions.add(start(name, List.of(1, 3, 4, 2, 5, 3).get(size++), links.under(seams)));
+            regions.add(start(
+                    name,
+                    List.of(1, 3, 4, 2, 5, 3).get(size++),
+                    links.under(HANDOVER_AGE).under(seams)));
         }
         require(() -> regions.stream().allMatch(region -> region.cluster().isWhole()), () -> "No rings were formed.");
     }
@@ -197,11 +207,10 @@ final class RegionWorld {
                                 KeyspaceSettings.of(LATEST, KeyspaceMode.LAST_WRITE_WINS, copies)))
                 .with("max.feed.bytes", random.nextInt(3) == 0 ? "1024" : "1GB")
                 .with("sync.seconds", random.nextInt(8) == 0 ? "15" : "0");
-        TombstoneConfig tombstones = config.ring() == RingLife.CHANGING ? TOMBSTONES_OF_CHANGING_RINGS : TOMBSTONES;
         return new Region(
                 name,
                 config,
-                new Cluster(world, config, keys, new Upkeep(RepairConfig.defaults(), tombstones, 0), name));
+                new Cluster(world, config, keys, new Upkeep(RepairConfig.defaults(), TOMBSTONES, 0), name));
     }
 
     /** A node follows a corrected clock only if others confirm it, or after a restart. */
