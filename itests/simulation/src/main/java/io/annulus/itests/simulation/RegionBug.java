@@ -41,13 +41,14 @@ enum RegionBug {
         }
     }),
 
-    /** Owners take a record from another region for a write of their own. */
+    /** Owners in one region take a record from another for a write of their own. */
     ECHO("echoed", new Seams() {
         @Override
         public Messenger messenger(SimulatedNode node, Messenger real) {
             return (Messenger) Proxy.newProxyInstance(
                     Messenger.class.getClassLoader(), new Class<?>[] {Messenger.class}, (proxy, method, arguments) -> {
                         if (method.getName().equals("send")
+                                && node.settings().node().toString().startsWith("west")
                                 && arguments[1] instanceof RegionRequest store
                                 && store.kind() == RegionRequest.Kind.STORE) {
                             store.items()
