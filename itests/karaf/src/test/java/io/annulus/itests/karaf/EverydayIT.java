@@ -98,7 +98,7 @@ public class EverydayIT {
             assertEquals(json + "\n", run("kv:get -k copy capital"));
             assertThrows(Exception.class, () -> run("kv:truncate -k copy --confirm default"));
             assertEquals("1\n", run("kv:count -k copy"));
-            assertTrue(run("kv:truncate -k copy --confirm copy").contains("Deleted 1 keys"));
+            assertTrue(run("kv:truncate -k copy --confirm copy").contains("is empty"));
             assertEquals("{\"keys\":0}\n", run("kv:count -k copy --json"));
         }
     }
