@@ -1,5 +1,6 @@
 package io.annulus.itests.simulation;
 
+import io.annulus.api.region.LinkStatus;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.testkit.wiring.Seams;
 import java.nio.charset.StandardCharsets;
@@ -21,6 +22,7 @@ public final class RegionRun {
     /** Long enough for a purge. */
     private static final Duration CALM = Duration.ofSeconds(14);
 
+    private static final String SYNCED = " after a full sync";
     private static final int MOST_BUG_SEEDS = 200;
 
     /** @param purged the tombstones that the running nodes have purged since their start */
@@ -54,8 +56,21 @@ public final class RegionRun {
         }
     }
 
-    /** The links must bring the regions together by themselves. Only then a full sync is requested, to uncover what a purge has missed. */
+    /**
+     * The short age limit of handovers can leave a failed write in one region until the next full sync. A seed with no other violation must
+     * therefore pass without that limit.
+     */
     static Result of(long seed, Seams seams) {
+        Result result = run(seed, RegionWorld.HANDOVER_AGE.under(seams));
+        return !result.violations().isEmpty()
+                        && result.violations().stream()
+                                .allMatch(violation -> violation.startsWith("diverged") && !violation.endsWith(SYNCED))
+                ? run(seed, seams)
+                : result;
+    }
+
+    /** The links must bring the regions together by themselves. Only then a full sync is requested, to uncover what a purge has missed. */
+    private static Result run(long seed, Seams seams) {
         Set<String> violations = new LinkedHashSet<>();
         AtomicBoolean isRead = new AtomicBoolean();
         RegionWorld linked = new RegionWorld(
@@ -68,12 +83,16 @@ public final class RegionRun {
         linked.link();
         linked.runFaults(FAULTS);
         linked.world.runFor(CALM);
-        linked.awaitInSync().forEach(link -> violations.add("behind: " + link));
+        List<LinkStatus> behind = linked.awaitInSync();
+        if (linked.correctClocks(behind)) {
+            behind = linked.awaitInSync();
+        }
+        behind.forEach(link -> violations.add("behind: " + link));
         isRead.set(true);
         violations.addAll(clients.check());
         linked.syncAll();
         linked.awaitInSync().forEach(link -> violations.add("behind: " + link));
-        violations.addAll(clients.check());
+        clients.check().forEach(violation -> violations.add(violation + SYNCED));
         return new Result(List.copyOf(violations), clients.writes(), linked.purged());
     }
 

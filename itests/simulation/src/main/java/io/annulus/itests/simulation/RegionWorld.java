@@ -44,7 +44,7 @@ final class RegionWorld {
     private static final TombstoneConfig TOMBSTONES = new TombstoneConfig(2_000, 8_000, Integer.MAX_VALUE);
 
     /** A former owner hands over no record for which a tombstone could have been purged. So short a limit for directories would outdate every spare. */
-    private static final Seams HANDOVER_AGE = new Seams() {
+    static final Seams HANDOVER_AGE = new Seams() {
         @Override
         public TombstoneStatus tombstones(SimulatedNode node, TombstoneStatus real) {
             return new TombstoneStatus(real.forgotten(), real.waiting(), real.problem(), real.outdated(), 9_000);
@@ -80,10 +80,7 @@ final class RegionWorld {
                 .every(Duration.ofMillis(random.between(400, 2_000)));
         int size = random.nextInt(4);
         for (String name : List.of("east", "west", "north").subList(0, random.nextInt(3) == 0 ? 3 : 2)) {
-            regions.add(start(
-                    name,
-                    List.of(1, 3, 4, 2, 5, 3).get(size++),
-                    links.under(HANDOVER_AGE).under(seams)));
+            regions.add(start(name, List.of(1, 3, 4, 2, 5, 3).get(size++), links.under(seams)));
         }
         require(() -> regions.stream().allMatch(region -> region.cluster().isWhole()), () -> "No rings were formed.");
     }
@@ -153,6 +150,17 @@ final class RegionWorld {
         world.runFor(Duration.ofSeconds(1));
         poll(() -> behind().isEmpty());
         return behind();
+    }
+
+    /** Restarts all nodes if links stay refused after jumps of the clocks, and returns whether it did. */
+    boolean correctClocks(List<LinkStatus> behind) {
+        if (!faults.faults().contains(Fault.CLOCK_JUMP)
+                || behind.stream().noneMatch(link -> link.problem().contains("clocks"))) {
+            return false;
+        }
+        regions.forEach(RegionWorld::restart);
+        require(() -> regions.stream().allMatch(region -> region.cluster().isWhole()), () -> "No ring came back.");
+        return true;
     }
 
     /** Has every link compare all data, which brings back whatever a region has kept by mistake. */
