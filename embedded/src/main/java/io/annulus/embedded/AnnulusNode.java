@@ -45,7 +45,7 @@ import io.annulus.support.config.keys.ClientKeys;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import io.annulus.support.config.keys.MembershipKeys;
 import io.annulus.support.config.keys.NodeKeys;
-import io.annulus.support.config.keys.RegionKeys;
+import io.annulus.support.config.keys.RegionsKeys;
 import io.annulus.support.config.keys.RepairKeys;
 import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.keys.RingKeys;
@@ -258,7 +258,7 @@ public final class AnnulusNode implements AutoCloseable {
 
     private void linkRegions(AeronMessenger messenger, DiskStorage storage, RecordVersioning versioning)
             throws IOException {
-        Values values = keys.values(RegionKeys.FILE);
+        Values values = keys.values(RegionsKeys.FILE);
         TlsNetwork network =
                 TlsNetwork.open(values, messenger.local().host(), Path.of(""), runtime.loop(), messenger::newFormat);
         parts.push(network);

@@ -1,7 +1,7 @@
 package io.annulus.regions;
 
 import io.annulus.support.config.Values;
-import io.annulus.support.config.keys.RegionKeys;
+import io.annulus.support.config.keys.RegionsKeys;
 
 /**
  * The settings of the links that do not concern the transport.
@@ -11,6 +11,6 @@ import io.annulus.support.config.keys.RegionKeys;
  */
 public record RegionsConfig(long syncSeconds, int syncBytesPerSecond) {
     public static RegionsConfig of(Values values) {
-        return new RegionsConfig(values.get(RegionKeys.SYNC_SECONDS), values.get(RegionKeys.SYNC_BYTES_PER_SECOND));
+        return new RegionsConfig(values.get(RegionsKeys.SYNC_SECONDS), values.get(RegionsKeys.SYNC_BYTES_PER_SECOND));
     }
 }

@@ -30,7 +30,7 @@ import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.keys.ClientKeys;
 import io.annulus.support.config.keys.MembershipKeys;
 import io.annulus.support.config.keys.NodeKeys;
-import io.annulus.support.config.keys.RegionKeys;
+import io.annulus.support.config.keys.RegionsKeys;
 import io.annulus.support.config.keys.RingKeys;
 import io.annulus.versioning.DotSource;
 import io.annulus.versioning.RecordVersioning;
@@ -164,7 +164,7 @@ public final class SimulatedAnnulus {
                 environment.versioning(),
                 seams.regionHost(node, created.regionHost()),
                 seams.links(node, new SimulatedLinks(node.world(), Duration.ZERO).networkOf(node)),
-                RegionsConfig.of(wiring.configuration().values(RegionKeys.FILE))));
+                RegionsConfig.of(wiring.configuration().values(RegionsKeys.FILE))));
         links.start();
         regions = Optional.of(links);
     }

@@ -2,7 +2,7 @@ package io.annulus.regions.osgi;
 
 import io.annulus.api.runtime.SettingsCheck;
 import io.annulus.regions.RegionsConfig;
-import io.annulus.support.config.keys.RegionKeys;
+import io.annulus.support.config.keys.RegionsKeys;
 import io.annulus.support.config.system.KarafValues;
 import java.util.Map;
 import org.osgi.service.component.annotations.Activate;
@@ -17,7 +17,7 @@ public final class RegionsCheck implements SettingsCheck {
 
     @Activate
     public RegionsCheck(Map<String, Object> properties) {
-        problem = SettingsCheck.problemOf(() -> RegionsConfig.of(KarafValues.proposed(RegionKeys.FILE, properties)));
+        problem = SettingsCheck.problemOf(() -> RegionsConfig.of(KarafValues.proposed(RegionsKeys.FILE, properties)));
     }
 
     @Override

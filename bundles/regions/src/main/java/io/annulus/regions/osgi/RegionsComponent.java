@@ -15,7 +15,7 @@ import io.annulus.regions.RegionsEnvironment;
 import io.annulus.regions.tls.TlsNetwork;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.support.config.Values;
-import io.annulus.support.config.keys.RegionKeys;
+import io.annulus.support.config.keys.RegionsKeys;
 import io.annulus.support.config.system.KarafValues;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -57,7 +57,7 @@ public final class RegionsComponent {
             @Reference RegionHost host,
             Map<String, Object> properties)
             throws IOException {
-        Values values = KarafValues.read(RegionKeys.FILE, properties);
+        Values values = KarafValues.read(RegionsKeys.FILE, properties);
         RegionsConfig config = RegionsConfig.of(values);
         loop = runtime.loop();
         network = TlsNetwork.open(

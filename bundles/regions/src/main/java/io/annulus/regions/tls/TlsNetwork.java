@@ -9,7 +9,7 @@ import io.annulus.spi.region.MessageFormat;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.support.config.Values;
-import io.annulus.support.config.keys.RegionKeys;
+import io.annulus.support.config.keys.RegionsKeys;
 import java.io.EOFException;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -64,7 +64,7 @@ public final class TlsNetwork implements LinkNetwork, AutoCloseable {
     }
 
     /**
-     * @param values those of {@link RegionKeys#FILE}
+     * @param values those of {@link RegionsKeys#FILE}
      * @param host the node's host
      * @param directory that of the credentials unless the values name one
      * @throws IOException if the gateway's port cannot be bound
@@ -72,15 +72,15 @@ public final class TlsNetwork implements LinkNetwork, AutoCloseable {
     public static TlsNetwork open(
             Values values, String host, Path directory, EventLoop loop, Supplier<MessageFormat> formats)
             throws IOException {
-        int port = values.get(RegionKeys.GATEWAY_PORT);
+        int port = values.get(RegionsKeys.GATEWAY_PORT);
         return new TlsNetwork(
                 loop,
                 formats,
-                new Credentials(values.get(RegionKeys.CREDENTIALS_DIRECTORY).orElse(directory)),
+                new Credentials(values.get(RegionsKeys.CREDENTIALS_DIRECTORY).orElse(directory)),
                 port == 0
                         ? Optional.empty()
-                        : Optional.of(bind(
-                                new Endpoint(values.get(RegionKeys.GATEWAY_HOST).orElse(host), port))));
+                        : Optional.of(bind(new Endpoint(
+                                values.get(RegionsKeys.GATEWAY_HOST).orElse(host), port))));
     }
 
     @Override

@@ -59,6 +59,7 @@ class WiringDriftTest {
             "TransportKeys.FILE",
             "TransportConfig.of",
             "TransportConfig.bindAddress",
+            "TlsNetwork.open",
             "NodeSettingsParser.read",
             "Replication.configureKeyspace",
             "Replication.drainToStop");

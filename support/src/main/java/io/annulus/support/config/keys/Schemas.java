@@ -17,7 +17,7 @@ public final class Schemas {
             RingKeys.FILE,
             ReplicationKeys.FILE,
             RepairKeys.FILE,
-            RegionKeys.FILE,
+            RegionsKeys.FILE,
             KeyspaceKeys.FILE,
             ClientKeys.FILE);
 

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.Optional;
 
 /** The keys of {@code annulus.regions.cfg}. */
-public final class RegionKeys {
+public final class RegionsKeys {
     public static final Schema FILE = Schema.single(
             "annulus.regions",
             "annulus-regions",
@@ -44,5 +44,5 @@ public final class RegionKeys {
             "33554432",
             "Rate limit for what this node reads for full syncs.");
 
-    private RegionKeys() {}
+    private RegionsKeys() {}
 }
