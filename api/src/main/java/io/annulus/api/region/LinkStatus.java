@@ -3,7 +3,7 @@ package io.annulus.api.region;
 import java.util.Locale;
 
 /**
- * How a link fares, on one node or in the whole region. It describes what this region sends; the other region reports the opposite direction.
+ * The state of a link, on one node or in the whole region. It describes only what this region sends.
  *
  * @param lagMillis the age of the oldest write that the other region has not confirmed
  * @param lagBytes an estimate of the bytes of such writes

@@ -9,7 +9,7 @@ import javax.net.ssl.SSLException;
 import javax.net.ssl.SSLSocket;
 
 /**
- * Opens a connection. The caller first says in clear which link it means, so that the gateway can choose the credentials of that link: {@code
+ * Opens a connection. The caller first names its link in plaintext, so that the gateway can choose the credentials of that link: {@code
  * ANNULUS1}, and its own and the other region's name in 32 bytes each. The gateway replies with one byte. TLS follows, and proves both names. Blocks.
  */
 final class Handshake {
