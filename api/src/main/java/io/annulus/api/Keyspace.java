@@ -1,5 +1,6 @@
 package io.annulus.api;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
@@ -270,6 +271,11 @@ public interface Keyspace {
     /** Calls a listener with everything that {@link #changes} returns from a cursor on. It throws as that and {@link #watch} do. */
     default Subscription follow(FeedCursor cursor, KeyListener listener) {
         throw unsupported("change feed");
+    }
+
+    /** The {@linkplain FeatureLevel feature level} of this node's ring, so that a library stores only what every node can read. */
+    default int featureLevel() {
+        return FeatureLevel.highest();
     }
 
     private static UnsupportedOperationException unsupported(String what) {

@@ -324,6 +324,11 @@ final class DrivenKeyspace implements Keyspace {
     }
 
     @Override
+    public int featureLevel() {
+        return whileUp(Keyspace::featureLevel);
+    }
+
+    @Override
     public KeyspaceSettings settings() {
         return settings;
     }

@@ -421,6 +421,11 @@ public final class StoreKeyspace implements Keyspace {
     }
 
     @Override
+    public int featureLevel() {
+        return node.ring().featureLevel();
+    }
+
+    @Override
     public KeyspaceSettings settings() {
         return inForce.get().settings();
     }
