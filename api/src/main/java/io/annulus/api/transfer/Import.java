@@ -7,6 +7,7 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.health.Blocking;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -134,10 +135,15 @@ public final class Import {
     }
 
     private boolean isImported(StoredRecord record) {
-        return !Truncation.isLease(keyspace, record.key())
+        return !isLease(record)
                 && record.values().stream()
                         .anyMatch(value ->
                                 value.expiryMillis() == 0 || value.expiryMillis() > System.currentTimeMillis());
+    }
+
+    /** Exports of earlier releases contain leases. */
+    private boolean isLease(StoredRecord record) {
+        return keyspace.settings().linearizable() && LeaseKeys.isLease(record);
     }
 
     private static Optional<String> problemOf(StoredRecord record, KeyspaceSettings settings) {
@@ -229,8 +235,7 @@ public final class Import {
                     }
                     progress.at(done, (double) done / records);
                 }
-                if (done++ >= skipped
-                        && !Truncation.isLease(keyspace, next.get().key())) {
+                if (done++ >= skipped && !isLease(next.get())) {
                     batch.put(key, next.get());
                     bytes += next.get().values().stream()
                             .mapToLong(value -> value.bytes().length)
