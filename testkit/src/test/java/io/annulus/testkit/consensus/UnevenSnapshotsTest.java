@@ -5,13 +5,15 @@ import static io.annulus.testkit.consensus.Cluster.keys;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.WriteOptions;
 import io.annulus.api.message.Verb;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.List;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The snapshots of a cluster are taken one after the other, while a key is written. */
 class UnevenSnapshotsTest {
@@ -19,8 +21,9 @@ class UnevenSnapshotsTest {
 
     private final Cluster cluster = new Cluster(3, 0);
 
-    @Test
-    void theFirstWriteAfterARestoreBeatsTheNewestSnapshot() {
+    @ParameterizedTest
+    @ValueSource(ints = {0, 14})
+    void theFirstWriteAfterARestoreBeatsTheNewestSnapshot(int hoursWithoutVote) {
         SimulatedAnnulus first = cluster.members.get(0);
         SimulatedAnnulus last = cluster.members.get(2);
         List<SimulatedNode> early = Cluster.nodes(cluster.members.subList(0, 2));
@@ -36,7 +39,8 @@ class UnevenSnapshotsTest {
             node.store().declareLatest();
         }
 
-        long votesFrom = cluster.world.nanos() + Duration.ofSeconds(3).toNanos();
+        Duration pause = Duration.ofHours(hoursWithoutVote);
+        long votesFrom = cluster.world.nanos() + pause.plusSeconds(6).toNanos();
         cluster.world
                 .network()
                 .deliverOnly((from, message) -> message instanceof BallotReply
@@ -45,7 +49,9 @@ class UnevenSnapshotsTest {
         Cluster.nodes(cluster.members).forEach(SimulatedNode::restart);
         cluster.until(
                 () -> first.serves() && first.annulus().orElseThrow().status().membersUp() == 3);
-        cluster.await(keys(first).put(KEY, bytes("new")));
+        Cluster.nodes(cluster.members).forEach(node -> node.pause(pause));
+        cluster.world.runFor(pause.plusSeconds(3));
+        cluster.await(keys(first).put(KEY, bytes("new"), WriteOptions.defaults().withTimeoutMillis(30_000)));
         cluster.world.network().deliverOnly((from, message) -> true);
         cluster.seconds(4);
         first.node().stop();

@@ -69,7 +69,7 @@ final class CopiedDirectory {
         long passedNanos = node.now() - startNanos;
         boolean needsVote = ring.featureLevel() >= FeatureLevel.SECOND
                 && !isRecorded(ring.agreed(), mark.get())
-                && passedNanos < BreakWait.withMargin(TimeUnit.MINUTES.toNanos(BreakWait.MOST_MINUTES));
+                && (hasLeases || passedNanos < BreakWait.withMargin(TimeUnit.MINUTES.toNanos(BreakWait.MOST_MINUTES)));
         if (needsVote && hasLeases) {
             CopyMark restored = mark.get();
             vote.propose(before -> withRestore(before, restored));
