@@ -42,6 +42,19 @@ class RemovedOwnerTest {
         assertEquals(Guarantee.OVERLAP, read(1, ReadOptions.one()));
     }
 
+    @Test
+    void itClaimsNothingAsTheOnlyOwner() {
+        removeAndOverwrite("copies=1 reads=1 writes=1");
+
+        assertEquals(Guarantee.EVENTUAL, read(4, ReadOptions.quorum()));
+        assertEquals(Guarantee.EVENTUAL, read(4, ReadOptions.atomic()));
+        assertEquals(
+                Guarantee.EVENTUAL,
+                nodes.await(nodes.keyspace(4).put(key, bytes("stray")))
+                        .receipt()
+                        .guarantee());
+    }
+
     private void removeAndOverwrite(String file) {
         nodes = new ConfiguredNodes(file, file, file, file);
         key = IntStream.range(0, ConfiguredNodes.KEYS)

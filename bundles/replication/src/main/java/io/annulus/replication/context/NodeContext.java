@@ -55,6 +55,7 @@ public final class NodeContext {
     private final UnderwayList underway = new UnderwayList();
     private Optional<OtherRegions> otherRegions = Optional.empty();
     private long answersSent;
+    private boolean wasCutOff;
     private boolean closed;
 
     public NodeContext(
@@ -149,12 +150,13 @@ public final class NodeContext {
     }
 
     /**
-     * Removes the guarantee from a receipt whose replicas may have been removed without knowing it: this node alone after a long pause, or a
-     * minority of the owners while the voters may have chosen a later ring.
+     * Removes the guarantee from a receipt whose replicas may have been removed without knowing it: this node alone after a long pause, any
+     * owners while it is cut off from the voters, or a minority of them while a voter has a later ring.
      */
     public Receipt sure(Receipt receipt) {
-        boolean isClaim = receipt.guarantee() == Guarantee.OVERLAP || receipt.guarantee() == Guarantee.BOUNDED;
-        if (isClaim && 2 * receipt.received() <= receipt.copies() && mayHaveMissedRing()) {
+        boolean isClaim = receipt.guarantee().compareTo(Guarantee.BOUNDED) >= 0;
+        boolean isMinority = receipt.guarantee() != Guarantee.ATOMIC && 2 * receipt.received() <= receipt.copies();
+        if (isClaim && (isCutOff() || isMinority && hasVoterLaterRing())) {
             return receipt.promisingNothing();
         }
         for (ReplicaAnswer answer : receipt.replicas()) {
@@ -165,8 +167,18 @@ public final class NodeContext {
         return membership.isCurrent() ? receipt : receipt.promisingNothing();
     }
 
-    /** Whether a voter has a later ring, or those that are out of reach could choose one. */
-    private boolean mayHaveMissedRing() {
+    /** Notes whether this node is cut off. Call it every second, so that an idle node notices too. */
+    public void lookAtVoters() {
+        wasCutOff = !reachesHalfOf(ring.voters()) || wasCutOff && hasVoterLaterRing();
+    }
+
+    /** Whether the voters that are out of reach could choose a later ring, or this node has not fetched their ring since that was so. */
+    private boolean isCutOff() {
+        lookAtVoters();
+        return wasCutOff;
+    }
+
+    private boolean hasVoterLaterRing() {
         for (RingMember voter : ring.voters()) {
             if (membership
                     .member(voter.node())
@@ -175,7 +187,7 @@ public final class NodeContext {
                 return true;
             }
         }
-        return !reachesHalfOf(ring.voters());
+        return false;
     }
 
     /** Whether those of some members that are down are no majority of them. */

@@ -93,6 +93,7 @@ public final class DirectoryAge {
 
     public void start() {
         look();
+        node.lookAtVoters();
         if (memberSinceMillis == NEVER && backMillis != NEVER) {
             learnPurges(isKnown -> noteMissedPurges());
         }
