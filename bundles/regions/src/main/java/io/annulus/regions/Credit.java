@@ -7,7 +7,8 @@ import java.util.function.Consumer;
 
 /**
  * Limits the bytes in flight on a link, and their rate. A step reserves a page before it reads any record, so nothing that was read waits here. The
- * window grows while steps are quick, and halves when one is slow or the node's clients have to wait. A step that sends nothing, as while the
+ * window grows while steps are quick, and halves when one is slow or the node's clients have to wait; then no step begins for some seconds either.
+ * A step that sends nothing, as while the
  * link is cut, does not widen it. Owned by the event loop.
  */
 final class Credit {
@@ -20,6 +21,11 @@ final class Credit {
     private static final int MOST_PAGES = 32;
     private static final long SLOW_MILLIS = 3_000;
 
+    /** If clients still wait after the link has stood still for so long, it is not the cause. */
+    private static final long MOST_PAUSE_MILLIS = 5_000;
+
+    private static final long LOOK_MILLIS = 100;
+
     private final RegionsEnvironment environment;
     private final Pacer pacer;
 
@@ -31,6 +37,7 @@ final class Credit {
     private boolean hasYielded;
     private int inFlight;
     private long charged;
+    private long pausedMillis;
     private boolean isWaiting;
     private boolean isTurnOfSync;
 
@@ -75,6 +82,13 @@ final class Credit {
     }
 
     private void begin() {
+        if (!environment.host().isBusy()) {
+            pausedMillis = 0;
+        } else if (pausedMillis < MOST_PAUSE_MILLIS) {
+            pausedMillis += LOOK_MILLIS;
+            environment.after(LOOK_MILLIS, () -> pacer.await(this::begin));
+            return;
+        }
         long beganNanos = environment.nanos();
         long chargedBefore = charged;
         isWaiting = false;
