@@ -118,10 +118,10 @@ public final class LinkedNode {
         List<LinkStatus> links = node.regions().survey().toCompletableFuture().join();
         System.err.println(links);
         if (links.isEmpty()) {
-            reply(LinkStatus.State.DOWN.ordinal(), 0, 0);
+            reply(LinkStatus.State.DOWN.ordinal(), 0, 0, 0);
         } else {
             LinkStatus link = links.get(0);
-            reply(link.state().ordinal(), link.lagMillis(), link.lastSyncMillis());
+            reply(link.state().ordinal(), link.lagMillis(), link.lastSyncMillis(), link.lagBytes());
         }
     }
 

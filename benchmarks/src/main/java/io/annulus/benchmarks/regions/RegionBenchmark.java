@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -190,10 +191,11 @@ public final class RegionBenchmark {
         TimeUnit.SECONDS.sleep(seconds - seconds / 5);
         line.ask("heal");
         long healed = System.nanoTime();
-        awaitUp(0);
+        // The lag in time counts the killed node for good. Each of the two others may be 2 s behind.
+        awaitStatus(status -> status[3] <= 4L * perSecond * KEY_AND_VALUE_BYTES);
         double took = (System.nanoTime() - healed) / 1e9;
         long[] writes = east.get(0).ask("stop");
-        TimeUnit.SECONDS.sleep(3);
+        awaitStatus(status -> status[0] == LinkStatus.State.UP.ordinal() && status[3] == 0);
         double times = (travelled() - before) / ((double) writes[1] * KEY_AND_VALUE_BYTES);
         long lost = east.get(0).ask("count")[0] - west.get(0).ask("count")[0];
         row(
@@ -237,11 +239,15 @@ public final class RegionBenchmark {
     }
 
     private void awaitUp(long syncedAfterMillis) throws IOException, InterruptedException {
-        long[] status;
+        awaitStatus(status ->
+                status[0] == LinkStatus.State.UP.ordinal() && status[1] <= 2_000 && status[2] > syncedAfterMillis);
+    }
+
+    /** @param condition gets the state, the lag in milliseconds, the time of the last full sync and the lag in bytes */
+    private void awaitStatus(Predicate<long[]> condition) throws IOException, InterruptedException {
         do {
             TimeUnit.MILLISECONDS.sleep(500);
-            status = east.get(1).ask("status");
-        } while (status[0] != LinkStatus.State.UP.ordinal() || status[1] > 2_000 || status[2] <= syncedAfterMillis);
+        } while (!condition.test(east.get(1).ask("status")));
     }
 
     /** The bytes of the IP packets in both directions. */
