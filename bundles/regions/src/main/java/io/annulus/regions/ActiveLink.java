@@ -27,6 +27,7 @@ final class ActiveLink {
 
     private Optional<Shipper> shipper = Optional.empty();
     private long wellNanos;
+    private long senderId;
 
     ActiveLink(RegionsEnvironment environment, String ownName, Link link, LinkParts parts) {
         this.environment = environment;
@@ -60,6 +61,7 @@ final class ActiveLink {
         if (channel.link().sent().isEmpty()) {
             shipper.ifPresent(Shipper::close);
             shipper = Optional.empty();
+            followSender();
         } else if (shipper.isEmpty()
                 && channel.link().sent().stream().allMatch(environment.host().backlog()::covers)) {
             shipper = Optional.of(new Shipper(environment, channel, credit, parts));
@@ -70,6 +72,14 @@ final class ActiveLink {
         LinkStatus status = status();
         wellNanos = status.problem().isEmpty() ? environment.nanos() : wellNanos;
         return status;
+    }
+
+    /** A link that only receives stores no id of the other side, so the first one counts as a change too. */
+    private void followSender() {
+        if (channel.isUp() && channel.remoteId() != senderId) {
+            senderId = channel.remoteId();
+            parts.lostSender().accept(channel.link());
+        }
     }
 
     /** Makes a full sync due for those of some keyspaces that the link sends. */

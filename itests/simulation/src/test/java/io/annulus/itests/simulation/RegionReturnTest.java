@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.region.RegionLink;
 import io.annulus.itests.simulation.LinkedRings.Region;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -34,6 +35,22 @@ class RegionReturnTest {
 
         west.delete("gone");
         rings.until(() -> east.status(west).lagMillis() == 0);
+    }
+
+    @Test
+    void theLastWriteOfARestoredRegionThatOnlySendsReachesAThirdOne() {
+        Region north = rings.region("north", 1);
+        rings.link(north, east, RegionLink.Direction.SEND);
+        rings.link(north, west, RegionLink.Direction.SEND);
+        east.catchUp(west);
+        north.backUp();
+        rings.cut(north, east);
+        north.put("last", "salt");
+        west.catchUp(north);
+
+        north.restore(true);
+
+        rings.until(() -> east.get("last").equals(Set.of("salt")));
     }
 
     @Test
