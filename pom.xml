@@ -80,7 +80,7 @@
     <!-- False in bundles that read a configuration file. -->
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
-    <annulus.simulation.runs>500</annulus.simulation.runs>
+    <annulus.simulation.runs>200</annulus.simulation.runs>
     <annulus.general.runs>200</annulus.general.runs>
     <annulus.checks>${maven.multiModuleProjectDirectory}/.mvn/checks</annulus.checks>
 

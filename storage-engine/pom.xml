@@ -270,6 +270,7 @@
                 <include>**/*ProofTest.java</include>
                 <include>**/*CorruptionTest.java</include>
                 <include>**/*FuzzTest.java</include>
+                <include>**/*CrashPointTest.java</include>
               </includes>
               <systemPropertyVariables>
                 <annulus.proof.modelOperations>${annulus.proof.modelOperations}</annulus.proof.modelOperations>
@@ -277,6 +278,7 @@
                 <annulus.proof.crashOperations>${annulus.proof.crashOperations}</annulus.proof.crashOperations>
                 <annulus.proof.crashLosses>${annulus.proof.crashLosses}</annulus.proof.crashLosses>
                 <annulus.proof.kills>${annulus.proof.kills}</annulus.proof.kills>
+                <annulus.proof.crashStride>1</annulus.proof.crashStride>
                 <annulus.proof.scale>${annulus.proof.scale}</annulus.proof.scale>
               </systemPropertyVariables>
             </configuration>

@@ -3,6 +3,7 @@ package io.annulus.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.storage.testkit.ProofSize;
 import java.io.IOException;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -24,7 +25,8 @@ class SnapshotCrashPointTest {
         whole.run();
         assertTrue(whole.checkSnapshots("at the end") > 1, "too few snapshots");
         long changes = whole.disk().changes();
-        for (long cut = 1; cut <= changes; cut++) {
+        int stride = ProofSize.of("crashStride", 3);
+        for (long cut = 1; cut <= changes; cut += stride) {
             CrashedRun run = new CrashedRun(OPERATIONS, SEED + losses);
             run.disk().cutAfter(cut, () -> {});
             run.run();

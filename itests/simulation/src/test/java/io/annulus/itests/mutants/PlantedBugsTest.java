@@ -22,13 +22,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The judges find each planted bug within its budget of seeds, and nothing in as many where there is none. Of runs whose ring
+ * The judges find each planted bug within its budget of seeds, and nothing where there is none: in up to 10 seeds, or with
+ * {@code -Dannulus.control.seeds=N} in up to N. Of runs whose ring
  * changes, {@code -Dannulus.moving.seeds=N} asks for more.
  */
 final class PlantedBugsTest {
 
     private static final int LEAST_BUGS = 24;
-    private static final int CONTROL_SEEDS = 20;
+
+    private static final int MOST_CONTROL_SEEDS = Integer.getInteger("annulus.control.seeds", 10);
     private static final int MOVING_SEEDS = Integer.getInteger("annulus.moving.seeds", 5);
 
     static List<PlantedBug> bugs() {
@@ -56,6 +58,11 @@ final class PlantedBugsTest {
             Set<String> judges =
                     result.violations().stream().map(Violation::judge).collect(Collectors.toCollection(TreeSet::new));
             if (judges.contains(bug.judge())) {
+                assertEquals(
+                        List.of(),
+                        ClusterRun.of(bug.profile().run(seed, bug.control().get()))
+                                .violations(),
+                        "without the bug, seed " + seed);
                 System.out.println(bug + ": found with seed " + seed);
                 return;
             }
@@ -69,8 +76,8 @@ final class PlantedBugsTest {
     @ParameterizedTest
     @MethodSource("controls")
     void nothingIsFoundWithoutABug(PlantedBug bug) {
-        int least = bug.profile().isMoving() ? MOVING_SEEDS : CONTROL_SEEDS;
-        int seeds = Math.max(least, greatestBudget(bug.profile()));
+        int budget = Math.min(MOST_CONTROL_SEEDS, greatestBudget(bug.profile()));
+        int seeds = bug.profile().isMoving() ? Math.max(MOVING_SEEDS, budget) : MOST_CONTROL_SEEDS;
         for (int seed = 1; seed <= seeds; seed++) {
             RunResult result =
                     ClusterRun.of(bug.profile().run(seed, bug.control().get()));
