@@ -24,16 +24,21 @@ public record CopyMark(boolean isRestore, long epoch, long millis) {
      * @param epoch of its ring, or 0 if it has none
      */
     public static Optional<CopyMark> of(SystemStore system, Provenance provenance, long epoch, long millis) {
-        Optional<CopyMark> stored = system.read(NAME)
-                .filter(bytes -> bytes.length > 0)
-                .map(ByteBuffer::wrap)
-                .map(in -> new CopyMark(in.get() == 1, in.getLong(), in.getLong()));
+        Optional<CopyMark> stored = read(system);
         if (epoch == 0 || provenance == Provenance.SETTLED) {
             return stored;
         }
         boolean isRestore = provenance == Provenance.DECLARED_LATEST
                 || stored.filter(CopyMark::isRestore).isPresent();
         return Optional.of(new CopyMark(isRestore, epoch, millis));
+    }
+
+    /** The mark that is durable in a store. */
+    public static Optional<CopyMark> read(SystemStore system) {
+        return system.read(NAME)
+                .filter(bytes -> bytes.length > 0)
+                .map(ByteBuffer::wrap)
+                .map(in -> new CopyMark(in.get() == 1, in.getLong(), in.getLong()));
     }
 
     public void store(SystemStore system, Completion<String> completion) {

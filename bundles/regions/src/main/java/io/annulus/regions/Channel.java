@@ -1,6 +1,7 @@
 package io.annulus.regions;
 
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.region.RegionLink;
 import io.annulus.spi.region.LinkedKeyspace;
@@ -245,13 +246,18 @@ final class Channel {
         Map<String, KeyspacePast> offered = new HashMap<>();
         Iterator<Long> pasts = reply.numbers().listIterator(HELLO_NUMBERS);
         hello.items().forEach(item -> offered.put(Terms.text(item.key()), KeyspacePast.read(pasts)));
+        boolean isSecondRelease = !pasts.hasNext();
+        if (isSecondRelease || pasts.next() < FeatureLevel.THIRD) {
+            UncheckedRestore.objection(environment, link.region())
+                    .ifPresent(why -> offered.keySet().forEach(name -> refusals.putIfAbsent(name, why)));
+        }
         welcome = Optional.of(new Welcome(
                 reply.numbers().get(0),
                 reply.numbers().get(2),
                 RegionClocks.offsetMillis(environment, sentMillis, theirMillis),
                 offered,
                 refusals,
-                reply.numbers().size() == HELLO_NUMBERS && !offered.isEmpty()));
+                isSecondRelease));
     }
 
     private final class Client implements LinkNetwork.Client {

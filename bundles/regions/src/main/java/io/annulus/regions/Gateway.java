@@ -117,12 +117,14 @@ final class Gateway implements LinkNetwork.Server {
                     0,
                     RegionReply.Status.DONE,
                     "",
-                    Stream.concat(
+                    Stream.of(
                                     Stream.of(
                                             environment.nanos() + ticketBase,
                                             RegionClocks.millis(environment),
                                             roll.idOf(link)),
-                                    hello.items().stream().map(this::pastOf).flatMap(KeyspacePast::numbers))
+                                    hello.items().stream().map(this::pastOf).flatMap(KeyspacePast::numbers),
+                                    Stream.of((long) environment.featureLevel()))
+                            .flatMap(Function.identity())
                             .toList(),
                     refusals);
         }

@@ -76,6 +76,7 @@ final class LinkChanges {
         AgreedValues agreed = old.map(
                         known -> withDetached(before, known, link.keyspaces(), nowMillis, ring.featureLevel()))
                 .orElse(before);
+        agreed = addition.acceptsOldData() ? UncheckedRestore.accepted(agreed, link.region()) : agreed;
         for (String keyspace : link.keyspaces()) {
             refuseIf(
                     Generation.of(before, keyspace).isDropped(),

@@ -29,6 +29,7 @@ public final class RegionNode {
     private final Surveys surveys;
     private final Pacer syncReads;
     private final LinkParts parts;
+    private final UncheckedRestore restore;
     private final Regions service;
     private final Map<String, ActiveLink> links = new TreeMap<>();
     private final List<Cancellable> registrations = new ArrayList<>();
@@ -61,6 +62,7 @@ public final class RegionNode {
                 surveys,
                 new JointPurges(environment, this::link),
                 this::passOn);
+        this.restore = new UncheckedRestore(environment);
         this.service = new RegionService(environment, this, surveys);
     }
 
@@ -149,6 +151,7 @@ public final class RegionNode {
             timer = environment.after(TICK_MILLIS, this::tick);
             parts.roll().tick();
             parts.departures().tick();
+            restore.tick();
         }
         List<LinkStatus> now = links.values().stream().map(ActiveLink::tick).toList();
         for (LinkStatus status : now) {

@@ -1,7 +1,6 @@
 package io.annulus.shell.command;
 
 import io.annulus.api.Annulus;
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.shell.Answers;
@@ -77,15 +76,7 @@ public final class RestoreCommand extends NodeAction {
                 .orElseThrow(() -> new CommandException(
                         (name == null ? "Specify a snapshot" : "There is no snapshot '" + name + "'") + ". Snapshots: "
                                 + snapshots.list().stream().map(Snapshot::name).toList()));
-        if (allNodes
-                && node.now(Annulus.class)
-                        .flatMap(annulus -> annulus.ring().ring())
-                        .filter(ring -> ring.featureLevel() < FeatureLevel.THIRD && Links.existIn(ring.agreed()))
-                        .isPresent()) {
-            throw new CommandException(
-                    "This ring is linked to other regions and is below feature level 3, so the snapshot could bring their deleted keys back."
-                            + " Nothing was changed. Run kv:upgrade --commit in all regions, or detach the links on both sides.");
-        }
+
         String what = "Snapshot " + name + " (" + snapshot.files() + " files, " + Spans.size(snapshot.bytes()) + ") "
                 + (dryRun ? "would" : "will") + " replace all of this node's data at the next start.";
         if (dryRun) {

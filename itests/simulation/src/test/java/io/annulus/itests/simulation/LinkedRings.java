@@ -19,6 +19,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.regions.LinkNetwork;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.simulator.SimulatedNode;
@@ -29,6 +30,7 @@ import io.annulus.testkit.wiring.SimulatedLinks;
 import io.annulus.testkit.wiring.Upkeep;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -50,7 +52,15 @@ final class LinkedRings {
     /** The highest feature level that nodes announce from their next start on. */
     int featureLevel = FeatureLevel.highest();
 
+    /** The nodes that greet as the second release does, from their next start on. */
+    final Set<SimulatedNode> secondRelease = new HashSet<>();
+
     private final Seams seams = links.under(new Seams() {
+        @Override
+        public LinkNetwork links(SimulatedNode node, LinkNetwork real) {
+            return secondRelease.contains(node) ? new SecondReleaseGateway(real) : real;
+        }
+
         @Override
         public int featureLevel(SimulatedNode node, int real) {
             return featureLevel;

@@ -68,19 +68,24 @@ class RegionUpgradeTest {
     @Test
     void aSecondRestoreFromOneBackupIsNoticed() {
         west.backUp();
-        west.restore(true);
+        restoreAndAccept();
         east.put("later", "salt");
         west.catchUp(east);
 
         rings.cut(east, west);
-        west.restore(true);
+        restoreAndAccept();
         rings.links.heal();
         west.catchUp(east);
         assertEquals(Set.of("salt"), west.get("later"));
     }
 
-    @Test
-    void whatWasPurgedBeforeTheUpgradeStaysDeleted() {
+    private void restoreAndAccept() {
+        west.restore(true);
+        rings.seconds(1);
+        west.accept(west.linkTo(east));
+    }
+
+    private void backUpAndPurgeWithoutTrace() {
         west.backUp();
         east.detach(west);
         east.purge("gone");
@@ -88,6 +93,44 @@ class RegionUpgradeTest {
         west.purge("gone");
         east.accept(east.linkTo(west));
         west.accept(west.linkTo(east));
+    }
+
+    @Test
+    void aRestoredRegionSendsNothingToOneThatCannotCheckIt() {
+        backUpAndPurgeWithoutTrace();
+
+        west.restore(true);
+        rings.seconds(10);
+        assertEquals(Set.of(), east.get("gone"));
+        assertHas(west.failToCatchUp(east), "cannot check below feature level 3");
+
+        west.upgrade();
+        assertHas(west.failToCatchUp(east), "cannot check below feature level 3");
+        east.upgrade();
+        assertHas(east.failToCatchUp(west), "could bring deleted keys back");
+        assertEquals(Set.of(), east.get("gone"));
+    }
+
+    @Test
+    void aGatewayOfTheSecondReleaseTakesWritesButHoldsUpThePurge() {
+        rings.secondRelease.add(west.node(0));
+        west.node(0).stop();
+        west.node(0).restart();
+        east.upgrade();
+
+        east.delete("gone");
+        east.put("later", "salt");
+        west.catchUp(east);
+        rings.seconds(PURGE_SECONDS);
+
+        assertEquals(Set.of("salt"), west.get("later"));
+        assertEquals(0, east.status(west).lagMillis());
+        assertFalse(east.hasPurged("gone"));
+    }
+
+    @Test
+    void whatWasPurgedBeforeTheUpgradeStaysDeleted() {
+        backUpAndPurgeWithoutTrace();
         east.upgrade();
         east.catchUp(west);
 
