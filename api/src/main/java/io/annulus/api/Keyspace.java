@@ -75,7 +75,8 @@ public interface Keyspace {
      * <p>Concurrent updates of one causal key with equal options and no session may share a read and a write. Each function
      * then receives the result of the previous one, and its own result is stored only together with that one.
      *
-     * <p>In a linearizable keyspace the update is atomic. The function is called again, until the write's timeout, whenever the key changed meanwhile.
+     * <p>In a linearizable keyspace the update is atomic. It waits for its turn until the write's timeout, and gets a version of its own. The
+     * function may be called again, and only the input of its last call is certain to have been the key's value.
      */
     CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write);
 

@@ -55,6 +55,7 @@ final class Acceptor {
     private final BallotFloors floors;
     private final NodeLeases leases;
     private final Map<Key, Deque<Step>> queues = new HashMap<>();
+    private final Map<Key, Turns> turns = new HashMap<>();
     private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
     Acceptor(NodeContext node, LocalReplica local, AcceptorRecords records, BallotFloors floors, NodeLeases leases) {
@@ -81,15 +82,7 @@ final class Acceptor {
             return;
         }
         Key key = new Key(request.keyspace(), ByteBuffer.wrap(request.key()));
-        Deque<Step> queue = queues.computeIfAbsent(key, any -> new ArrayDeque<>(2));
-        if (queue.size() >= MOST_WAITING) {
-            reply(from, request, ReplicaStatus.OVERLOADED, 0, NO_RECORD);
-            return;
-        }
-        queue.add(new Step(key, from, request, keyspace.get(), node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis)));
-        if (queue.size() == 1) {
-            queue.element().start();
-        }
+        new Step(key, from, request, keyspace.get(), node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis)).arrive();
     }
 
     private void reply(Sender to, BallotRequest request, ReplicaStatus status, long promised, byte[] record) {
@@ -99,7 +92,7 @@ final class Acceptor {
                         request.requestId(), status, node.membership().self().storeId(), promised, record));
     }
 
-    /** One request. It ends exactly once, through {@link #end}. */
+    /** One request. Once it is queued, it ends exactly once, through {@link #end}. */
     private final class Step {
         private final Key key;
         private final Sender from;
@@ -119,7 +112,44 @@ final class Acceptor {
             this.deadlineNanos = deadlineNanos;
         }
 
-        void start() {
+        /** A request of an older ring takes no turn, so that its node learns of the new ring at once. */
+        void arrive() {
+            if (!decodeRequest()) {
+                reply(from, request, ReplicaStatus.CORRUPT, 0, NO_RECORD);
+            } else if (request.record().length == 0
+                    || request.ringEpoch() < node.ring().epoch()) {
+                enqueue();
+            } else if (isPrepare()) {
+                turns.computeIfAbsent(key, any -> new Turns(node, () -> turns.remove(key)))
+                        .onPrepare(new Turns.Ticket(
+                                from.node(),
+                                asked.promised(),
+                                request.left().millis(),
+                                this::enqueue,
+                                highest -> reply(from, request, ReplicaStatus.DONE, highest, NO_RECORD)));
+            } else {
+                enqueue();
+                Optional.ofNullable(turns.get(key)).ifPresent(open -> open.onAccept(from.node(), asked));
+            }
+        }
+
+        private boolean isPrepare() {
+            return request.record().length > 0 && asked.accepted().equals(KeyBallot.NONE);
+        }
+
+        private void enqueue() {
+            Deque<Step> queue = queues.computeIfAbsent(key, any -> new ArrayDeque<>(2));
+            if (queue.size() >= MOST_WAITING) {
+                reply(from, request, ReplicaStatus.OVERLOADED, 0, NO_RECORD);
+                return;
+            }
+            queue.add(this);
+            if (queue.size() == 1) {
+                start();
+            }
+        }
+
+        private void start() {
             startNanos = node.now();
             Grant grant = grants.remove(key);
             if (startNanos - deadlineNanos >= 0) {
@@ -130,8 +160,6 @@ final class Acceptor {
                 refuse(ReplicaStatus.IN_DOUBT);
             } else if (request.record().length > 0 && leases.refusesBallots()) {
                 refuse(ReplicaStatus.WRONG_EPOCH);
-            } else if (!decodeRequest()) {
-                refuse(ReplicaStatus.CORRUPT);
             } else if (grant != null && isAcceptOf(grant) && !refusesNewHolders()) {
                 local.append(keyspace, token, request.key(), request.record(), vote(true, NO_RECORD));
             } else {
@@ -213,11 +241,10 @@ final class Acceptor {
             long highest = Math.max(promised.number(), floors.of(keyspace.name()));
             // Repair may bring a promise before its prepare. Granting that prepare would let two ballots win one
             // number, and with it one version.
-            boolean isPrepare = asked.accepted().equals(KeyBallot.NONE);
             if (asked.promised().number() <= highest
-                    && (isPrepare || !asked.promised().equals(promised))) {
+                    && (isPrepare() || !asked.promised().equals(promised))) {
                 end(answer.status(), highest, NO_RECORD);
-            } else if (isPrepare) {
+            } else if (isPrepare()) {
                 local.appendCopy(keyspace, token, request.key(), request.record(), vote(counts, stored));
             } else {
                 local.append(keyspace, token, request.key(), request.record(), vote(counts, NO_RECORD));
@@ -232,7 +259,7 @@ final class Acceptor {
                     synced -> local.beforeAcknowledging(() -> {
                         if (isOfACurrentRing()) {
                             boolean isAdmitted = local.admitsWrite(keyspace, token, request.ringEpoch()) && counts;
-                            if (isAdmitted && asked.accepted().equals(KeyBallot.NONE)) {
+                            if (isAdmitted && isPrepare()) {
                                 noteGrant();
                             }
                             end(isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED, 0, state);
@@ -260,6 +287,9 @@ final class Acceptor {
                 queues.remove(key);
             } else {
                 node.loop().execute(queue.element()::start);
+            }
+            if (isPrepare() && (status != ReplicaStatus.DONE || promised != 0)) {
+                Optional.ofNullable(turns.get(key)).ifPresent(open -> open.onRefused(asked.promised()));
             }
         }
     }

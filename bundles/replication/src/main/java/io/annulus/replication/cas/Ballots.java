@@ -44,10 +44,12 @@ final class Ballots {
     /**
      * The next ballot. Numbers are multiples of the versions that a round may give out.
      *
+     * @param lowerVersions how many unused numbers it needs below its own
      * @return empty if it would not lie in the epoch, as while an owner has a newer ring than this node
      */
-    Optional<KeyBallot> next(long epoch, int failures) {
-        long step = Proposer.WRITES_PER_ROUND * (1L + (long) SKIPPED_ROUNDS * failures);
+    Optional<KeyBallot> next(long epoch, int failures, int lowerVersions) {
+        int lowerRounds = (lowerVersions + Proposer.WRITES_PER_ROUND - 1) / Proposer.WRITES_PER_ROUND;
+        long step = Proposer.WRITES_PER_ROUND * (1L + lowerRounds + (long) SKIPPED_ROUNDS * failures);
         KeyBallot ballot = new KeyBallot(Math.max(highest, epoch << KeyBallot.COUNTER_BITS) + step, random.nextLong());
         if (epoch > MOST_EPOCH || ballot.epoch() != epoch) {
             // Other keys must not wait for the newer ring.

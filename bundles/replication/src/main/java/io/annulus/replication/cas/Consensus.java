@@ -65,13 +65,19 @@ public final class Consensus {
         }
     }
 
+    /** Starts a command whose time runs from now. */
+    public void submit(
+            KeyspaceState keyspace, KeyCommand command, int timeoutMillis, Completion<KeyOutcome> completion) {
+        submit(keyspace, command, new Deadline(node.now(), timeoutMillis), completion);
+    }
+
     /**
      * Starts a command. The completion fails with an {@link AnnulusException}.
      *
      * @throws AnnulusException without effect, if the command cannot start
      */
     public void submit(
-            KeyspaceState keyspace, KeyCommand command, int timeoutMillis, Completion<KeyOutcome> completion) {
+            KeyspaceState keyspace, KeyCommand command, Deadline deadline, Completion<KeyOutcome> completion) {
         node.ring().place(keyspace, Token.of(command.key()));
         node.ring().requireSecondLevel("A linearizable keyspace");
         if (command.writes()
@@ -101,7 +107,10 @@ public final class Consensus {
                                 keyspace,
                                 command.key(),
                                 () -> proposers.remove(key)))
-                .add(new Pending(command, ballots, completion), timeoutMillis);
+                .add(
+                        command.function().isPresent()
+                                ? new PendingFunction(node, command, deadline, completion)
+                                : new PendingCommand(node, command, deadline, ballots, completion));
     }
 
     /** A state with a decided value that loses to every state in which an acceptor holds that value or a later one. Empty if nothing was written. */

@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param writeId the client's id of the write; for a read, the id of a write to look for
  * @param hasSession whether a read has a session
  * @param servesDoubt whether a read may return what the owners have left of a key in doubt, without any guarantee
+ * @param function makes the new value of an update
  */
 public record KeyCommand(
         byte[] key,
@@ -23,18 +24,33 @@ public record KeyCommand(
         long ttlMillis,
         Optional<WriteId> writeId,
         boolean hasSession,
-        boolean servesDoubt) {
+        boolean servesDoubt,
+        Optional<KeyFunction> function) {
 
     public KeyCommand withSession(boolean has) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has, servesDoubt);
+        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has, servesDoubt, function);
     }
 
     public KeyCommand servingDoubt(boolean serves) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, hasSession, serves);
+        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, hasSession, serves, function);
     }
 
     public static KeyCommand read(byte[] key, Optional<WriteId> sought) {
-        return new KeyCommand(key, false, Optional.empty(), Optional.empty(), 0, sought, false, false);
+        return new KeyCommand(
+                key, false, Optional.empty(), Optional.empty(), 0, sought, false, false, Optional.empty());
+    }
+
+    public static KeyCommand update(byte[] key, KeyFunction function, long ttlMillis) {
+        return new KeyCommand(
+                key,
+                true,
+                Optional.empty(),
+                Optional.empty(),
+                ttlMillis,
+                Optional.empty(),
+                false,
+                false,
+                Optional.of(function));
     }
 
     /** The memory that it holds. */

@@ -17,10 +17,11 @@ import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.consensus.RecentWrites;
 import io.annulus.spi.consensus.Votes;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -29,15 +30,31 @@ import java.util.function.Consumer;
  * <p>A round gets promises from a majority, applies the commands to the value with the highest accepted ballot, and has a majority accept the
  * result. It does so even if nothing changed, because a refused condition is a read, and the value that it saw might otherwise still be undone.
  * Reads alone first only ask for the owners' states, and are done if those agree and no round is open.
+ *
+ * <p>The functions of updates run between the two phases, while the owners make other nodes wait for their {@link Turns}.
  */
 final class Proposer extends Underway {
     /** Each write of a round takes one number, from the ballot's on, as its version. The recent writes hold the last rounds of four nodes. */
     static final int WRITES_PER_ROUND = RecentWrites.MOST / 4;
 
-    private static final int COMMANDS_PER_ROUND = 256;
-    private static final int FIRST_PHASE_MILLIS = 250;
-    private static final int MOST_PAUSE_MILLIS = 64;
+    /** No further function starts this long after the promises, because other nodes may be waiting. */
+    private static final int CALLS_MILLIS = 25;
+
+    /** How often reads are served while a function runs. */
+    private static final int READS_MILLIS = 10;
+
     private static final byte[] ONLY_READ = new byte[0];
+
+    private enum State {
+        /** It has had no command yet. */
+        NEW,
+        /** A round, or the pause before one, is running. */
+        RUNNING,
+        /** Only updates wait, and none of them is ready. */
+        PARKED,
+        /** It is not used again. */
+        STOPPED,
+    }
 
     private final NodeContext node;
     private final AcceptorRecords records;
@@ -47,13 +64,14 @@ final class Proposer extends Underway {
     private final Token token;
     private final Runnable idle;
     private final Deque<Pending> waiting = new ArrayDeque<>();
+    private final Pace pace = new Pace();
 
-    private List<Pending> batch = List.of();
+    private Batch batch;
     private Placement placement;
     private Optional<Phase> phase = Optional.empty();
     private Cancellable pause = () -> {};
-    private int failures;
-    private boolean isRunning;
+    private State state = State.NEW;
+    private OptionalLong decidedNanos = OptionalLong.empty();
 
     /** @param idle runs when no command is left */
     Proposer(
@@ -72,16 +90,24 @@ final class Proposer extends Underway {
         this.idle = idle;
     }
 
-    void add(Pending command, int timeoutMillis) {
-        command.timer = node.after(
-                timeoutMillis,
-                () -> command.giveUp(
-                        "No majority of the key's owners agreed within " + timeoutMillis + " ms ("
-                                + receipt().summary() + ").",
-                        receipt()));
+    void add(Pending command) {
+        command.timer = node.at(command.deadline.endNanos(), () -> {
+            command.timeOut(isBusy(command.deadline), receipt());
+            resume();
+        });
         waiting.add(command);
-        if (!isRunning) {
-            isRunning = true;
+        resume();
+    }
+
+    /** Whether a command has spent the second half of its time behind others, rather than without a majority. */
+    private boolean isBusy(Deadline deadline) {
+        return state == State.PARKED
+                || decidedNanos.stream().anyMatch(nanos -> 2 * deadline.waitedMillis(nanos) > deadline.timeoutMillis());
+    }
+
+    private void resume() {
+        if (state == State.NEW || state == State.PARKED) {
+            state = State.RUNNING;
             node.begin(this);
             nextRound();
         }
@@ -89,6 +115,7 @@ final class Proposer extends Underway {
 
     @Override
     public void abandon() {
+        state = State.STOPPED;
         pause.cancel();
         phase.ifPresent(Phase::close);
         List.copyOf(waiting).forEach(command -> command.giveUp("The node is stopping.", receipt()));
@@ -118,10 +145,12 @@ final class Proposer extends Underway {
             retry();
         } else {
             placement = now.get();
-            batch = nextBatch();
-            if (isInDoubt) {
+            batch = new Batch(waiting, pace.expectedMillis(), ballots, keyspace.name());
+            if (batch.isEmpty()) {
+                state = State.PARKED;
+            } else if (isInDoubt) {
                 ask(ONLY_READ, this::onRemains);
-            } else if (batch.stream().anyMatch(pending -> pending.command.writes())) {
+            } else if (batch.writes()) {
                 prepare();
             } else {
                 ask(ONLY_READ, this::onStates);
@@ -135,28 +164,15 @@ final class Proposer extends Underway {
                 .forEach(command -> command.giveUp(why, Receipt.none(0)));
     }
 
-    private List<Pending> nextBatch() {
-        List<Pending> next = new ArrayList<>();
-        int writes = 0;
-        for (Pending pending : waiting) {
-            writes += pending.command.writes() ? 1 : 0;
-            if (writes > WRITES_PER_ROUND || next.size() == COMMANDS_PER_ROUND) {
-                break;
-            }
-            next.add(pending);
-        }
-        return next;
-    }
-
     private void onStates(List<AcceptorState> states) {
         AcceptorState first = states.get(0);
         boolean isDecided = AcceptorState.showOneValue(states, node.clock().millis())
-                && states.stream().allMatch(state -> state.promised().equals(state.accepted()));
+                && states.stream().allMatch(each -> each.promised().equals(each.accepted()));
         if (isDecided) {
-            batch.forEach(read -> read.applyTo(first.value(), 0, node, keyspace.name()));
+            batch.applyTo(first.value(), KeyBallot.NONE);
             finish(Guarantee.ATOMIC);
         } else {
-            states.forEach(state -> ballots.saw(state.promised().number()));
+            states.forEach(each -> ballots.saw(each.promised().number()));
             prepare();
         }
     }
@@ -164,63 +180,150 @@ final class Proposer extends Underway {
     private void onRemains(List<AcceptorState> states) {
         KeyValue left =
                 states.stream().reduce(AcceptorState::join).orElseThrow().value();
-        batch.forEach(read -> read.applyTo(left.at(node.clock().millis()), 0, node, keyspace.name()));
+        batch.applyTo(left.at(node.clock().millis()), KeyBallot.NONE);
         finish(Guarantee.EVENTUAL);
     }
 
     private void prepare() {
-        Optional<KeyBallot> ballot = ballots.next(placement.epoch(), failures);
+        Optional<KeyBallot> ballot = ballots.next(placement.epoch(), pace.failures(), batch.lowerVersions());
         if (ballot.isEmpty()) {
             retry();
-        } else {
-            ask(
-                    records.encode(
-                            AcceptorState.promise(ballot.get(), node.clock().next())),
-                    states -> accept(ballot.get(), states));
+            return;
+        }
+        long askedNanos = node.now();
+        long turnMillis = pace.turnMillis(batch.callMillis());
+        byte[] promise =
+                records.encode(AcceptorState.promise(ballot.get(), node.clock().next()));
+        ask(
+                promise,
+                turnMillis,
+                states -> {
+                    pace.gotTurn(millisSince(askedNanos));
+                    new Turn(ballot.get(), states, turnMillis).callNext();
+                },
+                () -> {
+                    pace.prepareFailed(millisSince(askedNanos), turnMillis);
+                    retry();
+                });
+    }
+
+    /** The time from a majority's promises to the proposal. A function that outlasts it is left behind, and a later round tries its result. */
+    private final class Turn {
+        private final KeyBallot ballot;
+        private final KeyBallot accepted;
+        private final KeyValue stored;
+        private final long beginNanos = node.now();
+        private final long mostMillis;
+        private boolean isReading;
+        private boolean isOver;
+
+        Turn(KeyBallot ballot, List<AcceptorState> states, long turnMillis) {
+            AcceptorState latest = states.stream().reduce(AcceptorState::join).orElseThrow();
+            KeyValue value = latest.accepted().equals(KeyBallot.NONE)
+                    ? KeyValue.absent(node.clock().next())
+                    : latest.value().at(node.clock().millis());
+            this.ballot = ballot;
+            this.accepted = latest.accepted();
+            // Only this node asks about its writes without a write id. Dropping those that have ended keeps the other
+            // nodes' in the list.
+            this.stored = value.with(value.recent()
+                    .without(write -> write.id() == ballots.proposer()
+                            && waiting.stream().noneMatch(pending -> pending.is(write))));
+            // The rest of the turn is for the accept to reach the owners.
+            this.mostMillis = turnMillis * 4 / 5;
+        }
+
+        void callNext() {
+            batch.chain(stored, ballot).ifPresentOrElse(this::call, this::propose);
+        }
+
+        private void call(Batch.Call call) {
+            pause.cancel();
+            pause = node.after(READS_MILLIS, this::whileCalling);
+            call.update().call(stored, call.input(), () -> onReturned(call.update()));
+        }
+
+        private void onReturned(PendingFunction update) {
+            if (isOver || state == State.STOPPED) {
+                resume();
+                return;
+            }
+            pace.called(update.callMillis());
+            if (millisSince(beginNanos) < CALLS_MILLIS) {
+                callNext();
+            } else {
+                propose();
+            }
+        }
+
+        private void whileCalling() {
+            if (millisSince(beginNanos) >= mostMillis) {
+                propose();
+                return;
+            }
+            pause = node.after(READS_MILLIS, this::whileCalling);
+            List<Pending> reads = waiting.stream()
+                    .filter(pending -> !pending.command.writes() && !pending.isEnded())
+                    .toList();
+            if (!isReading && !reads.isEmpty()) {
+                isReading = true;
+                ask(ONLY_READ, pace.phaseMillis(), states -> onRead(reads, states), () -> isReading = false);
+            }
+        }
+
+        /** The only open round is this one, which builds on the same value and has proposed nothing. So a function may read its own key. */
+        private void onRead(List<Pending> reads, List<AcceptorState> states) {
+            isReading = false;
+            if (AcceptorState.showOneValue(states, node.clock().millis())
+                    && states.get(0).accepted().equals(accepted)
+                    && states.get(0).value().value().isPresent()
+                            == stored.value().isPresent()
+                    && states.stream().allMatch(each -> each.promised().equals(ballot))) {
+                Batch served = new Batch(reads, 0, ballots, keyspace.name());
+                served.applyTo(stored, KeyBallot.NONE);
+                served.decided(node.sure(phase.orElseThrow().receipt(Guarantee.ATOMIC)));
+            }
+        }
+
+        private void propose() {
+            isOver = true;
+            pause.cancel();
+            phase.ifPresent(Phase::close);
+            if (node.ring().epoch() != placement.epoch() || millisSince(beginNanos) > Votes.PHASE_MILLIS) {
+                // The ring has changed, or this node was paused for longer than repair allows a promise to count.
+                retry();
+            } else {
+                AcceptorState proposal = new AcceptorState(ballot, ballot, batch.applyTo(stored, ballot));
+                ask(records.encode(proposal), states -> finish(Guarantee.ATOMIC));
+            }
         }
     }
 
-    private void accept(KeyBallot ballot, List<AcceptorState> states) {
-        AcceptorState latest = states.stream().reduce(AcceptorState::join).orElseThrow();
-        KeyValue value = latest.accepted().equals(KeyBallot.NONE)
-                ? KeyValue.absent(node.clock().next())
-                : latest.value().at(node.clock().millis());
-        // Only this node asks about its writes without a write id. Dropping those that have ended keeps the other
-        // nodes' in the list.
-        value = value.with(value.recent()
-                .without(write ->
-                        write.id() == ballots.proposer() && waiting.stream().noneMatch(pending -> pending.is(write))));
-        long version = ballot.number();
-        for (Pending pending : batch) {
-            if (!pending.isEnded()) {
-                value = pending.applyTo(value, version, node, keyspace.name());
-                version += pending.command.writes() ? 1 : 0;
-            }
-        }
-        ask(records.encode(new AcceptorState(ballot, ballot, value)), accepted -> finish(Guarantee.ATOMIC));
+    private long millisSince(long nanos) {
+        return TimeUnit.NANOSECONDS.toMillis(node.now() - nanos);
+    }
+
+    private void ask(byte[] record, Consumer<List<AcceptorState>> granted) {
+        ask(record, pace.phaseMillis(), granted, this::retry);
     }
 
     /** Promises say nothing about the owners of another ring, so a round does not outlast its ring. */
-    private void ask(byte[] record, Consumer<List<AcceptorState>> granted) {
+    private void ask(byte[] record, long timeoutMillis, Consumer<List<AcceptorState>> granted, Runnable failed) {
         Phase next = new Phase(node, placement, ended -> {
             ballots.saw(ended.highestRefusal());
             Optional<List<AcceptorState>> states =
                     ended.isGranted() && node.ring().epoch() == placement.epoch() ? statesOf(ended) : Optional.empty();
-            states.ifPresentOrElse(granted, this::retry);
+            states.ifPresentOrElse(granted, failed);
         });
         phase = Optional.of(next);
-        next.start(
-                keyspace.wireName(),
-                key,
-                record,
-                Math.min(Votes.PHASE_MILLIS, (long) FIRST_PHASE_MILLIS << Math.min(failures, Byte.SIZE)));
+        next.start(keyspace.wireName(), key, record, timeoutMillis);
     }
 
     /** Empty if one arrived corrupt. */
     private Optional<List<AcceptorState>> statesOf(Phase ended) {
         try {
             return Optional.of(ended.states().stream()
-                    .map(state -> state.length == 0 ? AcceptorState.NONE : records.decode(state))
+                    .map(record -> record.length == 0 ? AcceptorState.NONE : records.decode(record))
                     .toList());
         } catch (CorruptRecordException e) {
             return Optional.empty();
@@ -229,16 +332,14 @@ final class Proposer extends Underway {
 
     private void finish(Guarantee guarantee) {
         Receipt receipt = node.sure(phase.orElseThrow().receipt(guarantee));
-        failures = 0;
-        batch.forEach(pending -> pending.decided(receipt));
+        pace.decided();
+        decidedNanos = OptionalLong.of(node.now());
+        batch.decided(receipt);
         nextRound();
     }
 
-    /** The pause is random, so that of two nodes that want the same key one gets through. */
     private void retry() {
-        failures++;
-        int mostMicros = 1_000 * Math.min(MOST_PAUSE_MILLIS, 1 << Math.min(failures - 1, Byte.SIZE));
-        pause = node.loop().schedule(1_000L * node.runtime().random().nextInt(mostMicros), this::nextRound);
+        pause = node.loop().schedule(pace.pauseNanos(node.runtime().random()), this::nextRound);
     }
 
     private Receipt receipt() {
@@ -246,7 +347,7 @@ final class Proposer extends Underway {
     }
 
     private void stop() {
-        isRunning = false;
+        state = State.STOPPED;
         node.ended(this);
         idle.run();
     }

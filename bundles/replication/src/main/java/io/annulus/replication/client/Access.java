@@ -120,11 +120,24 @@ public final class Access {
         if (limits == ClientLimits.NONE) {
             return Optional.empty();
         }
-        Optional<AnnulusException> refusal = above(limits, bytes);
+        Optional<AnnulusException> refusal = tooLarge(limits, bytes).or(() -> above(limits));
         if (refusal.isPresent()) {
             share.refuse(bytes);
         }
         return refusal;
+    }
+
+    /** An admitted operation holds more bytes, or fewer again. It must give back what it has added. Any thread. */
+    public void resize(long bytes) {
+        share.resize(bytes);
+    }
+
+    /** @throws LimitExceededException if the client may never have so many bytes in flight */
+    public void checkSize(long bytes) {
+        Optional<AnnulusException> refusal = tooLarge(clients.limitsOf(client), bytes);
+        if (refusal.isPresent()) {
+            throw refusal.get();
+        }
     }
 
     /** An operation that was let in has ended; any thread. */
@@ -243,7 +256,7 @@ public final class Access {
         }
     }
 
-    private Optional<AnnulusException> above(ClientLimits limits, long bytes) {
+    private Optional<AnnulusException> tooLarge(ClientLimits limits, long bytes) {
         if (limits.bytes() > 0 && bytes > limits.bytes()) {
             return Optional.of(new LimitExceededException(
                     "The operation has " + bytes + " bytes, but bundle " + client + " is limited to " + limits.bytes()
@@ -251,6 +264,10 @@ public final class Access {
                             + " Send less data, or raise bytes in the bundle's annulus.client-*.cfg.",
                     Receipt.none(0)));
         }
+        return Optional.empty();
+    }
+
+    private Optional<AnnulusException> above(ClientLimits limits) {
         if (allowance.isAbove(limits)) {
             return Optional.of(new OverloadedException(
                     "Bundle " + client + " has reached its in-flight limit of " + limits.operations()

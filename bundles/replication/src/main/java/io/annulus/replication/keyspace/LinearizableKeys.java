@@ -5,7 +5,6 @@ import io.annulus.api.Context;
 import io.annulus.api.Expected;
 import io.annulus.api.Merge;
 import io.annulus.api.Operation;
-import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
@@ -26,11 +25,8 @@ import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.KeyValue;
 import java.util.EnumSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
@@ -50,12 +46,7 @@ final class LinearizableKeys {
 
     /** Contenders keep watching the key of a lease while it is in doubt. They cannot write it, so what they read needs no guarantee. */
     StoreStage<ReadResult> get(byte[] key, ReadOptions options) {
-        boolean isMajority = EnumSet.of(ReadOptions.Level.KEYSPACE, ReadOptions.Level.QUORUM, ReadOptions.Level.ATOMIC)
-                .contains(options.level());
-        refuseIf(
-                !isMajority || options.fallback().isPresent(),
-                "a read at level " + options.level()
-                        + options.fallback().map(any -> " with a fallback").orElse(""));
+        check(options);
         return submit(
                 KeyCommand.read(key, Optional.empty())
                         .withSession(options.session().isPresent())
@@ -101,57 +92,32 @@ final class LinearizableKeys {
                 outcome -> outcome.applied().isPresent() ? WriteFate.APPLIED : WriteFate.UNKNOWN);
     }
 
-    /** Reads, and then sets by version until that succeeds. A refusal brings the value for the next try. */
+    /** One command, which waits in the key's queue like any other. A failed function is a read, and is reported once that is decided. */
     CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
         check(write);
-        long deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(store.orDefault(write.timeoutMillis()));
-        StoreStage<WriteResult> stage = new StoreStage<>(access.callbacks());
-        Update update = new Update(key, merge, write, deadlineNanos, stage);
-        update.after(get(key, read), seen -> update.attempt(seen.values(), Expected.unchanged(seen)));
+        check(read);
+        StoreStage<KeyOutcome> decided = new StoreStage<>(access.callbacks());
+        Consumer<byte[]> checkSize = value -> {
+            store.checks().checkSize(value, write);
+            access.checkSize((long) key.length + value.length);
+        };
+        UpdateFunction function = new UpdateFunction(merge, checkSize, access, node.loop(), decided);
+        StoreStage<WriteResult> stage = decided.mapped(outcome -> {
+            Optional<byte[]> value = function.value();
+            return writeResult(outcome.applied().orElseThrow(), value, outcome.receipt());
+        });
+        operations.decide(
+                store.settings().name(),
+                access,
+                KeyCommand.update(key, function, write.ttlMillis()),
+                Operation.PUT,
+                store.orDefault(write.timeoutMillis()),
+                outcome -> {
+                    access.moved(function.bytes(), 0);
+                    return outcome;
+                },
+                decided);
         return stage;
-    }
-
-    private final class Update {
-        private final byte[] key;
-        private final Merge merge;
-        private final WriteOptions options;
-        private final long deadlineNanos;
-        private final StoreStage<WriteResult> stage;
-
-        Update(byte[] key, Merge merge, WriteOptions options, long deadlineNanos, StoreStage<WriteResult> stage) {
-            this.key = key;
-            this.merge = merge;
-            this.options = options;
-            this.deadlineNanos = deadlineNanos;
-            this.stage = stage;
-        }
-
-        /** The consumer's function runs on its callback threads, and whatever it throws fails the update. */
-        <T> void after(CompletionStage<T> step, Consumer<T> next) {
-            step.thenAcceptAsync(next, stage.defaultExecutor()).whenComplete((done, failure) -> {
-                if (failure != null) {
-                    stage.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
-                }
-            });
-        }
-
-        void attempt(List<byte[]> values, Expected expected) {
-            Optional<byte[]> value = Objects.requireNonNull(merge.apply(values), "The update function returned null.");
-            value.ifPresent(bytes -> store.checks().checkSize(bytes, options));
-            long leftMillis = TimeUnit.NANOSECONDS.toMillis(deadlineNanos - node.now());
-            if (leftMillis <= 0) {
-                throw new OverloadedException(
-                        "Other writes kept changing the key until the update timed out. It was not applied. Retry, or increase the timeout.",
-                        Receipt.none(0));
-            }
-            after(compareAndSet(key, expected, value, options.withTimeoutMillis((int) leftMillis)), result -> {
-                if (result.applied()) {
-                    stage.complete(writeResult(result.version(), value, result.receipt()));
-                } else {
-                    attempt(result.current().stream().toList(), Expected.version(result.version()));
-                }
-            });
-        }
     }
 
     private KeyCommand command(byte[] key, Optional<Expected> expected, Optional<byte[]> value, WriteOptions options) {
@@ -164,7 +130,17 @@ final class LinearizableKeys {
                 value.isPresent() ? options.ttlMillis() : 0,
                 options.writeId(),
                 false,
-                false);
+                false,
+                Optional.empty());
+    }
+
+    private void check(ReadOptions options) {
+        boolean isMajority = EnumSet.of(ReadOptions.Level.KEYSPACE, ReadOptions.Level.QUORUM, ReadOptions.Level.ATOMIC)
+                .contains(options.level());
+        refuseIf(
+                !isMajority || options.fallback().isPresent(),
+                "a read at level " + options.level()
+                        + options.fallback().map(any -> " with a fallback").orElse(""));
     }
 
     private void check(WriteOptions options) {

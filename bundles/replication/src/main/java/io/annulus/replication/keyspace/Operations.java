@@ -17,6 +17,7 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.cas.Deadline;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.client.Access;
@@ -147,7 +148,6 @@ public final class Operations {
 
     /** The load of this node, with what only the event loop counts. */
     public LoadStatus load(long allReads, long extraReads) {
-
         return new LoadStatus(
                 admission.operations(),
                 admission.limit(),
@@ -238,6 +238,7 @@ public final class Operations {
             int timeoutMillis,
             Function<KeyOutcome, T> result,
             StoreStage<T> stage) {
+        Deadline deadline = new Deadline(node.now(), timeoutMillis);
         Body<T> body = (state, leftMillis, done) -> {
             Failures.requireMode(state, true);
             Completion<KeyOutcome> decided =
@@ -245,7 +246,7 @@ public final class Operations {
             if (resolvers.away().homeOf(state).isPresent()) {
                 resolvers.away().submit(state, command, leftMillis, decided);
             } else {
-                resolvers.consensus().submit(state, command, leftMillis, decided);
+                resolvers.consensus().submit(state, command, deadline, decided);
             }
         };
         submit(new Task<>(

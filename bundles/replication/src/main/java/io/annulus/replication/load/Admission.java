@@ -67,6 +67,12 @@ public final class Admission {
             return false;
         }
 
+        /** Adds to the bytes of admitted operations, or takes back what was added. */
+        public void resize(long bytes) {
+            own.addAndGet(bytes);
+            used.addAndGet(bytes);
+        }
+
         /** Whether the node has room for one more operation, without taking it. */
         public boolean hasRoom(long bytes) {
             return fits(used.get() + unit(bytes), 1);

@@ -7,6 +7,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.cas.Deadline;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.context.Failures;
@@ -33,7 +34,7 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
     private final Versioning versioning;
     private final KeyspaceState keyspace;
     private final Cursor start;
-    private final long deadlineNanos;
+    private final Deadline deadline;
     private final Completion<Chunk<Scanned>> completion;
     private final List<Scanned> decided = new ArrayList<>();
 
@@ -54,7 +55,7 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
         this.versioning = versioning;
         this.keyspace = keyspace;
         this.start = start;
-        this.deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+        this.deadline = new Deadline(node.now(), timeoutMillis);
         this.completion = completion;
     }
 
@@ -126,7 +127,7 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
             return;
         }
         try {
-            consensus.submit(keyspace, KeyCommand.read(key, Optional.empty()), Math.max(1, leftMillis()), done);
+            consensus.submit(keyspace, KeyCommand.read(key, Optional.empty()), deadline, done);
         } catch (AnnulusException e) {
             done.onFailure(e);
         }
@@ -147,6 +148,6 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
     }
 
     private int leftMillis() {
-        return (int) TimeUnit.NANOSECONDS.toMillis(deadlineNanos - node.now());
+        return (int) TimeUnit.NANOSECONDS.toMillis(deadline.endNanos() - node.now());
     }
 }

@@ -28,7 +28,7 @@ public final class ConditionalHistory {
     /** One call. It stays unknown until it is marked otherwise. */
     public static final class Call {
         private final long start;
-        private final long expected;
+        private long expected;
         private final long written;
         private long end = Long.MAX_VALUE;
         private OptionalLong saw = OptionalLong.empty();
@@ -59,6 +59,11 @@ public final class ConditionalHistory {
     public Call begin(long expected, long written) {
         calls.add(new Call(++clock, expected, written));
         return calls.get(calls.size() - 1);
+    }
+
+    /** The function of an update was called with a value. Only its last call may take effect. */
+    void expects(Call call, long value) {
+        call.expected = value;
     }
 
     /** The greatest version of any completed call. A write that begins now must get a greater one. */

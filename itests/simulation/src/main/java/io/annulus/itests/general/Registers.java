@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
+import io.annulus.api.Merge;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.ring.Token;
@@ -21,13 +22,14 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Clients of linearizable keys with conditional writes, whose histories must be linearizable. Each era and generation has keys of its own,
+ * Clients of linearizable keys with conditional writes and updates, whose histories must be linearizable. Each era and generation has keys of its own,
  * because a restore, a truncation or an accepted loss may change a key without a call.
  */
 final class Registers implements Workload {
 
     private static final String PREFIX = "register-";
     private static final int KEYS = 2;
+    private static final int QUEUED_UPDATES = 3;
     private static final int SLICE_BITS = 8;
 
     /** Bounds the search for an order. */
@@ -64,6 +66,8 @@ final class Registers implements Workload {
                     }
                     if (stage.oneIn(3)) {
                         read(call, register);
+                    } else if (stage.oneIn(6)) {
+                        contend(call, register);
                     } else {
                         write(call, register);
                     }
@@ -130,6 +134,42 @@ final class Registers implements Workload {
                             iterate(write, register, times - 1);
                         }
                     });
+                });
+    }
+
+    /** Updates queue on two nodes at once, so they share rounds and their nodes take turns. */
+    private void contend(Call first, Register register) {
+        Optional<Call> second = Call.at(stage, first.region(), Space.DECIDED)
+                .filter(call -> call.isCurrent() && call.generation() == first.generation());
+        for (int i = 0; i < QUEUED_UPDATES; i++) {
+            update(first, register, i == 0 ? Weather.mayInterrupt(first, first.anyWrite()) : first.anyWrite());
+            second.ifPresent(call -> update(call, register, call.anyWrite()));
+        }
+    }
+
+    private void update(Call call, Register register, WriteOptions options) {
+        long value = ++lastValue;
+        // It expects its own value, which is impossible, until its function is called.
+        ConditionalHistory.Call entry = register.history.begin(value, value);
+        long earlierVersion = register.history.latestVersion();
+        Merge merge = values -> {
+            register.history.expects(entry, valueOf(values.stream().findAny()));
+            return bytesOf(value);
+        };
+        call.send(
+                keyspace -> keyspace.update(register.key, merge, call.anyRead(), options),
+                result -> {
+                    if (call.isCurrent()) {
+                        register.value = value;
+                        register.version = result.dot().sequence();
+                        register.history.applied(entry, register.version, earlierVersion);
+                    }
+                },
+                failure -> {
+                    stage.note(call + " failed to update a register: " + failure);
+                    if (failure.effect() == AnnulusException.Effect.NOT_APPLIED) {
+                        register.history.notApplied(entry);
+                    }
                 });
     }
 

@@ -1,0 +1,70 @@
+package io.annulus.replication.cas;
+
+import io.annulus.api.runtime.RandomSource;
+import io.annulus.spi.consensus.Votes;
+
+/** The timeouts and pauses of one proposer, which follow from how its last rounds went. Owned by the event loop. */
+final class Pace {
+    private static final int FIRST_PHASE_MILLIS = 250;
+    private static final int MOST_PAUSE_MILLIS = 64;
+
+    private int failures;
+    private int queueings;
+    private int prepareTimeouts;
+    private long turnWaitMillis;
+    private long callMillis;
+
+    /** The rounds that have failed since the last decision. */
+    int failures() {
+        return failures;
+    }
+
+    /** The timeout of a read or an accept. */
+    long phaseMillis() {
+        return doubled(failures - queueings);
+    }
+
+    private static long doubled(int times) {
+        return Math.min(Votes.PHASE_MILLIS, (long) FIRST_PHASE_MILLIS << Math.min(times, Byte.SIZE));
+    }
+
+    /** The timeout of a prepare, which is also the length of the turn that it asks for. Lost accepts do not lengthen it. */
+    long turnMillis(long slowestCallMillis) {
+        return Math.min(
+                Votes.PHASE_MILLIS,
+                Math.max(doubled(prepareTimeouts), Math.max(expectedMillis(), 2 * slowestCallMillis)));
+    }
+
+    /** A generous estimate for the next round. */
+    long expectedMillis() {
+        return 2 * (turnWaitMillis + callMillis);
+    }
+
+    void gotTurn(long afterMillis) {
+        turnWaitMillis = afterMillis;
+    }
+
+    void called(long millis) {
+        callMillis = millis;
+    }
+
+    void decided() {
+        failures = 0;
+        queueings = 0;
+        prepareTimeouts = 0;
+    }
+
+    /** A quick refusal is the usual way to learn a ballot for the queue, and no reason for longer timeouts. */
+    void prepareFailed(long afterMillis, long timeoutMillis) {
+        if (2 * afterMillis > timeoutMillis) {
+            prepareTimeouts++;
+        } else {
+            queueings++;
+        }
+    }
+
+    /** Counts a failed round. The pause is random, so that two nodes do not draw the same ballot again. */
+    long pauseNanos(RandomSource random) {
+        return 1_000L * random.nextInt(1_000 * Math.min(MOST_PAUSE_MILLIS, 1 << Math.min(failures++, Byte.SIZE)));
+    }
+}
