@@ -1,6 +1,5 @@
 package io.annulus.jcache;
 
-import io.annulus.api.storage.Entry;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -13,7 +12,6 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.CacheManager;
@@ -44,6 +42,8 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     private final Listeners<K, V> listeners;
     private final Management management;
     private final Entries<K, V> entries;
+    private final Batches<K, V> batches;
+    private final HibernatePuts hibernate;
     private final AtomicBoolean isClosed = new AtomicBoolean();
 
     AnnulusCache(
@@ -61,6 +61,8 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
         this.listeners = new Listeners<>(this, background);
         this.management = new Management(this, configuration, statistics);
         this.entries = new Entries<>(configuration, store, serializer, listeners, statistics);
+        this.batches = new Batches<>(entries);
+        this.hibernate = new HibernatePuts(name, store.host());
         configuration.getCacheEntryListenerConfigurations().forEach(listeners::add);
         management.enableStatistics(configuration.isStatisticsEnabled());
         management.enableConfiguration(configuration.isManagementEnabled());
@@ -68,25 +70,27 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
 
     @Override
     public V get(K key) {
-        return open().apply(key, Entries.Kind.READS, Slot::getValue);
+        return open().read(() -> entries.look(key), Entries.Kind.LOADS, slot -> {
+            hibernate.noteGet(slot);
+            return slot.getValue();
+        });
     }
 
     @Override
     public Map<K, V> getAll(Set<? extends K> keys) {
         Map<K, V> found = new HashMap<>();
         List<K> missing = new ArrayList<>();
-        forEach(keys, (key, stored) -> Optional.ofNullable(
-                        entries.applyTo(key, stored, Entries.Kind.READS, slot -> slot.existed ? slot.getValue() : null))
+        forEach(keys, (key, stored) -> valueOf(entries.look(key, stored))
                 .ifPresentOrElse(value -> found.put(key, value), () -> missing.add(key)));
         if (entries.integration().readsThrough()) {
-            found.putAll(load(missing, false));
+            found.putAll(batches.load(missing, slot -> !slot.existed));
         }
         return found;
     }
 
     @Override
     public boolean containsKey(K key) {
-        return store.read(open().encodeKey(key)).isLive();
+        return open().look(key).existed;
     }
 
     @Override
@@ -100,11 +104,11 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
         }
         background.execute(() -> {
             try {
-                load(
+                batches.load(
                         own.stream()
                                 .filter(key -> replaceExistingValues || !containsKey(key))
                                 .toList(),
-                        replaceExistingValues);
+                        slot -> replaceExistingValues || !slot.existed);
             } catch (RuntimeException e) {
                 told.ifPresentOrElse(
                         listener -> listener.onException(e),
@@ -117,24 +121,28 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
 
     @Override
     public void put(K key, V value) {
-        put(key, value, Entries.Kind.BLIND, slot -> true, slot -> value);
+        open().check(key, value);
+        Function<Slot<?, ?>, Optional<Object>> plan = hibernate.plan(value);
+        entries.apply(key, Entries.Kind.BLIND, slot -> {
+            plan.apply(slot).ifPresent(planned -> slot.setValue(Casts.unchecked(planned)));
+            return value;
+        });
     }
 
     @Override
     public V getAndPut(K key, V value) {
-        return put(key, value, Entries.Kind.READS, slot -> true, Slot::peek);
+        return put(key, value, slot -> true, Slot::peek);
     }
 
     @Override
     public void putAll(Map<? extends K, ? extends V> map) {
         map.forEach(open()::check);
-        entries.integration()
-                .writeAll(map, (key, value) -> put(key, value, Entries.Kind.WRITTEN, slot -> true, slot -> value));
+        batches.put(map);
     }
 
     @Override
     public boolean putIfAbsent(K key, V value) {
-        return put(key, value, Entries.Kind.READS, slot -> !slot.existed, slot -> !slot.existed);
+        return put(key, value, slot -> !slot.existed, slot -> !slot.existed);
     }
 
     @Override
@@ -158,39 +166,37 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     public boolean replace(K key, V oldValue, V newValue) {
         open();
         Objects.requireNonNull(oldValue, "oldValue");
-        return put(key, newValue, Entries.Kind.READS, slot -> slot.holds(oldValue), slot -> slot.holds(oldValue));
+        return put(key, newValue, slot -> slot.holds(oldValue), slot -> slot.holds(oldValue));
     }
 
     @Override
     public boolean replace(K key, V value) {
-        return put(key, value, Entries.Kind.READS, slot -> slot.existed, slot -> slot.existed);
+        return put(key, value, slot -> slot.existed, slot -> slot.existed);
     }
 
     @Override
     public V getAndReplace(K key, V value) {
-        return put(key, value, Entries.Kind.READS, slot -> slot.existed, Slot::peek);
+        return put(key, value, slot -> slot.existed, Slot::peek);
     }
 
     @Override
     public void removeAll(Set<? extends K> keys) {
-        open().integration()
-                .deleteAll(List.copyOf(keys), key -> remove(key, Entries.Kind.WRITTEN, slot -> true, slot -> true));
+        open();
+        batches.remove(List.copyOf(keys));
     }
 
     @Override
     public void removeAll() {
         open();
-        store.pages()
-                .forEach(page -> removeAll(page.stream()
-                        .filter(CacheStore.Stored::isLive)
-                        .map(stored -> entries.<K>decode(stored.key()))
-                        .collect(Collectors.toSet())));
+        store.pages().forEach(this::removePage);
+        if (Names.mayMove(store)) {
+            store.pages().forEach(this::removePage);
+        }
     }
 
     @Override
     public void clear() {
-        open();
-        store.clear();
+        Names.clear(store, open().turns());
     }
 
     @Override
@@ -204,13 +210,16 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     public <T> T invoke(K key, EntryProcessor<K, V, T> processor, Object... arguments) {
         open();
         Objects.requireNonNull(processor, "processor");
-        return entries.apply(key, Entries.Kind.READS, slot -> {
+        Function<Slot<K, V>, T> operation = slot -> {
             try {
                 return processor.process(slot, arguments);
             } catch (RuntimeException e) {
                 throw e instanceof EntryProcessorException known ? known : new EntryProcessorException(e);
             }
-        });
+        };
+        return Frameworks.onlyFillsMisses(processor)
+                ? entries.read(() -> entries.look(key), Entries.Kind.PROCESSES, operation)
+                : entries.apply(key, Entries.Kind.PROCESSES, operation);
     }
 
     @Override
@@ -285,9 +294,10 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     @Override
     public Iterator<Entry<K, V>> iterator() {
         open();
-        Iterator<CacheStore.Stored> live = store.pages()
+        Iterator<Slot<K, V>> live = store.pages()
                 .flatMap(List::stream)
-                .filter(CacheStore.Stored::isLive)
+                .flatMap(stored -> entries.keyOf(stored).map(key -> entries.look(key, stored)).stream())
+                .filter(slot -> slot.existed)
                 .iterator();
         return new Iterator<>() {
             private Optional<K> last = Optional.empty();
@@ -299,16 +309,9 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
 
             @Override
             public Entry<K, V> next() {
-                CacheStore.Stored stored = live.next();
-                K key = entries.decode(stored.key());
-                last = Optional.of(key);
-                return new CacheEntry<>(
-                        key,
-                        entries.applyTo(
-                                key,
-                                stored,
-                                Entries.Kind.READS,
-                                slot -> slot.existed ? slot.getValue() : slot.storedValue()));
+                Slot<K, V> slot = live.next();
+                last = Optional.of(slot.getKey());
+                return new CacheEntry<>(slot.getKey(), valueOf(slot).orElseThrow());
             }
 
             @Override
@@ -340,10 +343,9 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     }
 
     /** @param result sees the entry before the change */
-    private <R> R put(
-            K key, V value, Entries.Kind kind, Predicate<Slot<K, V>> condition, Function<Slot<K, V>, R> result) {
+    private <R> R put(K key, V value, Predicate<Slot<K, V>> condition, Function<Slot<K, V>, R> result) {
         open().check(key, value);
-        return entries.apply(key, kind, slot -> {
+        return entries.apply(key, Entries.Kind.READS, slot -> {
             R before = result.apply(slot);
             if (condition.test(slot)) {
                 slot.setValue(value);
@@ -362,22 +364,29 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
         });
     }
 
-    private void forEach(Set<? extends K> keys, BiConsumer<K, CacheStore.Stored> action) {
-        open();
-        List<K> own = List.copyOf(keys);
-        Iterator<CacheStore.Stored> read =
-                store.readAll(own.stream().map(entries::encodeKey).toList());
-        own.forEach(key -> action.accept(key, read.next()));
+    /** An entry that is being loaded, or whose class has changed, is removed too, but not from the database. */
+    private void removePage(List<Stored> page) {
+        List<K> live = new ArrayList<>();
+        for (Stored stored : page) {
+            entries.keyOf(stored)
+                    .filter(key -> entries.look(key, stored).existed)
+                    .ifPresentOrElse(live::add, () -> entries.turns().discard(stored.name()));
+        }
+        batches.remove(live);
     }
 
-    private Map<K, V> load(List<K> keys, boolean replaces) {
-        Map<K, V> loaded = entries.integration().loadAll(keys);
-        loaded.replaceAll((key, value) -> entries.apply(key, Entries.Kind.BLIND, slot -> {
-            if (replaces || !slot.existed) {
-                slot.load(value);
-            }
-            return slot.peek();
-        }));
-        return loaded;
+    /** Counts as a read, but does not call the loader. */
+    private Optional<V> valueOf(Slot<K, V> seen) {
+        return Optional.ofNullable(
+                entries.read(() -> seen, Entries.Kind.READS, slot -> slot.existed ? slot.getValue() : null));
+    }
+
+    private void forEach(Set<? extends K> keys, BiConsumer<K, Stored> action) {
+        open();
+        CacheStore.batches(List.<K>copyOf(keys)).forEach(batch -> {
+            Iterator<Stored> read =
+                    store.readAll(batch.stream().map(entries::nameOf).toList()).iterator();
+            batch.forEach(key -> action.accept(key, read.next()));
+        });
     }
 }

@@ -106,7 +106,7 @@ public final class AnnulusCacheManager implements CacheManager {
     @Override
     public void destroyCache(String name) {
         find(name).ifPresent(AnnulusCache::close);
-        storeOf(name).clear();
+        Names.destroy(storeOf(name));
     }
 
     @Override
@@ -142,7 +142,8 @@ public final class AnnulusCacheManager implements CacheManager {
     }
 
     private CacheStore storeOf(String name) {
-        return new CacheStore(keyspace, uri.equals(AnnulusCachingProvider.DEFAULT_URI) ? "" : uri.toString(), name);
+        return new CacheStore(
+                keyspace, provider.host(), uri.equals(AnnulusCachingProvider.DEFAULT_URI) ? "" : uri.toString(), name);
     }
 
     private Optional<AnnulusCache<?, ?>> find(String name) {

@@ -22,7 +22,8 @@ import javax.cache.spi.CachingProvider;
 public final class AnnulusCachingProvider implements CachingProvider {
     /**
      * The property of a manager, or else the system property, that lists the classes which may be serialized, as an {@link ObjectInputFilter} pattern such as
-     * {@code com.example.**;org.acme.Id}. The JDK's value types and a cache's configured key and value types need no entry.
+     * {@code com.example.**;org.acme.Id}. The JDK's value types, enums, the classes of Hibernate and Spring, and a cache's
+     * configured key and value types need no entry.
      */
     public static final String ALLOW = "annulus.jcache.allow";
 
@@ -32,12 +33,14 @@ public final class AnnulusCachingProvider implements CachingProvider {
     private record Scope(URI uri, ClassLoader loader) {}
 
     private final Supplier<Keyspace> keyspace;
+    private final Host host;
 
     /** Guarded by this. */
     private final Map<Scope, AnnulusCacheManager> managers = new HashMap<>();
 
     /** A provider on the keyspace of {@link #use}, as {@link javax.cache.Caching} creates it. */
     public AnnulusCachingProvider() {
+        this.host = new SystemHost();
         this.keyspace = () -> Optional.ofNullable(SHARED.get())
                 .orElseThrow(
                         () -> new CacheException(
@@ -46,7 +49,12 @@ public final class AnnulusCachingProvider implements CachingProvider {
 
     /** @throws IllegalArgumentException unless the keyspace is linearizable */
     public AnnulusCachingProvider(Keyspace keyspace) {
+        this(keyspace, new SystemHost());
+    }
+
+    AnnulusCachingProvider(Keyspace keyspace, Host host) {
         check(keyspace);
+        this.host = host;
         this.keyspace = () -> keyspace;
     }
 
@@ -115,6 +123,10 @@ public final class AnnulusCachingProvider implements CachingProvider {
     @Override
     public boolean isSupported(OptionalFeature feature) {
         return false;
+    }
+
+    Host host() {
+        return host;
     }
 
     synchronized void closed(AnnulusCacheManager manager) {

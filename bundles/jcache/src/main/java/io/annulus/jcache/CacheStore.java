@@ -1,60 +1,45 @@
 package io.annulus.jcache;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
-import io.annulus.api.bulk.KeyResult;
 import io.annulus.spi.health.Blocking;
-import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 
-/**
- * The entries of one cache as bytes. Any thread.
- *
- * <p>A key is the manager's URI unless that is the default, a 0, the cache's name, a 0, and the serialized key. If that is too long, a 0 and its
- * SHA-256 stand for the serialized key. A value is, big endian: u8 format 1, i64 expiry, i32 length and bytes of a serialized key that was too long,
- * and the serialized value.
- */
+/** The records of one cache in its keyspace. Any thread. */
 final class CacheStore {
-    /** The expiry of an entry that does not expire. */
-    static final long NEVER = Long.MAX_VALUE;
+    /** @param current the record after the write, or the one that made it fail */
+    record Attempt(boolean isApplied, Stored current) {}
 
-    /**
-     * @param key serialized
-     * @param version what a write must expect; 0 if there is no entry
-     */
-    record Stored(byte[] key, Optional<byte[]> value, long expiryMillis, long version) {
-        boolean isLive() {
-            return value.isPresent() && expiryMillis > System.currentTimeMillis();
-        }
-    }
-
-    private static final byte FORMAT = 1;
-    private static final int HEADER_BYTES = 1 + Long.BYTES + Integer.BYTES;
     private static final int MOST_PREFIX_BYTES = 900;
     private static final int BATCH_KEYS = 1_024;
+    private static final int PARALLEL_DELETES = 32;
 
     /** An expired entry stays for this long, so that an access can report its expiry to listeners. */
     private static final long GRACE_MILLIS = 60_000;
@@ -62,10 +47,14 @@ final class CacheStore {
     private static final long MOST_TTL_MILLIS = TimeUnit.DAYS.toMillis(100L * 365);
 
     private final Keyspace keyspace;
+    private final Host host;
+    private final String cacheName;
     private final byte[] prefix;
 
-    CacheStore(Keyspace keyspace, String scope, String name) {
+    CacheStore(Keyspace keyspace, Host host, String scope, String name) {
         this.keyspace = keyspace;
+        this.host = host;
+        this.cacheName = name;
         this.prefix = (scope + '\0' + name + '\0').getBytes(StandardCharsets.UTF_8);
         if (prefix.length > MOST_PREFIX_BYTES || name.indexOf('\0') >= 0) {
             throw new IllegalArgumentException(
@@ -74,124 +63,193 @@ final class CacheStore {
         }
     }
 
-    Stored read(byte[] key) {
-        return storedOf(key, call(() -> Blocking.await(keyspace.get(keyOf(key)))));
+    static <T> Stream<List<T>> batches(List<T> all) {
+        return batches(all, BATCH_KEYS);
     }
 
-    /** The entries of keys in their order, read in batches as they are needed. */
-    Iterator<Stored> readAll(List<byte[]> keys) {
-        return IntStream.iterate(0, from -> from < keys.size(), from -> from + BATCH_KEYS)
-                .mapToObj(from -> keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS)))
-                .flatMap(some -> readBatch(some).stream())
-                .iterator();
+    Host host() {
+        return host;
     }
 
-    void checkSize(byte[] key, byte[] value) {
-        int bytes = HEADER_BYTES + (isTooLong(key) ? key.length : 0) + value.length;
-        if (bytes > keyspace.settings().maxValueBytes()) {
-            throw new CacheException("The entry has " + bytes + " bytes, but the limit is "
+    String cacheName() {
+        return cacheName;
+    }
+
+    /** Whether every node understands holds and canonical names. */
+    boolean isUpgraded() {
+        return call(keyspace::featureLevel) >= FeatureLevel.THIRD;
+    }
+
+    /** The name that consists of a key's serialized bytes. */
+    Name nameOf(byte[] key) {
+        return prefix.length + key.length > KeyspaceSettings.MAX_KEY_BYTES
+                ? Name.digested(Name.LONG, Name.digest(key), key)
+                : new Name(ByteBuffer.wrap(key), key);
+    }
+
+    Stored read(Name name) {
+        return storedOf(name, await(() -> keyspace.get(keyOf(name))));
+    }
+
+    /** Of several records, the one that was written last. */
+    Optional<Stored> readNewest(List<Name> names) {
+        return names.stream()
+                .map(name -> Map.entry(name, await(() -> keyspace.get(keyOf(name)))))
+                .max(Comparator.comparingLong(read -> read.getValue() instanceof ReadResult.Found found
+                        ? found.siblings().get(0).writtenMillis()
+                        : 0))
+                .map(read -> storedOf(read.getKey(), read.getValue()));
+    }
+
+    /** The records of one of the {@link #batches}, in its order. */
+    List<Stored> readAll(List<Name> names) {
+        List<byte[]> keys = names.stream()
+                .map(name -> ByteBuffer.wrap(keyOf(name)))
+                .distinct()
+                .map(ByteBuffer::array)
+                .toList();
+        Map<ByteBuffer, ReadResult> found = new HashMap<>();
+        await(() -> keyspace.getAll(keys, ReadOptions.defaults()))
+                .forEach(each -> found.put(ByteBuffer.wrap(each.key()), call(each::orElseThrow)));
+        return names.stream()
+                .map(name -> storedOf(name, found.get(ByteBuffer.wrap(keyOf(name)))))
+                .toList();
+    }
+
+    boolean fits(Stored stored) {
+        return stored.bytes() <= keyspace.settings().maxValueBytes();
+    }
+
+    void checkSize(Name name, byte[] value) {
+        Stored entry = Stored.absent(name).with(Optional.of(value), Stored.NEVER);
+        if (!fits(entry)) {
+            throw new CacheException("The entry has " + entry.bytes() + " bytes, but the limit is "
                     + keyspace.settings().maxValueBytes() + ". It was not stored. Raise maxValueBytes of keyspace '"
                     + keyspace.settings().name() + "'.");
         }
     }
 
-    /** Replaces or removes an entry unless it has changed, and returns whether it did. */
-    boolean write(Stored before, Optional<byte[]> value, long expiryMillis) {
-        byte[] key = keyOf(before.key());
-        byte[] longKey = isTooLong(before.key()) ? before.key() : new byte[0];
-        Optional<byte[]> bytes = value.map(it -> ByteBuffer.allocate(HEADER_BYTES + longKey.length + it.length)
-                .put(FORMAT)
-                .putLong(expiryMillis)
-                .putInt(longKey.length)
-                .put(longKey)
-                .put(it)
-                .array());
-        long ttlMillis =
-                Math.min(MOST_TTL_MILLIS, Math.max(0, expiryMillis - System.currentTimeMillis())) + GRACE_MILLIS;
-        WriteOptions options =
-                WriteOptions.defaults().withTtlMillis(value.isEmpty() || expiryMillis == NEVER ? 0 : ttlMillis);
-        return call(() ->
-                        Blocking.await(keyspace.compareAndSet(key, Expected.version(before.version()), bytes, options)))
-                .applied();
+    /** Stores a record if the key still has its version. A value that leaves no room for a guard is stored without it. */
+    Attempt write(Stored next) {
+        ConditionalResult result = await(() -> compareAndSet(next));
+        Optional<byte[]> current = result.applied() ? fitted(next).encode() : result.current();
+        return new Attempt(result.applied(), storedOf(next.name(), current, result.version()));
     }
 
-    /** The pages of all entries, including expired ones. It iterates over the whole keyspace. */
+    /** Tries a change once without blocking. Completes with false if another write came between. An empty change writes nothing. */
+    CompletionStage<Boolean> tryChange(Name name, Function<Stored, Optional<Stored>> change) {
+        return keyspace.get(keyOf(name)).thenCompose(read -> change.apply(storedOf(name, read))
+                .map(next -> compareAndSet(next).thenApply(ConditionalResult::applied))
+                .orElseGet(() -> CompletableFuture.completedFuture(true)));
+    }
+
+    /** Only for records that nobody holds. */
+    void delete(Name name) {
+        await(() -> keyspace.delete(keyOf(name), WriteOptions.defaults()));
+    }
+
+    /** The pages of all records of entries. It iterates over the whole keyspace. */
     Stream<List<Stored>> pages() {
-        return pages(Cursor.start()).map(items -> items.stream()
-                .map(item -> storedOf(Arrays.copyOfRange(item.key(), prefix.length, item.key().length), item.result()))
+        return items().map(items -> items.stream()
+                .map(item -> storedOf(nameIn(item), item.result()))
                 .toList());
     }
 
-    void clear() {
-        pages(Cursor.start().keysOnly())
-                .forEach(
-                        items -> call(() -> Blocking.await(keyspace.deleteAll(
-                                        items.stream().map(Item::key).toList(), WriteOptions.defaults()))
-                                .stream()
-                                .map(KeyResult::orElseThrow)
-                                .toList()));
-    }
-
-    private Stream<List<Item>> pages(Cursor start) {
-        Function<Cursor, Chunk<Item>> read =
-                cursor -> call(() -> Blocking.await(keyspace.iterate(cursor, ReadOptions.quorum())));
-        return Stream.iterate(Optional.of(read.apply(start)), Optional::isPresent, page -> page.flatMap(Chunk::next)
-                        .map(read))
-                .map(page -> page.orElseThrow().items().stream()
-                        .filter(item -> Arrays.mismatch(item.key(), prefix) == prefix.length)
-                        .toList());
-    }
-
-    private List<Stored> readBatch(List<byte[]> keys) {
-        return call(() -> {
-            List<ByteBuffer> names =
-                    keys.stream().map(key -> ByteBuffer.wrap(keyOf(key))).toList();
-            Map<ByteBuffer, ReadResult> found = new HashMap<>();
-            Blocking.await(keyspace.getAll(
-                            names.stream().distinct().map(ByteBuffer::array).toList(), ReadOptions.defaults()))
-                    .forEach(each -> found.put(ByteBuffer.wrap(each.key()), each.orElseThrow()));
-            return IntStream.range(0, keys.size())
-                    .mapToObj(i -> storedOf(keys.get(i), found.get(names.get(i))))
+    /** Deletes all records, including malformed ones, but passes on those that have a guard or change meanwhile. */
+    void clear(Consumer<Name> contended) {
+        items().flatMap(page -> batches(page, PARALLEL_DELETES)).forEach(items -> {
+            List<Stored> records = items.stream().map(this::leniently).toList();
+            List<Optional<CompletionStage<ConditionalResult>>> deletes = records.stream()
+                    .map(each -> Optional.of(each.emptied())
+                            .filter(it -> it.guard().equals(Guard.NONE))
+                            .map(this::compareAndSet))
                     .toList();
+            for (int i = 0; i < records.size(); i++) {
+                if (deletes.get(i).filter(CacheStore::isDeleted).isEmpty()) {
+                    contended.accept(records.get(i).name());
+                }
+            }
         });
     }
 
-    private Stored storedOf(byte[] key, ReadResult result) {
-        if (result.value().isEmpty()) {
-            return new Stored(key, Optional.empty(), NEVER, 0);
-        }
-        byte[] bytes = result.value().get();
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        int keyBytes = bytes.length <= HEADER_BYTES || bytes[0] != FORMAT ? -1 : in.getInt(1 + Long.BYTES);
-        if (keyBytes < 0 || keyBytes >= bytes.length - HEADER_BYTES) {
-            throw new CacheException("Keyspace '" + keyspace.settings().name()
-                    + "' has a value under this cache's name that is not a cache entry. Clear the cache.");
-        }
-        return new Stored(
-                keyBytes == 0 ? key : Arrays.copyOfRange(bytes, HEADER_BYTES, HEADER_BYTES + keyBytes),
-                Optional.of(Arrays.copyOfRange(bytes, HEADER_BYTES + keyBytes, bytes.length)),
-                in.getLong(1),
-                Expected.versionOf(result));
+    private static boolean isDeleted(CompletionStage<ConditionalResult> delete) {
+        return call(() -> {
+            try {
+                return Blocking.await(delete).applied();
+            } catch (OverloadedException tooManyAtOnce) {
+                return false;
+            }
+        });
     }
 
-    private boolean isTooLong(byte[] key) {
-        return prefix.length + key.length > KeyspaceSettings.MAX_KEY_BYTES;
+    private Stored leniently(Item item) {
+        long version = Expected.versionOf(item.result());
+        return item.result()
+                .value()
+                .flatMap(bytes -> Stored.decode(nameIn(item), bytes, version))
+                .orElseGet(() -> new Stored(nameIn(item), Optional.empty(), Stored.NEVER, Guard.NONE, version));
     }
 
-    private byte[] keyOf(byte[] key) {
-        ByteArrayOutputStream out = new ByteArrayOutputStream();
-        out.writeBytes(prefix);
-        if (!isTooLong(key)) {
-            out.writeBytes(key);
-            return out.toByteArray();
+    private CompletionStage<ConditionalResult> compareAndSet(Stored next) {
+        Optional<byte[]> bytes = fitted(next).encode();
+        long untilMillis = next.neededUntilMillis();
+        long ttlMillis = Math.min(MOST_TTL_MILLIS, Math.max(0, untilMillis - host.millis())) + GRACE_MILLIS;
+        WriteOptions options =
+                WriteOptions.defaults().withTtlMillis(bytes.isEmpty() || untilMillis == Stored.NEVER ? 0 : ttlMillis);
+        return keyspace.compareAndSet(keyOf(next.name()), Expected.version(next.version()), bytes, options);
+    }
+
+    private Stored fitted(Stored next) {
+        if (fits(next) || next.value().isEmpty()) {
+            return next;
         }
-        try {
-            out.write(0);
-            out.writeBytes(MessageDigest.getInstance("SHA-256").digest(key));
-            return out.toByteArray();
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("Every JDK has SHA-256.", e);
+        return next.guard().doubtMillis() == 0 ? next.with(Guard.NONE) : next.emptied();
+    }
+
+    private Stream<List<Item>> items() {
+        Function<Cursor, Chunk<Item>> read = cursor -> await(() -> keyspace.iterate(cursor, ReadOptions.quorum()));
+        return Stream.iterate(
+                        Optional.of(read.apply(Cursor.start())), Optional::isPresent, page -> page.flatMap(Chunk::next)
+                                .map(read))
+                .map(page -> page.orElseThrow().items().stream()
+                        .filter(item -> Arrays.mismatch(item.key(), prefix) == prefix.length)
+                        .filter(item -> item.key()[prefix.length] != Name.SURVEY)
+                        .toList());
+    }
+
+    private Name nameIn(Item item) {
+        return nameOf(Arrays.copyOfRange(item.key(), prefix.length, item.key().length));
+    }
+
+    private Stored storedOf(Name name, ReadResult result) {
+        return storedOf(name, result.value(), Expected.versionOf(result));
+    }
+
+    private Stored storedOf(Name name, Optional<byte[]> bytes, long version) {
+        if (bytes.isEmpty()) {
+            return Stored.absent(name);
         }
+        return Stored.decode(name, bytes.get(), version)
+                .orElseThrow(() ->
+                        new CacheException("Keyspace '" + keyspace.settings().name()
+                                + "' has a value under this cache's name that is not a cache entry. Clear the cache."));
+    }
+
+    private byte[] keyOf(Name name) {
+        byte[] id = name.id().array();
+        return ByteBuffer.allocate(prefix.length + id.length)
+                .put(prefix)
+                .put(id)
+                .array();
+    }
+
+    private static <T> Stream<List<T>> batches(List<T> all, int size) {
+        return IntStream.iterate(0, from -> from < all.size(), from -> from + size)
+                .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)));
+    }
+
+    private static <T> T await(Supplier<CompletionStage<T>> operation) {
+        return call(() -> Blocking.await(operation.get()));
     }
 
     private static <T> T call(Supplier<T> operation) {

@@ -1,43 +1,34 @@
 package io.annulus.jcache;
 
 import java.nio.ByteBuffer;
-import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import javax.cache.CacheException;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.event.EventType;
-import javax.cache.expiry.Duration;
-import javax.cache.expiry.ExpiryPolicy;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import javax.cache.integration.CacheWriterException;
 
 /**
- * Applies operations to entries atomically: it reads one, runs the operation, and stores the result by compare-and-set. If another node was
- * faster, it starts again, so loaders, writers and processors may be called more than once. Any thread.
+ * Applies operations to single entries atomically. One that calls a loader, a writer or a processor holds the entry meanwhile, and runs once. Any other,
+ * and every one below feature level 3, stores its result by compare-and-set and starts again if another node was faster. Any thread.
  */
 final class Entries<K, V> {
-    /** How an operation counts and reaches the writer. */
+    /** How an operation counts, and what it calls. */
     enum Kind {
-        /** It counts as a hit or a miss. */
+        /** It counts as a hit or a miss, and calls the loader on a miss. */
+        LOADS,
+        /** It counts, and calls a processor. */
+        PROCESSES,
+        /** It counts, and calls the writer if it changes the entry. */
         READS,
-        /** It does not. */
+        /** The same, but it does not count. */
         BLIND,
-        /** It does not, and the writer has already been called. */
-        WRITTEN
+        /** It does not count, and the loader or writer has already been called. */
+        BATCHED
     }
-
-    private static final Logger LOG = LoggerFactory.getLogger(Entries.class);
-    private static final long CONTENTION_NANOS = TimeUnit.SECONDS.toNanos(30);
-
-    /** Orders this node's operations on one key. */
-    private record Turn(ReentrantLock lock, int users) {}
 
     private final CompleteConfiguration<K, V> configuration;
     private final CacheStore store;
@@ -45,8 +36,10 @@ final class Entries<K, V> {
     private final Integration<K, V> integration;
     private final Listeners<K, V> listeners;
     private final Statistics statistics;
-    private final ExpiryPolicy expiry;
-    private final Map<ByteBuffer, Turn> turns = new ConcurrentHashMap<>();
+    private final Expiry expiry;
+    private final Turns turns;
+    private final Names names;
+    private final Set<ByteBuffer> extending = ConcurrentHashMap.newKeySet();
 
     Entries(
             CompleteConfiguration<K, V> configuration,
@@ -60,19 +53,38 @@ final class Entries<K, V> {
         this.integration = new Integration<>(configuration);
         this.listeners = listeners;
         this.statistics = statistics;
-        this.expiry = configuration.getExpiryPolicyFactory().create();
+        this.expiry = new Expiry(configuration.getExpiryPolicyFactory().create(), store.host());
+        this.turns = new Turns(store);
+        this.names = new Names(store, turns, serializer);
     }
 
     Integration<K, V> integration() {
         return integration;
     }
 
-    <T> T decode(byte[] bytes) {
-        return Casts.unchecked(serializer.decode(bytes));
+    Turns turns() {
+        return turns;
     }
 
-    byte[] encodeKey(K key) {
-        return serializer.encode(Objects.requireNonNull(key, "key"));
+    Name nameOf(K key) {
+        return names.of(key);
+    }
+
+    /** Empty if its class has changed. */
+    Optional<K> keyOf(Stored stored) {
+        return Casts.unchecked(serializer.decode(stored.name().key()).filter(configuration.getKeyType()::isInstance));
+    }
+
+    /** Empty if its class has changed. */
+    Optional<V> decode(byte[] value) {
+        return Casts.unchecked(serializer.decode(value).filter(configuration.getValueType()::isInstance));
+    }
+
+    /** @throws CacheException if the value cannot be stored */
+    byte[] encode(Name name, V value) {
+        byte[] bytes = serializer.encode(value);
+        store.checkSize(name, bytes);
+        return bytes;
     }
 
     /** @throws ClassCastException if key or value are not of the configured types */
@@ -81,152 +93,150 @@ final class Entries<K, V> {
         configuration.getValueType().cast(Objects.requireNonNull(value, "value"));
     }
 
+    Slot<K, V> slotOf(K key, Stored stored) {
+        return new Slot<>(this, key, stored, store.host().millis());
+    }
+
+    /** The entry for a reader, from a record that was just read. */
+    Slot<K, V> look(K key, Stored read) {
+        return slotOf(key, turns.visible(read));
+    }
+
+    Slot<K, V> look(K key) {
+        return look(key, store.read(nameOf(key)));
+    }
+
+    /** Applies an operation that only reads an entry which exists. Readers of a hot key do not queue. */
+    <R> R read(Supplier<Slot<K, V>> look, Kind kind, Function<Slot<K, V>, R> operation) {
+        long startNanos = System.nanoTime();
+        Slot<K, V> slot = look.get();
+        Name name = slot.stored.name();
+        if (!slot.existed && (slot.hasExpired() || callsOut(slot, kind))) {
+            return apply(slot.getKey(), kind, operation);
+        }
+        R result = operation.apply(slot);
+        Optional<Stored> extended = slot.existed ? expiry.afterAccess(slot.stored) : Optional.empty();
+        if (extended.isPresent() && extending.add(name.id())) {
+            try {
+                // A write that gets there first sets the expiry itself.
+                store.write(extended.get());
+            } finally {
+                extending.remove(name.id());
+            }
+        }
+        statistics.read(slot.existed, System.nanoTime() - startNanos);
+        return result;
+    }
+
     <R> R apply(K key, Kind kind, Function<Slot<K, V>, R> operation) {
-        byte[] name = encodeKey(key);
-        return inTurn(name, () -> apply(key, store.read(name), kind, operation));
-    }
-
-    /** The same for an entry that was just read. */
-    <R> R applyTo(K key, CacheStore.Stored read, Kind kind, Function<Slot<K, V>, R> operation) {
-        return inTurn(read.key(), () -> apply(key, read, kind, operation));
-    }
-
-    void close() {
-        integration.close();
-        Integration.closeIfCloseable(expiry);
-    }
-
-    /** Without loaders, writers and listeners nobody can see the order, and readers of a hot key need not queue. */
-    private <R> R inTurn(byte[] key, Supplier<R> task) {
-        if (integration.isEmpty() && listeners.isEmpty()) {
-            return task.get();
-        }
-        ByteBuffer name = ByteBuffer.wrap(key);
-        ReentrantLock lock = turns.merge(
-                        name, new Turn(new ReentrantLock(), 1), (turn, one) -> new Turn(turn.lock(), turn.users() + 1))
-                .lock();
-        lock.lock();
-        try {
-            return task.get();
-        } finally {
-            lock.unlock();
-            turns.compute(name, (same, turn) -> turn.users() == 1 ? null : new Turn(lock, turn.users() - 1));
+        try (Turn turn = turns.enter(nameOf(key))) {
+            return apply(key, turn, kind, operation);
         }
     }
 
-    private <R> R apply(K key, CacheStore.Stored first, Kind kind, Function<Slot<K, V>, R> operation) {
+    <R> R apply(K key, Turn turn, Kind kind, Function<Slot<K, V>, R> operation) {
         long startNanos = System.nanoTime();
         boolean hasLostAWrite = false;
-        for (CacheStore.Stored stored = first; ; stored = store.read(first.key())) {
-            Slot<K, V> slot = new Slot<>(this, key, stored);
+        for (Patience patience = new Patience(store); ; patience.check()) {
+            Slot<K, V> slot = slotOf(key, turn.read());
+            boolean mayWrite = integration.hasWriter() && kind != Kind.LOADS && kind != Kind.BATCHED;
+            Guard.Use use = mayWrite ? Guard.Use.WRITING : Guard.Use.READING;
+            if (callsOut(slot, kind) && !turn.take(slot.stored, use)) {
+                continue;
+            }
             R result = operation.apply(slot);
-            boolean writes = slot.change() == Slot.Change.WRITE || slot.change() == Slot.Change.REMOVE;
-            Optional<Runnable> announce = commit(slot, kind, startNanos);
-            if (announce.isPresent()) {
-
-                if (hasLostAWrite && !writes) {
-                    // The writer has a value that the cache never had.
-                    Optional.ofNullable(slot.peek())
-                            .ifPresentOrElse(winner -> integration.write(key, winner), () -> integration.delete(key));
+            Optional<byte[]> value = slot.newValue().map(it -> encode(slot.stored.name(), it));
+            if (mayWrite && slot.writes()) {
+                if (!turn.take(slot.stored, use)) {
+                    continue;
                 }
-                if (kind == Kind.READS) {
+                writeThrough(slot, turn);
+            }
+            Optional<Runnable> announce = commit(slot, value, turn, startNanos);
+            if (announce.isPresent()) {
+                if (hasLostAWrite && !slot.writes()) {
+                    // Below feature level 3, the writer has got a value that the cache never had.
+                    writeThrough(slot, turn);
+                }
+                if (kind != Kind.BLIND && kind != Kind.BATCHED) {
                     statistics.read(slot.existed, System.nanoTime() - startNanos);
                 }
                 announce.get().run();
                 return result;
             }
-            hasLostAWrite |= writes;
-            if (System.nanoTime() - startNanos > CONTENTION_NANOS) {
-                throw new CacheException(
-                        "Other writes kept changing key " + key + " for 30 s. The operation was not applied; retry.");
-            }
+            hasLostAWrite |= mayWrite && slot.writes();
         }
     }
 
-    /** Returns what counts and announces the change, or empty if the entry has changed meanwhile. */
-    private Optional<Runnable> commit(Slot<K, V> slot, Kind kind, long startNanos) {
-        CacheStore.Stored stored = slot.stored;
-        Runnable expired = () -> {
-            if (!slot.existed && stored.value().isPresent()) {
-                listeners.fire(EventType.EXPIRED, slot.getKey(), slot::storedValue, slot::storedValue);
+    void close() {
+        integration.close();
+        expiry.close();
+    }
+
+    private boolean callsOut(Slot<K, V> slot, Kind kind) {
+        return kind == Kind.PROCESSES || kind == Kind.LOADS && !slot.existed && integration.readsThrough();
+    }
+
+    private void writeThrough(Slot<K, V> slot, Turn turn) {
+        turn.hold().ifPresent(Hold::beforeWriter);
+        try {
+            Optional.ofNullable(slot.peek())
+                    .ifPresentOrElse(
+                            value -> integration.write(slot.getKey(), value), () -> integration.delete(slot.getKey()));
+        } catch (CacheWriterException e) {
+            turn.hold().ifPresent(Hold::writerFailed);
+            throw e;
+        }
+    }
+
+    /** Returns what counts and announces the change, or empty if the operation must start again. */
+    private Optional<Runnable> commit(Slot<K, V> slot, Optional<byte[]> value, Turn turn, long startNanos) {
+        Optional<Hold> hold = turn.hold();
+        boolean isChangedByCallback = hold.isPresent() && hold.get().content() != slot.stored;
+        Optional<Stored> next = isChangedByCallback && !slot.writes() ? Optional.empty() : successorOf(slot, value);
+        if (next.isPresent() && turn.write(next.get())) {
+            if (slot.writes()) {
+                names.afterChange(slot.getKey(), slot.stored.name());
             }
-        };
+            return Optional.of(() -> announce(slot, next.get(), startNanos));
+        }
+        if (slot.writes() && hold.isPresent()) {
+            throw hold.get().lost();
+        }
+        boolean repeats = hold.isEmpty() && (slot.writes() || value.isPresent());
+        return repeats ? Optional.empty() : Optional.of(() -> {});
+    }
+
+    /** Empty if the record stays as it is. */
+    private Optional<Stored> successorOf(Slot<K, V> slot, Optional<byte[]> value) {
+        Stored stored = slot.stored;
         return switch (slot.change()) {
-            case NONE ->
-                Optional.of(
-                        !slot.existed
-                                        && stored.value().isPresent()
-                                        && store.write(stored, Optional.empty(), CacheStore.NEVER)
-                                ? expired
-                                : () -> {});
-            case ACCESS -> {
-                // A write that gets there first sets the expiry itself.
-                expiryOf(expiry::getExpiryForAccess).ifPresent(millis -> store.write(stored, stored.value(), millis));
-                yield Optional.of(() -> {});
+            case NONE -> slot.hasExpired() ? Optional.of(stored.emptied()) : Optional.empty();
+            case ACCESS -> expiry.afterAccess(stored);
+            case REMOVE -> Optional.of(stored.emptied());
+            case LOAD, WRITE -> {
+                long millis = slot.existed ? expiry.afterUpdate(stored) : expiry.afterCreation();
+                yield Optional.of(!slot.existed && millis == 0 ? stored.emptied() : stored.with(value, millis));
             }
-            case LOAD, WRITE -> put(slot, kind, startNanos, expired);
-            case REMOVE -> remove(slot, kind, startNanos, expired);
         };
     }
 
-    private Optional<Runnable> put(Slot<K, V> slot, Kind kind, long startNanos, Runnable expired) {
-        byte[] value = serializer.encode(slot.peek());
-        store.checkSize(slot.stored.key(), value);
-        boolean isLoaded = slot.change() == Slot.Change.LOAD;
-        if (!isLoaded && kind != Kind.WRITTEN) {
-            integration.write(slot.getKey(), slot.peek());
+    private void announce(Slot<K, V> slot, Stored next, long startNanos) {
+        if (slot.hasExpired()) {
+            listeners.fire(EventType.EXPIRED, slot.getKey(), slot::storedValue, slot::storedValue);
         }
-        long expiryMillis = slot.existed
-                ? expiryOf(expiry::getExpiryForUpdate).orElse(slot.stored.expiryMillis())
-                : expiryOf(expiry::getExpiryForCreation).orElse(CacheStore.NEVER);
-        if (!slot.existed && expiryMillis == 0) {
-            return Optional.of(() -> {});
-        }
-        if (!store.write(slot.stored, Optional.of(value), expiryMillis)) {
-            return Optional.empty();
-        }
-        return Optional.of(() -> {
-            if (!isLoaded) {
+        if (slot.change() == Slot.Change.REMOVE && slot.existed) {
+            statistics.removed(System.nanoTime() - startNanos);
+            listeners.fire(EventType.REMOVED, slot.getKey(), slot::storedValue, slot::storedValue);
+        } else if (slot.newValue().isPresent() && next.value().isPresent()) {
+            if (slot.writes()) {
                 statistics.put(System.nanoTime() - startNanos);
             }
-            expired.run();
             listeners.fire(
                     slot.existed ? EventType.UPDATED : EventType.CREATED,
                     slot.getKey(),
-                    () -> decode(value),
+                    () -> next.value().flatMap(this::decode).orElseGet(slot::peek),
                     () -> slot.existed ? slot.storedValue() : null);
-        });
-    }
-
-    private Optional<Runnable> remove(Slot<K, V> slot, Kind kind, long startNanos, Runnable expired) {
-        if (kind != Kind.WRITTEN) {
-            integration.delete(slot.getKey());
         }
-        if (slot.stored.value().isPresent() && !store.write(slot.stored, Optional.empty(), CacheStore.NEVER)) {
-            return Optional.empty();
-        }
-        return Optional.of(
-                !slot.existed
-                        ? expired
-                        : () -> {
-                            statistics.removed(System.nanoTime() - startNanos);
-                            listeners.fire(EventType.REMOVED, slot.getKey(), slot::storedValue, slot::storedValue);
-                        });
-    }
-
-    /** The wall time of the expiry, 0 for at once, or empty to leave it. The specification has a failing policy fall back to a default. */
-    private static OptionalLong expiryOf(Supplier<Duration> policy) {
-        Duration duration;
-        try {
-            duration = policy.get();
-        } catch (RuntimeException e) {
-            LOG.warn("An expiry policy failed, so the entry's expiry stays as it is.", e);
-            return OptionalLong.empty();
-        }
-        if (duration == null || duration.isZero()) {
-            return duration == null ? OptionalLong.empty() : OptionalLong.of(0);
-        }
-        long millis = duration.getAdjustedTime(System.currentTimeMillis());
-        return OptionalLong.of(millis < 0 ? CacheStore.NEVER : millis);
     }
 }

@@ -2,17 +2,14 @@ package io.annulus.jcache;
 
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.stream.Collectors;
 import javax.cache.Cache;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Factory;
@@ -50,8 +47,8 @@ final class Integration<K, V> {
         }
     }
 
-    boolean isEmpty() {
-        return loader.isEmpty() && writer.isEmpty();
+    boolean hasWriter() {
+        return writer.isPresent();
     }
 
     boolean hasLoader() {
@@ -82,30 +79,19 @@ final class Integration<K, V> {
         writing(it -> it.delete(key)).ifPresent(Integration::raise);
     }
 
-    /** Writes entries, passes on those that were written, and then throws the writer's failure. */
-    void writeAll(Map<? extends K, ? extends V> entries, BiConsumer<K, V> written) {
+    /** After a failure, the set has only the keys that were not written. */
+    Optional<CacheWriterException> writeAll(Set<K> keys, Function<K, V> values) {
         Collection<Cache.Entry<? extends K, ? extends V>> left = new ArrayList<>();
-        entries.forEach((key, value) -> left.add(new CacheEntry<>(key, value)));
-        Optional<CacheWriterException> failure =
-                entries.isEmpty() ? Optional.empty() : writing(it -> it.writeAll(left));
-        Set<Object> failed = left.stream()
-                .filter(any -> failure.isPresent())
-                .map(Cache.Entry::getKey)
-                .collect(Collectors.toSet());
-        entries.forEach((key, value) -> {
-            if (!failed.contains(key)) {
-                written.accept(key, value);
-            }
-        });
-        failure.ifPresent(Integration::raise);
+        keys.forEach(key -> left.add(new CacheEntry<>(key, values.apply(key))));
+        Optional<CacheWriterException> failure = writing(it -> it.writeAll(left));
+        keys.clear();
+        left.forEach(entry -> keys.add(entry.getKey()));
+        return failure;
     }
 
     /** Deletes keys as {@link #writeAll} writes them. */
-    void deleteAll(Collection<? extends K> keys, Consumer<K> deleted) {
-        Set<K> left = new HashSet<>(keys);
-        Optional<CacheWriterException> failure = keys.isEmpty() ? Optional.empty() : writing(it -> it.deleteAll(left));
-        keys.stream().filter(key -> failure.isEmpty() || !left.contains(key)).forEach(deleted);
-        failure.ifPresent(Integration::raise);
+    Optional<CacheWriterException> deleteAll(Set<K> keys) {
+        return writing(it -> it.deleteAll(keys));
     }
 
     void close() {

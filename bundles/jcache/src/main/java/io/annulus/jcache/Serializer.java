@@ -5,6 +5,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.InvalidClassException;
 import java.io.ObjectInputFilter;
 import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
@@ -12,20 +13,27 @@ import java.io.ObjectStreamClass;
 import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import javax.cache.CacheException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Converts keys and values to bytes. Strings, byte arrays, integers and longs have a tag and a plain form. Everything else uses Java serialization,
  * and only for allowed classes, which is checked in both directions. Any thread.
  */
 final class Serializer {
-    private static final String VALUE_TYPES = "java.lang.*;java.math.*;java.time.*;java.util.*";
+    private static final Logger LOG = LoggerFactory.getLogger(Serializer.class);
+    private static final String VALUE_TYPES =
+            "java.lang.*;java.math.*;java.time.*;java.util.*;java.sql.*;java.io.Serializable;java.net.URI;sun.util.calendar.ZoneInfo";
 
     private static final byte STRING = 's';
     private static final byte BYTES = 'b';
@@ -36,12 +44,18 @@ final class Serializer {
     private final ClassLoader loader;
     private final ObjectInputFilter patterns;
     private final List<Class<?>> declared;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** @param declared the configured types, which are allowed with their superclasses */
     Serializer(ClassLoader loader, String allowed, List<Class<?>> declared) {
         this.loader = loader;
-        this.patterns = ObjectInputFilter.Config.createFilter(allowed.replaceAll("[\\s,]+", ";") + ";" + VALUE_TYPES);
+        this.patterns = ObjectInputFilter.Config.createFilter(
+                allowed.replaceAll("[\\s,]+", ";") + ";" + VALUE_TYPES + ";" + Frameworks.CLASSES);
         this.declared = declared;
+    }
+
+    static boolean isObject(byte[] encoded) {
+        return encoded[0] == JAVA;
     }
 
     byte[] encode(Object value) {
@@ -56,41 +70,71 @@ final class Serializer {
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         bytes.write(JAVA);
-        try (ObjectOutputStream out = new Output(bytes)) {
+        try (Output out = new Output(bytes)) {
             out.writeObject(value);
+            for (int shape : out.shapes) {
+                out.writeInt(shape);
+            }
         } catch (IOException e) {
             throw new CacheException("A " + value.getClass().getName() + " cannot be serialized: " + e, e);
         }
         return bytes.toByteArray();
     }
 
-    Object decode(byte[] bytes) {
+    /**
+     * Empty if a class has changed or is gone.
+     *
+     * @throws CacheException if a class is not allowed, or a filter's limit is exceeded
+     */
+    Optional<Object> decode(byte[] bytes) {
         byte[] rest = Arrays.copyOfRange(bytes, 1, bytes.length);
         return switch (bytes[0]) {
-            case STRING -> Codecs.STRING.decode(rest);
-            case BYTES -> rest;
-            case INT -> Codecs.INT.decode(rest);
-            case LONG -> Codecs.LONG.decode(rest);
+            case STRING -> Optional.of(Codecs.STRING.decode(rest));
+            case BYTES -> Optional.of(rest);
+            case INT -> Optional.of(Codecs.INT.decode(rest));
+            case LONG -> Optional.of(Codecs.LONG.decode(rest));
             default -> deserialize(rest);
         };
     }
 
-    private Object deserialize(byte[] bytes) {
-        try (ObjectInputStream in = new Input(new ByteArrayInputStream(bytes))) {
+    private Optional<Object> deserialize(byte[] bytes) {
+        try (Input in = new Input(new ByteArrayInputStream(bytes))) {
             // Hash tables have up to eight slots for each element.
             ObjectInputFilter own = ObjectInputFilter.merge(
                     info -> info.arrayLength() > 16 + 8L * bytes.length
                             ? ObjectInputFilter.Status.REJECTED
                             : ObjectInputFilter.Status.UNDECIDED,
                     patterns);
-            in.setObjectInputFilter(ObjectInputFilter.merge(own, in.getObjectInputFilter()));
-            return in.readObject();
-        } catch (IOException | ClassNotFoundException e) {
-            throw new CacheException(
-                    "A stored object cannot be deserialized. Check the cache manager's class loader, and the limits in "
-                            + AnnulusCachingProvider.ALLOW + " and jdk.serialFilter. Cause: " + e,
-                    e);
+            ObjectInputFilter all = ObjectInputFilter.merge(own, in.getObjectInputFilter());
+            in.setObjectInputFilter(info -> requireWithinLimits(all.checkInput(info)));
+            return Optional.ofNullable(in.readChecked());
+        } catch (CacheException e) {
+            throw e;
+        } catch (IOException | ClassNotFoundException | RuntimeException | NoClassDefFoundError e) {
+            if (e.getCause() instanceof CacheException rejected) {
+                throw rejected;
+            }
+            if (!hasWarned.getAndSet(true)) {
+                LOG.warn(
+                        "A cached object does not match its class, so it is a miss. Unless the class has changed, check the cache manager's class loader. Cause: {}",
+                        e.toString());
+            }
+            return Optional.empty();
         }
+    }
+
+    private static ObjectInputFilter.Status requireWithinLimits(ObjectInputFilter.Status status) {
+        if (status == ObjectInputFilter.Status.REJECTED) {
+            throw new CacheException("A filter rejected a stored object. Check the limits in "
+                    + AnnulusCachingProvider.ALLOW + " and jdk.serialFilter.");
+        }
+        return status;
+    }
+
+    private static List<String> fieldsOf(ObjectStreamClass description) {
+        return Stream.of(description.getFields())
+                .map(field -> field.getName() + field.getTypeCode() + field.getTypeString())
+                .toList();
     }
 
     private void requireAllowed(Class<?> type) {
@@ -99,14 +143,15 @@ final class Serializer {
             element = element.getComponentType();
         }
         ObjectInputFilter.Status status = patterns.checkInput(new ClassOnly(element));
-        boolean isKnown = element.isPrimitive() || declared.stream().anyMatch(element::isAssignableFrom);
+        boolean isKnown =
+                element.isPrimitive() || element.isEnum() || declared.stream().anyMatch(element::isAssignableFrom);
         if (status == ObjectInputFilter.Status.REJECTED || status == ObjectInputFilter.Status.UNDECIDED && !isKnown) {
             throw new CacheException(element.getName() + " is not allowed. Add it to the property "
                     + AnnulusCachingProvider.ALLOW + " on every node.");
         }
     }
 
-    private static byte[] tagged(byte tag, byte[] bytes) {
+    static byte[] tagged(byte tag, byte[] bytes) {
         return ByteBuffer.allocate(1 + bytes.length).put(tag).put(bytes).array();
     }
 
@@ -119,15 +164,17 @@ final class Serializer {
 
     private final class Output extends ObjectOutputStream {
         private final Map<Object, Object> values = new HashMap<>();
+        private final List<Integer> shapes = new ArrayList<>();
 
         Output(OutputStream out) throws IOException {
             super(out);
             enableReplaceObject(true);
         }
 
-        /** Equal keys must give equal bytes, whether or not their strings and numbers are the same instances. */
+        /** Below feature level 3 these bytes name a key, so equal strings and numbers must be one instance. */
         @Override
         protected Object replaceObject(Object object) {
+            Frameworks.entityShape(object, loader).ifPresent(shapes::add);
             boolean isValue = object instanceof String
                     || object instanceof Boolean
                     || object instanceof Character
@@ -148,14 +195,38 @@ final class Serializer {
     }
 
     private final class Input extends ObjectInputStream {
+        private final List<Integer> shapes = new ArrayList<>();
+
         Input(InputStream in) throws IOException {
             super(in);
+            enableResolveObject(true);
+        }
+
+        /** An object that an earlier release stored is followed by no shapes. */
+        Object readChecked() throws IOException, ClassNotFoundException {
+            Object object = readObject();
+            for (int shape : shapes) {
+                if (available() > 0 && readInt() != shape) {
+                    throw new InvalidClassException("The fields of a Hibernate entity have changed.");
+                }
+            }
+            return object;
+        }
+
+        @Override
+        protected Object resolveObject(Object object) {
+            Frameworks.entityShape(object, loader).ifPresent(shapes::add);
+            return object;
         }
 
         @Override
         protected Class<?> resolveClass(ObjectStreamClass description) throws IOException, ClassNotFoundException {
             Class<?> type = load(description);
             requireAllowed(type);
+            // For a record or a fixed serial version, the stream would leave a new field empty.
+            if (!Classes.isOfJdk(type) && !fieldsOf(description).equals(fieldsOf(ObjectStreamClass.lookupAny(type)))) {
+                throw new InvalidClassException(type.getName(), "its fields have changed");
+            }
             return type;
         }
 

@@ -1,6 +1,8 @@
 package io.annulus.jcache;
 
 import java.util.Objects;
+import java.util.Optional;
+import javax.cache.CacheException;
 import javax.cache.processor.MutableEntry;
 
 /** One entry during an operation: what was stored, and what the operation wants to make of it. Null stands for no value, as in JCache. One thread. */
@@ -19,19 +21,25 @@ final class Slot<K, V> implements MutableEntry<K, V> {
         REMOVE
     }
 
-    final CacheStore.Stored stored;
+    final Stored stored;
     final boolean existed;
     private final Entries<K, V> entries;
     private final K key;
+    private final boolean isReadable;
     private Change change = Change.NONE;
     private V value;
     private boolean isKnown;
 
-    Slot(Entries<K, V> entries, K key, CacheStore.Stored stored) {
+    Slot(Entries<K, V> entries, K key, Stored stored, long nowMillis) {
         this.entries = entries;
         this.key = key;
         this.stored = stored;
-        this.existed = stored.isLive();
+        this.isReadable = stored.value().isPresent() && tryDecode();
+        this.existed = isReadable && stored.expiryMillis() > nowMillis;
+        if (!existed) {
+            value = null;
+            isKnown = false;
+        }
     }
 
     @Override
@@ -80,15 +88,15 @@ final class Slot<K, V> implements MutableEntry<K, V> {
     /** The value without an access. */
     V peek() {
         if (!isKnown && existed) {
-            isKnown = true;
             value = storedValue();
+            isKnown = true;
         }
         return value;
     }
 
     /** A new copy of the stored value, even if it has expired. */
     V storedValue() {
-        return stored.value().map(entries::<V>decode).orElse(null);
+        return stored.value().flatMap(entries::decode).orElse(null);
     }
 
     /** Whether the value equals the given one. If it is another, that counts as an access. */
@@ -100,6 +108,30 @@ final class Slot<K, V> implements MutableEntry<K, V> {
 
     Change change() {
         return change;
+    }
+
+    boolean hasExpired() {
+        return isReadable && !existed;
+    }
+
+    /** Whether the change is one for the writer. */
+    boolean writes() {
+        return change == Change.WRITE || change == Change.REMOVE;
+    }
+
+    Optional<V> newValue() {
+        return change == Change.WRITE || change == Change.LOAD ? Optional.of(value) : Optional.empty();
+    }
+
+    /** A value whose class has changed is absent. One that is not allowed exists, and can be replaced or removed. */
+    private boolean tryDecode() {
+        try {
+            value = storedValue();
+            isKnown = true;
+            return value != null;
+        } catch (CacheException thrownAgainIfTheValueIsRead) {
+            return true;
+        }
     }
 
     private void set(Change how, V next) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.jcache.AnnulusCachingProvider;
 import java.io.Serializable;
+import java.time.DayOfWeek;
 import java.util.List;
 import java.util.Map;
 import java.util.Properties;
@@ -41,6 +42,12 @@ class TwoNodesTest {
             return new Price(item, 100 + calls.incrementAndGet());
         }
 
+        @Cacheable(cacheNames = "prices", sync = true)
+        public Price on(String item, DayOfWeek day) {
+            calls.incrementAndGet();
+            return null;
+        }
+
         @CacheEvict("prices")
         public void forget(String item) {}
 
@@ -70,6 +77,22 @@ class TwoNodesTest {
 
             other.getBean(Prices.class).forget("tea");
             assertEquals(new Price("tea", 102), one.getBean(Prices.class).of("tea"));
+        }
+    }
+
+    @Test
+    void aSynchronizedMethodRunsOnceForAllThreadsAndNodes() {
+        try (AnnotationConfigApplicationContext one = spring(0);
+                AnnotationConfigApplicationContext other = spring(1)) {
+            List<Prices> beans = List.of(one.getBean(Prices.class), other.getBean(Prices.class));
+
+            IntStream.range(0, 8)
+                    .mapToObj(i -> CompletableFuture.runAsync(
+                            () -> beans.get(i % 2).on("tea", DayOfWeek.MONDAY), task -> new Thread(task).start()))
+                    .toList()
+                    .forEach(CompletableFuture::join);
+
+            assertEquals(1, beans.stream().mapToInt(Prices::calls).sum());
         }
     }
 
