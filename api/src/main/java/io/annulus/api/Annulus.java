@@ -1,5 +1,6 @@
 package io.annulus.api;
 
+import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
@@ -134,6 +135,11 @@ public interface Annulus {
 
     /** The nodes in maintenance, and for how many more milliseconds. */
     Map<NodeId, Long> maintenance();
+
+    /** What typed maps have discarded on this node, for each keyspace. */
+    default List<MapLosses> mapLosses() {
+        return List.of();
+    }
 
     /** What this node keeps for others that did not take it, by owner. */
     Map<NodeId, HintStatus> hints();

@@ -33,6 +33,7 @@ import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
+import io.annulus.spi.health.MapObserver;
 import io.annulus.testkit.Operation.Request;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
@@ -43,7 +44,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
 /** A keyspace of one node for consumers: the same object in all lives of the node. Any thread. */
-final class DrivenKeyspace implements Keyspace {
+final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
     private final DrivenWorld driven;
     private final FaultQueue faults;
@@ -326,6 +327,12 @@ final class DrivenKeyspace implements Keyspace {
     @Override
     public int featureLevel() {
         return whileUp(Keyspace::featureLevel);
+    }
+
+    @Override
+    public MapObserver mapObserver() {
+        return driven.ask(
+                world -> node.keyspace(settings.name()).map(MapObserver::of).orElse(MapObserver.NONE));
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.annulus.api.region.RegionLink;
 import io.annulus.api.type.Counter;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Collectors;
@@ -70,6 +71,23 @@ class RegionDataTest extends RegionsFixture {
         assertEquals(Set.of("second"), get(east, "latest", "a"));
         assertEquals(
                 Set.of(loser.dot()), discarded.stream().map(DiscardedWrite::dot).collect(Collectors.toSet()));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"carts", "latest"})
+    void eachOfSeveralConcurrentUpdatesCanBeAwaited(String keyspace) {
+        regions.link("east", "west", keyspace);
+        put(east, keyspace, "a", "old");
+        var updates = Stream.generate(
+                        () -> east.keyspace(keyspace).update(bytes("a"), any -> Optional.of(bytes("new"))))
+                .limit(4)
+                .toList();
+
+        for (WriteResult result : updates.stream().map(update -> join(update)).toList()) {
+            assertEquals(keyspace.equals("latest"), result.context().timestamp() != 0);
+            join(regions.service("east").awaitWrite("west", keyspace, bytes("a"), result, SOON));
+            assertEquals(Set.of("new"), get(west, keyspace, "a"));
+        }
     }
 
     @Test

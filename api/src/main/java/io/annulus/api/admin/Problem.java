@@ -43,6 +43,9 @@ public record Problem(String kind, Impact impact, String message) {
     /** A link to another region is down, paused, refused or far behind. */
     public static final String REGIONS = "regions";
 
+    /** A typed map has discarded a concurrent {@code compute} within the last hour. */
+    public static final String LOST_UPDATES = "lost-updates";
+
     /** What a problem means for the node, the worst first. */
     public enum Impact {
         /** The node does not serve, and a restart helps: liveness and readiness fail. */

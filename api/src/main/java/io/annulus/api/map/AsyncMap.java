@@ -14,6 +14,7 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.feed.Subscription;
 import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.health.MapObserver;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -25,8 +26,9 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
 /**
@@ -56,7 +58,8 @@ public final class AsyncMap<K, V> {
 
     /** See {@link TypedMap#get}. */
     public CompletionStage<Outcome<Optional<V>>> get(K key) {
-        return keyspace.get(convert.key(key), read).thenApply(this::outcomeOf);
+        byte[] name = convert.key(key);
+        return keyspace.get(name, read).thenApply(result -> outcomeOf(name, result));
     }
 
     /** See {@link TypedMap#put}. */
@@ -85,7 +88,8 @@ public final class AsyncMap<K, V> {
             keys.add(key);
             encoded.add(Map.entry(convert.key(key), convert.value(value)));
         });
-        return keyspace.putAll(encoded, overwriting()).thenApply(results -> byKey(keys, results, WriteResult::receipt));
+        return keyspace.putAll(encoded, overwriting())
+                .thenApply(results -> byKey(keys, results, (name, result) -> result.receipt()));
     }
 
     /** See {@link TypedMap#compute}. */
@@ -103,15 +107,19 @@ public final class AsyncMap<K, V> {
             return keyspace.update(name, merge, read, write)
                     .thenApply(result -> new Outcome<>(last.get(), result.receipt()));
         }
+        BiConsumer<ReadResult, WriteResult> observer = MapObserver.of(keyspace).computing(name);
         return keyspace.get(name, read).thenCompose(seen -> {
-            Optional<V> next = own.apply(convert.valueOf(seen));
+            Optional<V> next = own.apply(valueOf(name, seen));
             if (next.isEmpty() && !(seen instanceof ReadResult.Found)) {
                 return CompletableFuture.completedStage(new Outcome<>(next, seen.receipt()));
             }
             WriteOptions replacing = write.withContext(seen.context());
             return next.map(value -> keyspace.put(name, convert.value(value), replacing))
                     .orElseGet(() -> keyspace.delete(name, replacing.withTtlMillis(0)))
-                    .thenApply(result -> new Outcome<>(next, result.receipt()));
+                    .thenApply(result -> {
+                        observer.accept(seen, result);
+                        return new Outcome<>(next, result.receipt());
+                    });
         });
     }
 
@@ -126,7 +134,7 @@ public final class AsyncMap<K, V> {
         return replace(convert.key(key), Expected.value(convert.value(expected)), expected, convert.value(value));
     }
 
-    /** The next page of an iteration; see {@link Keyspace#iterate}. */
+    /** The next page of an iteration; see {@link Keyspace#iterate}. A page may be empty although more follow. */
     public CompletionStage<Chunk<Map.Entry<K, V>>> iterate(Cursor cursor) {
         if (cursor.isKeysOnly()) {
             throw new IllegalArgumentException("A map needs the values. Use a cursor without keysOnly().");
@@ -135,9 +143,10 @@ public final class AsyncMap<K, V> {
         return keyspace.iterate(cursor, level.withTimeoutMillis(read.timeoutMillis()))
                 .thenApply(page -> new Chunk<>(
                         page.items().stream()
+                                .filter(item -> convert.name().owns(item.key()))
                                 .map(item -> Map.entry(
                                         convert.keyOf(item.key()),
-                                        convert.valueOf(item.result()).orElseThrow()))
+                                        valueOf(item.key(), item.result()).orElseThrow()))
                                 .toList(),
                         page.next()));
     }
@@ -146,7 +155,7 @@ public final class AsyncMap<K, V> {
         Objects.requireNonNull(listener, "listener");
         return keyspace.watch(
                 convert.key(key),
-                (same, now) -> ClassLoaders.runAs(listener, () -> listener.accept(convert.valueOf(now))));
+                (same, now) -> ClassLoaders.runAs(listener, () -> listener.accept(valueOf(same, now))));
     }
 
     AsyncMap<K, V> with(ReadOptions options) {
@@ -172,15 +181,22 @@ public final class AsyncMap<K, V> {
         return write.withContext(Context.CURRENT);
     }
 
-    private Outcome<Optional<V>> outcomeOf(ReadResult result) {
-        return new Outcome<>(convert.valueOf(result), result.receipt());
+    private Outcome<Optional<V>> outcomeOf(byte[] key, ReadResult result) {
+        return new Outcome<>(valueOf(key, result), result.receipt());
     }
 
-    private <T, U> Map<K, KeyResult<U>> byKey(List<K> keys, List<KeyResult<T>> results, Function<T, U> form) {
+    private Optional<V> valueOf(byte[] key, ReadResult result) {
+        return convert.valueOf(result, sibling -> MapObserver.of(keyspace).discarded(key, sibling));
+    }
+
+    private <T, U> Map<K, KeyResult<U>> byKey(List<K> keys, List<KeyResult<T>> results, BiFunction<byte[], T, U> form) {
         Map<K, KeyResult<U>> all = new LinkedHashMap<>();
         for (int i = 0; i < keys.size(); i++) {
             KeyResult<T> each = results.get(i);
-            all.put(keys.get(i), new KeyResult<>(each.key(), each.result().map(form), each.failure()));
+            all.put(
+                    keys.get(i),
+                    new KeyResult<>(
+                            each.key(), each.result().map(result -> form.apply(each.key(), result)), each.failure()));
         }
         return all;
     }

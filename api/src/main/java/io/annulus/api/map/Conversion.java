@@ -2,14 +2,16 @@ package io.annulus.api.map;
 
 import io.annulus.api.ReadResult;
 import io.annulus.api.Sibling;
+import io.annulus.api.version.Dot;
 import io.annulus.spi.health.ClassLoaders;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 
 /** Runs a map's codecs and its resolution of siblings, each with its own class loader. Any thread. */
-record Conversion<K, V>(Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
+record Conversion<K, V>(MapName name, Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
     Conversion {
         Objects.requireNonNull(keys, "keys");
         Objects.requireNonNull(values, "values");
@@ -18,11 +20,11 @@ record Conversion<K, V>(Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
 
     byte[] key(K key) {
         Objects.requireNonNull(key, "key");
-        return ClassLoaders.callWith(keys.classLoader(), () -> keys.encode(key));
+        return name.stored(ClassLoaders.callWith(keys.classLoader(), () -> keys.encode(key)));
     }
 
     K keyOf(byte[] bytes) {
-        return ClassLoaders.callWith(keys.classLoader(), () -> keys.decode(bytes));
+        return ClassLoaders.callWith(keys.classLoader(), () -> keys.decode(name.keyOf(bytes)));
     }
 
     byte[] value(V value) {
@@ -34,17 +36,27 @@ record Conversion<K, V>(Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
         return ClassLoaders.callWith(values.classLoader(), () -> values.decode(bytes));
     }
 
-    Optional<V> valueOf(ReadResult result) {
+    /** @param discarded takes the other siblings, if the resolution picks one */
+    Optional<V> valueOf(ReadResult result, Consumer<Dot> discarded) {
         if (!(result instanceof ReadResult.Found found)) {
             return Optional.empty();
         }
-        List<V> all = found.siblings().stream()
+        List<Sibling> sorted = found.siblings().stream()
                 .sorted(Comparator.comparingLong(Sibling::writtenMillis))
-                .map(sibling -> valueOf(sibling.value()))
                 .toList();
-        return Optional.of(
-                all.size() == 1
-                        ? all.get(0)
-                        : ClassLoaders.callWith(siblings.getClass().getClassLoader(), () -> siblings.resolve(all)));
+        List<V> all = sorted.stream().map(sibling -> valueOf(sibling.value())).toList();
+        if (all.size() == 1) {
+            return Optional.of(all.get(0));
+        }
+        V resolved = ClassLoaders.callWith(siblings.getClass().getClassLoader(), () -> siblings.resolve(all));
+        if (!(siblings instanceof Merged) && all.stream().anyMatch(value -> value == resolved)) {
+            // Equal siblings count too: two increments of one value give the same result.
+            Sibling picked = sorted.get(all.lastIndexOf(resolved));
+            sorted.stream()
+                    .filter(sibling -> sibling != picked)
+                    .map(Sibling::dot)
+                    .forEach(discarded);
+        }
+        return Optional.of(resolved);
     }
 }

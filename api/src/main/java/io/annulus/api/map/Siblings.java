@@ -1,6 +1,5 @@
 package io.annulus.api.map;
 
-import io.annulus.spi.health.ClassLoaders;
 import java.util.List;
 import java.util.function.BinaryOperator;
 
@@ -14,16 +13,14 @@ public interface Siblings<V> {
     /** @param values at least two, the oldest first by the clocks of the nodes that wrote them, and in the same order on every node */
     V resolve(List<V> values);
 
-    /** The value that was written last by the clock. */
+    /** The value that was written last by the clock. It discards the others, and with them concurrent calls of {@link TypedMap#compute}. */
     static <V> Siblings<V> newest() {
         return values -> values.get(values.size() - 1);
     }
 
     /** The values combined from the oldest to the newest. The function should be commutative, associative and idempotent. */
     static <V> Siblings<V> merge(BinaryOperator<V> function) {
-        return values -> ClassLoaders.callWith(
-                function.getClass().getClassLoader(),
-                () -> values.stream().reduce(function).orElseThrow());
+        return new Merged<>(function);
     }
 
     /** The read fails with an {@link IllegalStateException}. */

@@ -12,6 +12,7 @@ import io.annulus.spi.health.Blocking;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -31,10 +32,24 @@ public final class TypedMap<K, V> {
         this.async = async;
     }
 
-    /** A map over the whole keyspace, with its default R and W. */
+    /** A map over all keys that belong to no {@linkplain #named named map}, with the keyspace's default R and W. */
     public static <K, V> TypedMap<K, V> of(Keyspace keyspace, Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
-        return new TypedMap<>(new AsyncMap<>(
-                keyspace, new Conversion<>(keys, values, siblings), ReadOptions.defaults(), WriteOptions.defaults()));
+        return over(keyspace, new Conversion<>(MapName.NONE, keys, values, siblings));
+    }
+
+    /**
+     * A map that shares its entries only with the keyspace's maps of the same name.
+     *
+     * @param name 1 to 128 bytes in UTF-8; each stored key is longer by these and 6 more
+     */
+    public static <K, V> TypedMap<K, V> named(
+            Keyspace keyspace, String name, Codec<K> keys, Codec<V> values, Siblings<V> siblings) {
+        return over(
+                keyspace, new Conversion<>(MapName.of(Objects.requireNonNull(name, "name")), keys, values, siblings));
+    }
+
+    private static <K, V> TypedMap<K, V> over(Keyspace keyspace, Conversion<K, V> convert) {
+        return new TypedMap<>(new AsyncMap<>(keyspace, convert, ReadOptions.defaults(), WriteOptions.defaults()));
     }
 
     /** The same map with other options for its reads. */
@@ -81,7 +96,8 @@ public final class TypedMap<K, V> {
 
     /**
      * Replaces a value with a function of it, where empty stands for none, and returns the result. In a linearizable keyspace that is atomic, and
-     * the function may be called again. Elsewhere it is called once, and concurrent calls leave siblings or the later one wins.
+     * the function may be called again. Elsewhere it is called once, and <b>concurrent calls lose updates</b> unless the map merges their
+     * siblings. The node reports such losses as a problem and in {@link io.annulus.api.Annulus#mapLosses}.
      */
     public Optional<V> compute(K key, UnaryOperator<Optional<V>> function) {
         return Blocking.await(async.compute(key, function)).value();

@@ -43,7 +43,17 @@ final class OperationMetrics {
             counter(
                     "annulus_writes_discarded",
                     "Acknowledged writes that were already superseded by a later write.",
-                    one(annulus -> annulus.status().load().discarded())));
+                    one(annulus -> annulus.status().load().discarded())),
+            counter(
+                    "annulus_map_siblings_discarded",
+                    "Values of concurrent writes that a typed map passed over when it resolved siblings.",
+                    of(annulus -> annulus.mapLosses().stream()
+                            .map(losses -> Sample.of(losses.siblings(), "keyspace", losses.keyspace())))),
+            counter(
+                    "annulus_map_computes_lost",
+                    "Concurrent writes discarded on keys that this node changes with TypedMap.compute.",
+                    of(annulus -> annulus.mapLosses().stream()
+                            .map(losses -> Sample.of(losses.computes(), "keyspace", losses.keyspace())))));
 
     /** Buckets of {@link Latencies} end at powers of two, so that what is within one of these is exact: 64 microseconds to 17 seconds. */
     private static final int FIRST_POWER = 6;

@@ -100,6 +100,13 @@ class MetricsTest {
     }
 
     @Test
+    void typedMapsShowWhatTheyLose() {
+        assertLines(
+                "annulus_map_siblings_discarded_total{keyspace=\"carts\"} 5",
+                "annulus_map_computes_lost_total{keyspace=\"carts\"} 2");
+    }
+
+    @Test
     void storageAndTransport() {
         assertLines(
                 "annulus_quarantined_ranges 3",

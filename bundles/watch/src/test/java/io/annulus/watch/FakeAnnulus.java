@@ -11,6 +11,7 @@ import io.annulus.api.NodeStatus;
 import io.annulus.api.Operation;
 import io.annulus.api.OperationFigures;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
@@ -88,6 +89,7 @@ public final class FakeAnnulus {
         return fake(Annulus.class, (method, arguments) -> switch (method) {
             case "status" -> status();
             case "problems" -> List.of(problem);
+            case "mapLosses" -> List.of(new MapLosses("carts", 5, 2));
             case "diagnose" -> diagnosed;
             case "members" -> IntStream.range(0, nodes).mapToObj(this::view).toList();
             case "ring" -> ring();

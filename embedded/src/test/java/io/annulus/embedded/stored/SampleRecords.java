@@ -17,6 +17,9 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.map.Codecs;
+import io.annulus.api.map.Siblings;
+import io.annulus.api.map.TypedMap;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.type.Increment;
@@ -204,6 +207,9 @@ final class SampleRecords {
     private void writeCreated(AnnulusNode node) {
         await(node.annulus().createKeyspace(SampleCluster.CREATED, Map.of("mode", "last-write-wins", "feed", "true")));
         await(node.keyspace(SampleCluster.CREATED).put(bytes("key"), bytes("value"), ALL));
+        TypedMap.named(node.keyspace(SampleCluster.CREATED), "stock", Codecs.STRING, Codecs.LONG, Siblings.error())
+                .with(ALL)
+                .put("key", 12L);
         RegionLink link = node.regions().links().get(0).link();
         await(node.regions()
                 .add(

@@ -30,6 +30,9 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.map.Codecs;
+import io.annulus.api.map.Siblings;
+import io.annulus.api.map.TypedMap;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Stage;
@@ -409,6 +412,10 @@ class StoredDataTest {
         Keyspace created = cluster.keyspace(3, SampleCluster.CREATED);
         assertEquals("last-write-wins", created.settings().modeText());
         assertEquals("value", Entry.describe(await(created.get(bytes("key"), ReadOptions.all()))));
+        assertEquals(
+                Optional.of(12L),
+                TypedMap.named(created, "stock", Codecs.STRING, Codecs.LONG, Siblings.error())
+                        .get("key"));
         assertEquals(
                 RegionLink.Direction.SEND,
                 cluster.node(3).regions().links().get(0).link().directionOf(SampleCluster.CREATED));

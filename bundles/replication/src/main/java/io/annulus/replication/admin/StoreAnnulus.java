@@ -15,6 +15,7 @@ import io.annulus.api.Reach;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.admin.MapLosses;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
@@ -328,6 +329,14 @@ public final class StoreAnnulus implements Annulus {
     @Override
     public TombstoneStatus tombstones() {
         return tombstones.get();
+    }
+
+    @Override
+    public List<MapLosses> mapLosses() {
+        return keyspaces.keySet().stream()
+                .sorted()
+                .map(clients.lostUpdates()::of)
+                .toList();
     }
 
     @Override

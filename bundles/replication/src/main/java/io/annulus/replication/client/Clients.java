@@ -36,6 +36,7 @@ public final class Clients {
 
     private final NodeRuntime runtime;
     private final Admission admission;
+    private final LostUpdates lostUpdates;
     private final Set<Access> accesses = ConcurrentHashMap.newKeySet();
     private final Map<Client, Allowance> allowances = new ConcurrentHashMap<>();
 
@@ -61,6 +62,11 @@ public final class Clients {
     public Clients(NodeRuntime runtime, Admission admission) {
         this.runtime = runtime;
         this.admission = admission;
+        this.lostUpdates = new LostUpdates(runtime.time());
+    }
+
+    public LostUpdates lostUpdates() {
+        return lostUpdates;
     }
 
     /** Lets a client use a keyspace, until the access is closed. */

@@ -52,6 +52,7 @@ public final class NodeHealth {
                         reads.problem(ring, storage.identity().node(), annulus).stream(),
                         corruption().stream(),
                         handoff.problems().stream(),
+                        clients.lostUpdates().problems().stream(),
                         membership.problems().stream().map(text -> Problem.degraded(Problem.MEMBERSHIP, text)))
                 .flatMap(problems -> problems)
                 .sorted(Comparator.comparing(Problem::impact))

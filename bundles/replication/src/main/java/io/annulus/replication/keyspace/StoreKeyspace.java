@@ -39,6 +39,7 @@ import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.type.TypedReads;
 import io.annulus.replication.type.WriterStore;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.health.MapObserver;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -54,7 +55,7 @@ import java.util.function.UnaryOperator;
  * hands the operation to the event loop. Keys are copied, because memtables and hints keep them after the call has
  * completed. Any thread; never blocks.
  */
-public final class StoreKeyspace implements Keyspace {
+public final class StoreKeyspace implements Keyspace, MapObserver.Source {
 
     private final KeyspaceParts parts;
     private final Operations operations;
@@ -397,6 +398,11 @@ public final class StoreKeyspace implements Keyspace {
                 Objects.requireNonNull(cursor, "cursor"),
                 options,
                 merging().isAsked() ? merging()::merged : UnaryOperator.identity());
+    }
+
+    @Override
+    public MapObserver mapObserver() {
+        return parts.clients().lostUpdates().observerOf(settings());
     }
 
     @Override
