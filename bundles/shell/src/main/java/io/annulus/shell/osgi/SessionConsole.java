@@ -9,10 +9,11 @@ import org.apache.felix.service.command.Process;
 import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.Terminal;
 
-/** The console of a session. Its output goes elsewhere when the command stands before a pipe, or when a program runs it. */
+/** The console of a session. It has no columns when the command stands before a pipe, or when a program runs it. */
 final class SessionConsole implements Console {
 
     private static final int OUTPUT = 1;
+    private static final int MOST_START_MILLIS = 5_000;
 
     private final Session session;
 
@@ -21,11 +22,28 @@ final class SessionConsole implements Console {
     }
 
     /**
-     * Whether the output goes to a terminal. A session for a single SSH command has no {@link Terminal}, but it has the variable
+     * Whether the output ends on a terminal, directly or through pipes. A session for a single SSH command has no {@link Terminal}, but it has the variable
      * {@code TERM} if the client requested a pseudo-terminal.
      */
-    boolean isTerminal() {
-        return !isRedirected() && (session.getTerminal() != null || session.get("TERM") != null);
+    boolean isTerminal() throws InterruptedException {
+        Process process = Process.Utils.current();
+        if (process == null || session.getTerminal() == null && session.get("TERM") == null) {
+            return false;
+        }
+        for (Job job = process.job(); job != null; job = job.parent()) {
+            if (!keepsOutput(job.processes().get(job.processes().size() - 1))) {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    /** Each command of a pipeline applies its redirections on its own thread, and gets its streams after that. If they fail, it never does. */
+    private boolean keepsOutput(Process last) throws InterruptedException {
+        for (int waited = 0; last.out() == null && last.isTty(OUTPUT) && waited < MOST_START_MILLIS; waited++) {
+            pause(1);
+        }
+        return last.isTty(OUTPUT);
     }
 
     /** Gogo marks only the redirected command itself, not the commands of a redirected script or block. */

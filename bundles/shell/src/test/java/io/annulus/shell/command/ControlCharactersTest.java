@@ -37,13 +37,22 @@ class ControlCharactersTest {
         assertEquals(ESCAPED + "\n", GogoConsole.headless(node).run(get(), "TERM = xterm; command"));
     }
 
-    @Test
-    void pipeReceivesTheBytes() throws Exception {
-        assertEquals(VALUE + "\n", terminal.run(get(), "command | cat"));
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "command | cat",
+                "command | cat | cat",
+                "command |& cat",
+                "block = { command | cat }; block | cat"
+            })
+    void pipeIsEscapedOnlyIfItEndsOnATerminal(String script) throws Exception {
+        assertEquals(ESCAPED, terminal.run(get(), script).lines().findFirst().orElseThrow());
+        assertTrue(GogoConsole.headless(node).run(get(), script).startsWith(VALUE));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"command", "block = { command }; block"})
+    @ValueSource(
+            strings = {"command", "block = { command }; block", "command | cat", "block = { command | cat }; block"})
     void fileReceivesTheBytes(String command, @TempDir Path directory) throws Exception {
         Path file = directory.resolve("value");
         terminal.run(get(), command + " > '" + file + "'");

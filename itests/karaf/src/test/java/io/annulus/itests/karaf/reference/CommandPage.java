@@ -52,7 +52,8 @@ final class CommandPage {
             | how the command is run | control characters |
             |---|---|
             | interactive console, `ssh -t HOST COMMAND`, or `./annulus exec` on a terminal | escaped |
-            | into a pipe or file in the console | unchanged |
+            | there, through pipes such as `kv:keys \\| grep red` | escaped before the first pipe |
+            | redirected with `>`, also at the end of a pipeline, or captured with `(COMMAND)` | unchanged |
             | `bin/client COMMAND` or `ssh HOST COMMAND` | unchanged, because these clients do not report whether their output is a terminal |
 
             To have them escaped in the last case, set the session variable `TERM`: `bin/client "TERM = dumb; kv:get KEY"`.
