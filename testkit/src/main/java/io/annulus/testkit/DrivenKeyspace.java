@@ -21,6 +21,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.DataIdentity;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
@@ -280,6 +281,23 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
             @Override
             public CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records) {
                 return writing(0, real -> real.records().overwrite(records));
+            }
+
+            @Override
+            public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
+                return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.records()
+                        .refusalOfJoin(record));
+            }
+
+            @Override
+            public Optional<String> refusalOfOverwrite(StoredRecord record) {
+                return whileUp(real -> real.records().refusalOfOverwrite(record));
+            }
+
+            @Override
+            public CompletionStage<DataIdentity> identity() {
+                return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.records()
+                        .identity());
             }
 
             @Override

@@ -3,6 +3,7 @@ package io.annulus.testkit;
 import static io.annulus.testkit.Stages.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -52,6 +53,8 @@ class CrdtImportTest {
         await(keyspace.counter(KEY).increment(new Increment(SUM, 1, 80)));
         byte[] record = versioning.delta(NONE, stamp(9), Optional.of(old));
 
+        assertTrue(await(keyspace.records().refusalOfJoin(keyspace.records().open(KEY, record)))
+                .isPresent());
         assertInstanceOf(LimitExceededException.class, merge(record).failure().orElseThrow());
         assertEquals(80, count());
 

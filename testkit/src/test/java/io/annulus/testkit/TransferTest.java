@@ -82,7 +82,8 @@ class TransferTest {
         List<Long> counts = new ArrayList<>();
         assertEquals(
                 ENTRIES.size(),
-                Export.run(source.keyspace(name, 2), file, FileFormat.EXACT, (keys, share) -> counts.add(keys)));
+                Export.resume(source.keyspace(name, 2), file, FileFormat.EXACT, (keys, share) -> counts.add(keys))
+                        .keys());
         assertThrows(
                 CancellationException.class,
                 () -> Import.run(target.keyspace(name), file, FileFormat.EXACT, Import.Existing.REFUSE, interrupts));

@@ -4,13 +4,18 @@ import io.annulus.api.Receipt;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** The whole records of a keyspace, for backup and migration. Any thread may call; no call blocks. */
 @ProviderType
 public interface Records {
-    /** As {@link io.annulus.api.Keyspace#iterate} at a quorum, including tombstones. */
+    /**
+     * As {@link io.annulus.api.Keyspace#iterate}, including tombstones. It asks every reachable owner, and needs a majority that overlaps the
+     * keyspace's W.
+     */
     CompletionStage<Chunk<StoredRecord>> read(Cursor cursor);
 
     /**
@@ -41,6 +46,24 @@ public interface Records {
      * @throws IllegalArgumentException if a key has several values and the keyspace is not causal
      */
     CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records);
+
+    /**
+     * Why {@link #join} would refuse a record whose key and values each fit the keyspace's settings, if it would do so in a healthy cluster too.
+     * It writes nothing.
+     */
+    default CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
+        return CompletableFuture.completedStage(Optional.empty());
+    }
+
+    /** As {@link #refusalOfJoin}, for {@link #overwrite}. */
+    default Optional<String> refusalOfOverwrite(StoredRecord record) {
+        return Optional.empty();
+    }
+
+    /** The data that this node serves now. Pages that were read between two calls with the same generation are of that generation. */
+    default CompletionStage<DataIdentity> identity() {
+        return CompletableFuture.completedStage(new DataIdentity(0, List.of()));
+    }
 
     /**
      * Opens a record of any mode.

@@ -9,9 +9,12 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.zip.CRC32;
 import java.util.zip.CRC32C;
+import java.util.zip.CheckedInputStream;
 
 /**
  * The text {@code annulus-export} and a line feed, and then frames. Big endian, each frame has a u8 kind, an i32 length, that many bytes, and
@@ -20,7 +23,7 @@ import java.util.zip.CRC32C;
  * <pre>
  *   1  first: u8 format 1, i64 start of the export, the mode in ASCII
  *   2  a record: u16 length of the key, the key, the record
- *   3  last: nothing
+ *   3  last: the CRC-32 of all bytes before this frame; nothing in the files of earlier releases
  * </pre>
  */
 final class ExactFormat implements FileFormat {
@@ -30,7 +33,7 @@ final class ExactFormat implements FileFormat {
     private static final byte RECORD = 2;
     private static final byte END = 3;
     private static final int HEAD_BYTES = 1 + Integer.BYTES;
-    private static final int MOST_FRAME_BYTES = 64 << 20;
+    private static final int MOST_FRAME_BYTES = 16 << 20;
 
     static boolean hasMagic(InputStream in) throws IOException {
         return Arrays.equals(in.readNBytes(MAGIC.length), MAGIC);
@@ -51,9 +54,15 @@ final class ExactFormat implements FileFormat {
     @Override
     public void write(OutputStream out, List<StoredRecord> records) throws IOException {
         for (StoredRecord each : records) {
+            int length = Short.BYTES + each.key().length + each.record().length;
+            if (length > MOST_FRAME_BYTES) {
+                throw new IOException("The record of key " + HexFormat.of().formatHex(each.key())
+                        + " (hexadecimal) has " + length + " bytes, but the limit is " + MOST_FRAME_BYTES
+                        + ". Resolve its siblings, and export again.");
+            }
             seal(
                     out,
-                    frame(RECORD, Short.BYTES + each.key().length + each.record().length)
+                    frame(RECORD, length)
                             .putShort((short) each.key().length)
                             .put(each.key())
                             .put(each.record()));
@@ -66,7 +75,13 @@ final class ExactFormat implements FileFormat {
     }
 
     @Override
-    public Source read(InputStream in, Records records) throws IOException {
+    public void end(OutputStream out, int checksum) throws IOException {
+        seal(out, frame(END, Integer.BYTES).putInt(checksum));
+    }
+
+    @Override
+    public Source read(InputStream file, Records records) throws IOException {
+        CheckedInputStream in = new CheckedInputStream(file, new CRC32());
         if (!hasMagic(in)) {
             throw new IOException("The file is not an export in the exact format.");
         }
@@ -90,13 +105,13 @@ final class ExactFormat implements FileFormat {
     }
 
     private static final class Frames implements Source {
-        private final InputStream in;
+        private final CheckedInputStream in;
         private final Records records;
         private final Origin origin;
         private long offset = MAGIC.length;
         private long nextOffset = offset;
 
-        Frames(InputStream in, Records records) throws IOException {
+        Frames(CheckedInputStream in, Records records) throws IOException {
             this.in = in;
             this.records = records;
             ByteBuffer first = nextFrame();
@@ -114,12 +129,19 @@ final class ExactFormat implements FileFormat {
 
         @Override
         public Optional<StoredRecord> next() throws IOException {
+            int checksum = (int) in.getChecksum().getValue();
             ByteBuffer frame = nextFrame();
             if (frame.get(0) == END) {
+                if (frame.remaining() >= Integer.BYTES && frame.getInt() != checksum) {
+                    throw damaged("has lost or gained records before its end");
+                }
                 if (in.read() >= 0) {
                     throw damaged("has more bytes after its end");
                 }
                 return Optional.empty();
+            }
+            if (frame.get(0) != RECORD) {
+                throw damaged("has a frame of kind " + frame.get(0) + " in the place of a record");
             }
             try {
                 byte[] key = new byte[frame.getShort() & 0xffff];

@@ -4,97 +4,160 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
-import io.annulus.spi.health.Blocking;
-import java.io.BufferedOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.nio.channels.Channels;
-import java.nio.channels.FileChannel;
-import java.nio.channels.OverlappingFileLockException;
+import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
 
-/** Writes a keyspace to a file, as an {@linkplain Keyspace#iterate iteration} at a quorum finds it. */
+/** Writes a keyspace to a file, which then has every key that existed from the start of the export to its end. */
 public final class Export {
-    private Export() {}
+    /**
+     * @param keys the number of keys with a value
+     * @param startMillis the wall time at which the export began; empty if that is not known
+     */
+    public record Summary(long keys, OptionalLong startMillis) {}
+
+    private final Keyspace keyspace;
+    private final FileFormat format;
+    private final Progress progress;
+    private final Checkpoint checkpoint;
+    private final Continuity continuity;
+    private final KeySample sample = new KeySample();
+    private long startMillis = System.currentTimeMillis();
+    private long keys;
+
+    private Export(Keyspace keyspace, Path file, FileFormat format, Progress progress) throws InterruptedException {
+        this.keyspace = keyspace;
+        this.format = format;
+        this.progress = progress;
+        checkpoint = new Checkpoint(
+                Checkpoint.beside(file, ".progress"),
+                "export of " + keyspace.settings().name() + " "
+                        + keyspace.settings().modeText() + " as "
+                        + format.getClass().getName());
+        continuity = new Continuity(keyspace, progress, "export");
+    }
 
     /**
-     * Writes {@code FILE.partial}, and renames it when it is complete and synced. A run that finds the partial file of an interrupted one continues it.
+     * Writes {@code FILE.partial}, renames it when it is complete and synced, and syncs the directory. It discards what an interrupted export has left.
      *
      * @return the number of keys with a value
      * @throws FileAlreadyExistsException if the file exists
-     * @throws AnnulusException if an arc could not be read for a minute
+     * @throws IllegalStateException if the keyspace is truncated meanwhile
+     * @throws io.annulus.api.AnnulusException if an arc could not be read for a minute
      */
     public static long run(Keyspace keyspace, Path file, FileFormat format, Progress progress)
             throws IOException, InterruptedException {
-        if (Files.exists(file)) {
-            throw new FileAlreadyExistsException(
-                    file.toString(), null, "it exists. Choose another name, or delete it.");
-        }
-        Path partial = Checkpoint.beside(file, ".partial");
-        Checkpoint checkpoint = new Checkpoint(
-                Checkpoint.beside(file, ".progress"),
-                "export of " + keyspace.settings().name() + " as "
-                        + format.getClass().getName());
-        long keys;
-        try (FileChannel channel = FileChannel.open(partial, StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
-            lock(channel, partial);
-            keys = write(keyspace, channel, format, checkpoint, progress);
-            Files.move(partial, file);
-        }
-        checkpoint.delete();
-        return keys;
-    }
-
-    private static void lock(FileChannel channel, Path partial) throws IOException {
-        String busy = "Another export is writing " + partial + ". Wait for it, or choose another name.";
-        try {
-            if (channel.tryLock() == null) {
-                throw new IOException(busy);
+        Export work = new Export(keyspace, file, format, progress);
+        try (PartialFile partial = new PartialFile(file)) {
+            partial.lock();
+            if (partial.size() > 0) {
+                progress.note("Discarded " + partial.size()
+                        + " bytes of an interrupted export, and started from the beginning.");
             }
-        } catch (OverlappingFileLockException e) {
-            throw new IOException(busy, e);
+            work.checkpoint.delete();
+            partial.keep(0);
+            format.begin(
+                    partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), work.startMillis));
+            return work.write(partial, Cursor.start()).keys();
         }
     }
 
-    private static long write(
-            Keyspace keyspace, FileChannel channel, FileFormat format, Checkpoint checkpoint, Progress progress)
+    /**
+     * Continues an interrupted export on any node of its cluster. The file is as old as the first attempt: it may lack any later write or delete.
+     *
+     * @throws IllegalStateException if there is none, if its files are corrupt, or if it began in another cluster or before a truncation
+     */
+    public static Summary resume(Keyspace keyspace, Path file, FileFormat format, Progress progress)
             throws IOException, InterruptedException {
-        long size = channel.size();
-        Optional<List<String>> saved = checkpoint.load(3).filter(values -> Long.parseLong(values.get(0)) <= size);
-        long offset = saved.map(values -> Long.parseLong(values.get(0))).orElse(0L);
-        long keys = saved.map(values -> Long.parseLong(values.get(1))).orElse(0L);
-        Optional<Cursor> next =
-                Optional.of(saved.map(values -> Cursor.parse(values.get(2))).orElse(Cursor.start()));
-        OutputStream out = new BufferedOutputStream(
-                Channels.newOutputStream(channel.truncate(offset).position(offset)), 1 << 16);
-        if (saved.isEmpty()) {
-            checkpoint.delete();
-            format.begin(out, new FileFormat.Origin(keyspace.settings().modeText(), System.currentTimeMillis()));
+        Supplier<IllegalStateException> none = () -> new IllegalStateException(
+                "There is no export of keyspace '" + keyspace.settings().name() + "' to " + file
+                        + " in this format that can be continued. Start it again.");
+        if (!Files.exists(Checkpoint.beside(file, PartialFile.SUFFIX))) {
+            throw none.get();
         }
-        for (boolean isFirst = true; next.isPresent(); isFirst = false) {
-            Cursor cursor = next.get();
-            Chunk<StoredRecord> page = Retries.call(
-                    progress, () -> Blocking.await(keyspace.records().read(cursor)));
-            format.write(out, page.items());
+        Export work = new Export(keyspace, file, format, progress);
+        try (PartialFile partial = new PartialFile(file)) {
+            partial.lock();
+            return work.write(
+                    partial, work.restore(partial, work.checkpoint.load(7).orElseThrow(none)));
+        }
+    }
+
+    /**
+     * Reads a whole file and checks all that its format can show. It changes nothing.
+     *
+     * @param keyspace any keyspace of any cluster, to decode records
+     * @throws IOException if the file is incomplete or corrupt; the message names the place
+     */
+    public static Summary verify(Keyspace keyspace, Path file, FileFormat format, Progress progress)
+            throws IOException, InterruptedException {
+        try (InputStream in = RecordFile.open(file)) {
+            FileFormat.Source source = format.read(in, keyspace.records());
+            long keys = 0;
+            for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
+                Retries.checkInterrupt();
+                keys += next.get().values().isEmpty() ? 0 : 1;
+            }
+            progress.at(keys, 1);
+            source.notes().forEach(progress::note);
+            return new Summary(
+                    keys,
+                    source.origin().stream()
+                            .mapToLong(FileFormat.Origin::startMillis)
+                            .findAny());
+        }
+    }
+
+    private Summary write(PartialFile partial, Cursor from) throws IOException, InterruptedException {
+        for (Optional<Cursor> next = Optional.of(from); next.isPresent(); ) {
+            Chunk<StoredRecord> page = Retries.page(progress, keyspace, next.get());
+            continuity.check();
+            format.write(partial.out(), page.items());
             keys += page.items().stream()
                     .filter(record -> !record.values().isEmpty())
                     .count();
+            sample.add(page.items());
             next = page.next();
-            if (next.isPresent() && (isFirst || checkpoint.isDue())) {
-                out.flush();
-                channel.force(false);
-                checkpoint.save(channel.position(), keys, next.get());
+            if (next.isPresent() && checkpoint.step()) {
+                save(partial, next.get());
             }
             progress.at(keys, next.map(Cursor::position).orElse(1.0));
         }
-        format.end(out);
-        out.flush();
-        channel.force(true);
-        return keys;
+        format.end(partial.out(), partial.checksum());
+        partial.sync();
+        checkpoint.delete();
+        partial.publish();
+        return new Summary(keys, OptionalLong.of(startMillis));
+    }
+
+    private void save(PartialFile partial, Cursor next) throws IOException {
+        partial.sync();
+        checkpoint.save(continuity.text(), partial.size(), partial.checksum(), startMillis, keys, next, sample.text());
+    }
+
+    private Cursor restore(PartialFile partial, List<String> saved) throws IOException, InterruptedException {
+        continuity.checkSaved(saved.get(0));
+        partial.keep(Long.parseLong(saved.get(1)));
+        if (partial.checksum() != Integer.parseInt(saved.get(2))) {
+            throw new IllegalStateException("The partial file of the export is corrupt. Start it again.");
+        }
+        startMillis = Long.parseLong(saved.get(3));
+        keys = Long.parseLong(saved.get(4));
+        Cursor next = Cursor.parse(saved.get(5));
+        sample.restore(saved.get(6));
+        if (!sample.survivesIn(keyspace, next, progress)) {
+            throw new IllegalStateException(
+                    "The first keys of the export have all been deleted or replaced, so the keyspace may have been truncated. Start it again.");
+        }
+        progress.note("Continued the export of " + Instant.ofEpochMilli(startMillis) + " after " + keys
+                + " keys. The file may lack writes and deletes since that time.");
+        return next;
     }
 }

@@ -5,7 +5,6 @@ import io.annulus.api.bulk.StoredRecord;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +32,11 @@ public interface FileFormat {
 
         /** The place of the last key, such as {@code line 7}. */
         String place();
+
+        /** Sentences about the parts of the file that were ignored so far. */
+        default List<String> notes() {
+            return List.of();
+        }
     }
 
     /** Writes what comes before the records. */
@@ -43,12 +47,17 @@ public interface FileFormat {
     /** Writes what comes after the records. */
     default void end(OutputStream out) throws IOException {}
 
+    /** As {@link #end(OutputStream)}, with the CRC-32 of all bytes of the file so far. */
+    default void end(OutputStream out, int checksum) throws IOException {
+        end(out);
+    }
+
     /** @param records opens whole records */
     Source read(InputStream in, Records records) throws IOException;
 
     /** Whether a file is in the {@link #EXACT} format. */
     static boolean isExact(Path file) throws IOException {
-        try (InputStream in = Files.newInputStream(file)) {
+        try (InputStream in = RecordFile.open(file)) {
             return ExactFormat.hasMagic(in);
         }
     }

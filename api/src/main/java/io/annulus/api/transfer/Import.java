@@ -7,15 +7,16 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.health.Blocking;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -43,17 +44,20 @@ public final class Import {
 
     private static final long ANY_AGE = Long.MAX_VALUE;
 
-    /** Precedes {@link #asOfMillis} in a checkpoint. Earlier releases have a deadline in the place of both. */
-    private static final String AS_OF = "as of";
-
     private static final int BATCH_KEYS = 4_096;
     private static final long BATCH_BYTES = 8 << 20;
+
+    /** The heap that a value takes besides its bytes. */
+    private static final int VALUE_OVERHEAD_BYTES = 64;
 
     private final Keyspace keyspace;
     private final Path file;
     private final FileFormat format;
     private final Progress progress;
     private final Checkpoint checkpoint;
+    private final Continuity continuity;
+    private final String fileVersion;
+    private final List<String> notes = new ArrayList<>();
     private Optional<FileFormat.Origin> origin;
     private long records;
     private long keys;
@@ -62,29 +66,31 @@ public final class Import {
     /** The wall time since which the file may have missed deletes that matter; {@link #ANY_AGE} if none does. */
     private long asOfMillis = ANY_AGE;
 
-    private Import(Keyspace keyspace, Path file, FileFormat format, Existing existing, Progress progress)
-            throws IOException {
+    private Import(Keyspace keyspace, Path file, FileFormat format, Progress progress)
+            throws IOException, InterruptedException {
         this.keyspace = keyspace;
         this.file = file;
         this.format = format;
         this.progress = progress;
+        this.fileVersion = versionOf(file);
         this.checkpoint = new Checkpoint(
                 Checkpoint.beside(file, ".imported"),
-                "import into " + keyspace.settings().name() + " of " + Files.size(file) + " bytes from "
-                        + Files.getLastModifiedTime(file));
-        check(existing);
+                "import into " + keyspace.settings().name() + " of " + fileVersion);
+        this.continuity = new Continuity(keyspace, progress, "import");
     }
 
     /**
      * Imports a file. It notes its progress in {@code FILE.imported}, if the directory is writable.
      *
      * @throws IOException if the file is unreadable or invalid; the message names the place
-     * @throws IllegalStateException if {@code existing} does not allow it
+     * @throws IllegalStateException if {@code existing} does not allow it, or the keyspace is truncated meanwhile
      * @throws AnnulusException if keys could not be written for a minute, or the export grew too old for a merge meanwhile
      */
     public static Result run(Keyspace keyspace, Path file, FileFormat format, Existing existing, Progress progress)
             throws IOException, InterruptedException {
-        Import work = new Import(keyspace, file, format, existing, progress);
+        Import work = new Import(keyspace, file, format, progress);
+        work.joins = existing != Existing.OVERWRITE;
+        work.check();
         work.admit(existing);
         return work.write(0);
     }
@@ -92,53 +98,89 @@ public final class Import {
     /**
      * Continues an interrupted import of the same file into the same keyspace, in the same way.
      *
-     * @throws IllegalStateException if there is none
+     * @throws IllegalStateException if there is none, or if it began in another cluster or before a truncation
      */
     public static Result resume(Keyspace keyspace, Path file, FileFormat format, Progress progress)
             throws IOException, InterruptedException {
-        Import work = new Import(keyspace, file, format, Existing.REFUSE, progress);
-        Optional<List<String>> earlier = work.checkpoint.load(3);
-        List<String> saved = work.checkpoint
-                .load(4)
-                .or(() -> earlier)
-                .orElseThrow(() -> new IllegalStateException("There is no interrupted import of " + file
-                        + " into keyspace '" + keyspace.settings().name() + "'. Start it again."));
-        work.joins = Boolean.parseBoolean(saved.get(1));
-        long millis = Long.parseLong(saved.get(saved.size() - 1));
-        work.asOfMillis = earlier.isEmpty() || millis == ANY_AGE
-                ? millis
-                : millis - keyspace.records().tombstoneRetention().toMillis();
+        Import work = new Import(keyspace, file, format, progress);
+        long done = work.restore();
         if (work.isTooOld()) {
             throw new IllegalStateException(
                     "The import was interrupted for so long that it could now bring deleted keys back. Start it again.");
         }
-        return work.write(Long.parseLong(saved.get(0)));
+        work.check();
+        return work.write(done);
     }
 
-    private void check(Existing existing) throws IOException {
-        KeyspaceSettings settings = keyspace.settings();
-        try (InputStream in = open()) {
+    private void save(long done) throws IOException {
+        checkpoint.save(done, joins, asOfMillis, continuity.text());
+    }
+
+    /** Returns the number of records that are done. */
+    private long restore() throws IOException {
+        Optional<List<String>> earlier = checkpoint.loadUnhashed(3);
+        List<String> saved = checkpoint
+                .load(4)
+                .or(() -> earlier)
+                .orElseThrow(() -> new IllegalStateException("There is no interrupted import of " + file
+                        + " into keyspace '" + keyspace.settings().name() + "'. Start it again."));
+        joins = Boolean.parseBoolean(saved.get(1));
+        asOfMillis = Long.parseLong(saved.get(2));
+        if (earlier.isPresent()) {
+            // An earlier release saved a deadline, and nothing that shows whether its records are still there.
+            asOfMillis -= asOfMillis == ANY_AGE
+                    ? 0
+                    : keyspace.records().tombstoneRetention().toMillis();
+            notes.add("An earlier release began the import, so it was repeated from the first key.");
+            return 0;
+        }
+        continuity.checkSaved(saved.get(3));
+        return Long.parseLong(saved.get(0));
+    }
+
+    private void check() throws IOException, InterruptedException {
+        String mode = keyspace.settings().modeText();
+        long expired = 0;
+        long leases = 0;
+        try (InputStream in = RecordFile.open(file)) {
             FileFormat.Source source = format.read(in, keyspace.records());
             origin = source.origin();
-            joins = existing != Existing.OVERWRITE
-                    && origin.filter(from -> from.mode().equals(settings.modeText()))
-                            .isPresent();
+            joins &= origin.filter(from -> from.mode().equals(mode)).isPresent();
             for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
-                Optional<String> problem = problemOf(next.get(), settings);
+                StoredRecord record = next.get();
+                Optional<String> problem = Retries.call(
+                        progress, () -> problemOf(record, keyspace.settings()).or(() -> refusalOf(record)));
                 if (problem.isPresent()) {
                     throw new IOException("The key at " + source.place() + " " + problem.get());
                 }
                 records++;
-                keys += isImported(next.get()) ? 1 : 0;
+                keys += isImported(record) ? 1 : 0;
+                leases += isLease(record) ? 1 : 0;
+                expired +=
+                        record.values().stream().filter(value -> !isLive(value)).count();
             }
+            notes.addAll(source.notes());
+        }
+        if (leases > 0) {
+            notes.add("Left out " + leases + " leases.");
+        }
+        if (expired > 0) {
+            notes.add("Left out " + expired + " expired values.");
         }
     }
 
+    private Optional<String> refusalOf(StoredRecord record) {
+        Records target = keyspace.records();
+        return (joins ? Blocking.await(target.refusalOfJoin(record)) : target.refusalOfOverwrite(record))
+                .map(why -> "cannot be imported. " + why);
+    }
+
+    private static boolean isLive(StoredValue value) {
+        return value.expiryMillis() == 0 || value.expiryMillis() > System.currentTimeMillis();
+    }
+
     private boolean isImported(StoredRecord record) {
-        return !isLease(record)
-                && record.values().stream()
-                        .anyMatch(value ->
-                                value.expiryMillis() == 0 || value.expiryMillis() > System.currentTimeMillis());
+        return !isLease(record) && record.values().stream().anyMatch(Import::isLive);
     }
 
     /** Exports of earlier releases contain leases. */
@@ -175,25 +217,29 @@ public final class Import {
             return;
         }
         if (existing == Existing.REFUSE || !joins) {
-            throw new IllegalStateException(
+            throw notAdmitted(
                     name + " already has keys or tombstones. Choose overwrite to replace keys with the file's values"
                             + (joins
                                     ? ", or merge to keep later writes and deletes."
                                     : ". Merging needs an exact export of the same mode."));
         }
         if (keyspace.settings().linearizable()) {
-            throw new IllegalStateException(
+            throw notAdmitted(
                     name
                             + " is linearizable, so a merge could bring deleted keys back. Choose merge-any-age to accept that, or overwrite.");
         }
         asOfMillis = origin.orElseThrow().startMillis();
         if (isTooOld()) {
             Duration age = Duration.ofMillis(System.currentTimeMillis() - asOfMillis);
-            throw new IllegalStateException(
+            throw notAdmitted(
                     "The export is " + age.toHours() + " hours old, but deletes are remembered for "
                             + retention.toHours()
                             + " hours, so a merge could bring deleted keys back. Import into an empty keyspace, or choose merge-any-age.");
         }
+    }
+
+    private static IllegalStateException notAdmitted(String why) {
+        return new IllegalStateException(why + " Nothing was changed. See the option --existing.");
     }
 
     private boolean isTooOld() {
@@ -203,9 +249,7 @@ public final class Import {
 
     private boolean isEmpty() throws InterruptedException {
         for (Optional<Cursor> next = Optional.of(Cursor.start()); next.isPresent(); ) {
-            Cursor cursor = next.get();
-            Chunk<StoredRecord> page = Retries.call(
-                    progress, () -> Blocking.await(keyspace.records().read(cursor)));
+            Chunk<StoredRecord> page = Retries.page(progress, keyspace, next.get());
             if (!page.items().isEmpty()) {
                 return false;
             }
@@ -218,28 +262,28 @@ public final class Import {
     private Result write(long skipped) throws IOException, InterruptedException {
         boolean isResumable = Files.isWritable(file.toAbsolutePath().getParent());
         if (isResumable) {
-            checkpoint.save(skipped, joins, AS_OF, asOfMillis);
+            save(skipped);
         }
         Map<ByteBuffer, StoredRecord> batch = new LinkedHashMap<>();
         long done = 0;
         long bytes = 0;
-        try (InputStream in = open()) {
+        long repeated = 0;
+        try (InputStream in = RecordFile.open(file)) {
             FileFormat.Source source = format.read(in, keyspace.records());
             for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
                 ByteBuffer key = ByteBuffer.wrap(next.get().key());
                 if (batch.size() == BATCH_KEYS || bytes >= BATCH_BYTES || batch.containsKey(key)) {
+                    repeated += batch.containsKey(key) ? 1 : 0;
                     flush(batch);
                     bytes = 0;
-                    if (isResumable && checkpoint.isDue()) {
-                        checkpoint.save(done, joins, AS_OF, asOfMillis);
+                    if (isResumable && checkpoint.step()) {
+                        save(done);
                     }
                     progress.at(done, (double) done / records);
                 }
                 if (done++ >= skipped && !isLease(next.get())) {
                     batch.put(key, next.get());
-                    bytes += next.get().values().stream()
-                            .mapToLong(value -> value.bytes().length)
-                            .sum();
+                    bytes += heapOf(next.get());
                 }
             }
         }
@@ -248,10 +292,27 @@ public final class Import {
         if (isResumable) {
             checkpoint.delete();
         }
+        if (repeated > 0 && !joins) {
+            notes.add("At least " + repeated + " keys repeat an earlier one, whose value they replaced.");
+        }
+        notes.forEach(progress::note);
         return new Result(keys, origin);
     }
 
-    private void flush(Map<ByteBuffer, StoredRecord> batch) throws InterruptedException {
+    private static long heapOf(StoredRecord record) {
+        return record.key().length
+                + record.record().length
+                + record.values().stream()
+                        .mapToLong(value -> VALUE_OVERHEAD_BYTES + value.bytes().length)
+                        .sum();
+    }
+
+    private void flush(Map<ByteBuffer, StoredRecord> batch) throws IOException, InterruptedException {
+        if (!versionOf(file).equals(fileVersion)) {
+            throw new IOException(
+                    file
+                            + " changed during the import, which may have written some of its keys. Import it again when it is complete.");
+        }
         Records target = keyspace.records();
         Retries.batch(
                 progress,
@@ -264,9 +325,10 @@ public final class Import {
                                 asOfMillis)
                         : target.overwrite(some));
         batch.clear();
+        continuity.check();
     }
 
-    private InputStream open() throws IOException {
-        return new BufferedInputStream(Files.newInputStream(file), 1 << 16);
+    private static String versionOf(Path file) throws IOException {
+        return Files.size(file) + " bytes from " + Files.getLastModifiedTime(file);
     }
 }

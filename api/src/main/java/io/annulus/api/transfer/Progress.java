@@ -14,6 +14,9 @@ public interface Progress {
      */
     void at(long keys, double share);
 
+    /** Receives a sentence about something that was left out or discarded. */
+    default void note(String text) {}
+
     /** Waits before a failed step is tried again. With a test cluster, let its virtual time pass here. */
     default void pause(Duration time) throws InterruptedException {
         Thread.sleep(time.toMillis());

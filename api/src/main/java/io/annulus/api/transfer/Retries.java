@@ -1,9 +1,13 @@
 package io.annulus.api.transfer;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.StoreClosedException;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.bulk.StoredRecord;
 import io.annulus.spi.health.Blocking;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -23,9 +27,7 @@ final class Retries {
     /** @throws AnnulusException the last failure, or one that no retry can help */
     static <T> T call(Progress progress, Supplier<T> step) throws InterruptedException {
         for (int tries = 1; ; tries++) {
-            if (Thread.interrupted()) {
-                throw new InterruptedException();
-            }
+            checkInterrupt();
             try {
                 return step.get();
             } catch (AnnulusException e) {
@@ -34,6 +36,16 @@ final class Retries {
                 }
             }
             progress.pause(PAUSE);
+        }
+    }
+
+    static Chunk<StoredRecord> page(Progress progress, Keyspace keyspace, Cursor cursor) throws InterruptedException {
+        return call(progress, () -> Blocking.await(keyspace.records().read(cursor)));
+    }
+
+    static void checkInterrupt() throws InterruptedException {
+        if (Thread.interrupted()) {
+            throw new InterruptedException();
         }
     }
 

@@ -36,6 +36,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32;
 
 /** Writes the records of a sample, and notes what each key must read as and what a program would keep. */
 final class SampleRecords {
@@ -177,7 +178,9 @@ final class SampleRecords {
             FileFormat.EXACT.begin(export, new FileFormat.Origin("causal", System.currentTimeMillis()));
             FileFormat.EXACT.write(
                     export, await(keyspace.records().read(Cursor.start())).items());
-            FileFormat.EXACT.end(export);
+            CRC32 crc = new CRC32();
+            crc.update(export.toByteArray());
+            FileFormat.EXACT.end(export, (int) crc.getValue());
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -173,6 +173,11 @@ public final class Access {
         localBytes.add(bytes);
     }
 
+    /** The size of the client's largest operation, 0 for no limit; any thread. */
+    public long mostBytes() {
+        return clients.limitsOf(client).bytes();
+    }
+
     /** Whether the client has limits of its own; any thread. */
     private boolean isLimited() {
         return clients.limitsOf(client) != ClientLimits.NONE;

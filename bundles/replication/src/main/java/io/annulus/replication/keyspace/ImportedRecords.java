@@ -16,6 +16,7 @@ import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -35,17 +36,25 @@ final class ImportedRecords {
         StoredRecord own = versioning instanceof ContextUpkeep upkeep
                 ? new StoredRecord(record.key(), upkeep.undated(record.record()), record.values())
                 : record;
-        List<byte[]> values = bytesOf(record.values());
-        if (!FoldConflicts.arePossible(record.key(), values)) {
-            return write.apply(own);
-        }
-        return store.get(record.key(), ReadOptions.quorum()).thenCompose(held -> {
-            if (areConcurrent(versioning, record.record(), held)
-                    && FoldConflicts.exist(record.key(), values, held.values())) {
-                throw conflict(record.key());
+        return conflictOf(store, versioning, record).thenCompose(conflict -> {
+            if (conflict.isPresent()) {
+                throw new LimitExceededException(conflict.get(), Receipt.none(0));
             }
             return write.apply(own);
         });
+    }
+
+    /** Why the join of a record with the stored one could miscount, if it could. */
+    static CompletionStage<Optional<String>> conflictOf(Keyspace store, Versioning versioning, StoredRecord record) {
+        List<byte[]> values = bytesOf(record.values());
+        if (!FoldConflicts.arePossible(record.key(), values)) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return store.get(record.key(), ReadOptions.quorum())
+                .thenApply(held -> areConcurrent(versioning, record.record(), held)
+                                && FoldConflicts.exist(record.key(), values, held.values())
+                        ? Optional.of(conflict(record.key()))
+                        : Optional.empty());
     }
 
     /** Puts a CRDT's whole state first, because only its size lets the deltas exceed the limit of siblings. */
@@ -73,12 +82,10 @@ final class ImportedRecords {
         return values.stream().map(StoredValue::bytes).toList();
     }
 
-    private static LimitExceededException conflict(byte[] key) {
-        return new LimitExceededException(
-                "The counts of key " + HexFormat.of().formatHex(key)
-                        + " (hexadecimal) cannot be merged exactly, because an earlier release has retired writers of"
-                        + " the stored or the imported state. The key was not applied. Note its value and delete it,"
-                        + " repeat the import, and then correct the imported value with an increment.",
-                Receipt.none(0));
+    private static String conflict(byte[] key) {
+        return "The counts of key " + HexFormat.of().formatHex(key)
+                + " (hexadecimal) cannot be merged exactly, because an earlier release has retired writers of"
+                + " the stored or the imported state. The key was not applied. Note its value and delete it,"
+                + " repeat the import, and then correct the imported value with an increment.";
     }
 }

@@ -14,11 +14,13 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.DataIdentity;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.CorruptRecordException;
@@ -33,7 +35,10 @@ import io.annulus.replication.scan.DecidedScan;
 import io.annulus.replication.scan.PageScan;
 import io.annulus.replication.scan.ScanHandler;
 import io.annulus.replication.write.PutCommand;
+import io.annulus.spi.consensus.LeaseBreaks;
+import io.annulus.spi.ring.Generation;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
@@ -45,6 +50,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.IntFunction;
 import java.util.function.UnaryOperator;
 
@@ -124,7 +130,7 @@ final class ManyKeys implements Records {
             throw new IllegalArgumentException(
                     "An iteration cannot be atomic or bounded, or have a session or a fallback. Set only R and a timeout.");
         }
-        return scan(cursor, options)
+        return scan(cursor, options, PageScan::start)
                 .mapped(page -> new Chunk<>(
                         page.scanned().items().stream()
                                 .map(each -> new Item(
@@ -146,7 +152,7 @@ final class ManyKeys implements Records {
             throw new IllegalArgumentException(
                     "Whole records cannot be read with a cursor for keys only. Use one without keysOnly().");
         }
-        return scan(cursor, ReadOptions.quorum())
+        return scan(cursor, ReadOptions.quorum(), PageScan::startAtAllOwners)
                 .mapped(page -> new Chunk<>(
                         page.scanned().items().stream()
                                 .map(each -> open(
@@ -165,7 +171,9 @@ final class ManyKeys implements Records {
         List<StoredRecord> opened = records.stream()
                 .map(entry -> open(entry.getKey().clone(), entry.getValue()))
                 .toList();
-        opened.forEach(record -> checkMode(record.record()));
+        opened.forEach(record -> wrongMode(record.record()).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        }));
         return each(opened.stream().map(StoredRecord::key).toList(), 0, index -> {
             StoredRecord record = opened.get(index);
             record.values().forEach(value -> store.checks().checkSize(value.bytes(), WriteOptions.defaults()));
@@ -174,6 +182,54 @@ final class ManyKeys implements Records {
                     ? putIfAbsent(record)
                     : ImportedRecords.join(store, parts.versioning(), record, own -> replicate(own, asOfMillis));
         });
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
+        Optional<String> refusal = wrongMode(record.record())
+                .or(() -> store.settings().linearizable() ? refusalOfOverwrite(record) : limits().ofJoin(record));
+        return refusal.isPresent() || store.settings().linearizable()
+                ? CompletableFuture.completedStage(refusal)
+                : ImportedRecords.conflictOf(store, parts.versioning(), record);
+    }
+
+    @Override
+    public Optional<String> refusalOfOverwrite(StoredRecord record) {
+        return limits().ofPuts(record.key(), live(record), wallMillis());
+    }
+
+    private RecordLimits limits() {
+        return new RecordLimits(store.settings(), access.mostBytes());
+    }
+
+    @Override
+    public CompletionStage<DataIdentity> identity() {
+        return parts.operations()
+                .run(
+                        store.settings().name(),
+                        access,
+                        Operation.GET,
+                        0,
+                        store.orDefault(0),
+                        (keyspace, leftMillis, done) -> done.onResult(identityOf(keyspace)));
+    }
+
+    /** A restored ring uses its epochs again, and a copy of a cluster may have its store ids. Times and addresses tell them apart. */
+    private DataIdentity identityOf(KeyspaceState keyspace) {
+        // Fails as any operation does on a node without a ring.
+        parts.node().ring().place(keyspace, Cursor.start().first());
+        Ring ring = parts.node().ring().state().ring().orElseThrow();
+        long restoredMillis = new LeaseBreaks(ring.agreed()).restoredMillis();
+        return new DataIdentity(
+                hashOf(keyspace.wireName() + " "
+                        + Generation.of(ring.agreed(), keyspace.name()).millis()),
+                ring.members().stream()
+                        .map(member -> hashOf(member.storeId() + " " + member.endpoint() + " " + restoredMillis))
+                        .toList());
+    }
+
+    private static long hashOf(String text) {
+        return Token.of(text.getBytes(StandardCharsets.UTF_8)).high();
     }
 
     /** A purge follows the retention by the quiet time, which outlasts the write that passes this check. */
@@ -224,6 +280,9 @@ final class ManyKeys implements Records {
         if (values.isEmpty()) {
             return CompletableFuture.completedStage(Receipt.none(0));
         }
+        refusalOfOverwrite(record).ifPresent(why -> {
+            throw new LimitExceededException("The key was not applied. " + why, Receipt.none(0));
+        });
         CompletionStage<WriteResult> last = target.put(
                 record.key(), values.get(0).bytes(), WriteOptions.overwriting().withTtlMillis(ttlOf(values.get(0))));
         for (StoredValue sibling : values.subList(1, values.size())) {
@@ -255,14 +314,15 @@ final class ManyKeys implements Records {
         return parts.node().runtime().time().wallMillis();
     }
 
-    private void checkMode(byte[] record) {
+    private Optional<String> wrongMode(byte[] record) {
         boolean isCausal = parts.versioning().view(record).kind() == RecordKind.CAUSAL;
         boolean isAcceptorState = !isCausal && parts.versioning().rank(record) == RecordJoin.NO_RANK;
         if (isCausal != (store.settings().mode() == KeyspaceMode.CAUSAL)
                 || isAcceptorState != store.settings().linearizable()) {
-            throw new IllegalArgumentException("The record is not from a keyspace with mode "
+            return Optional.of("The record is not from a keyspace with mode "
                     + store.settings().modeText() + ". Nothing was applied. Write its values as new ones instead.");
         }
+        return Optional.empty();
     }
 
     @Override
@@ -272,7 +332,7 @@ final class ManyKeys implements Records {
 
     private record Timed(Chunk<PageScan.Scanned> scanned, long nowMillis) {}
 
-    private StoreStage<Timed> scan(Cursor cursor, ReadOptions options) {
+    private StoreStage<Timed> scan(Cursor cursor, ReadOptions options, BiConsumer<PageScan, Cursor> start) {
         return parts.operations()
                 .run(
                         store.settings().name(),
@@ -280,17 +340,17 @@ final class ManyKeys implements Records {
                         Operation.GET,
                         ScanHandler.PAGE_BYTES,
                         store.orDefault(options.timeoutMillis()),
-                        (keyspace, leftMillis, done) ->
-                                scan(keyspace, cursor, options.withTimeoutMillis(leftMillis), done));
+                        (keyspace, leftMillis, done) -> start.accept(
+                                scanOf(keyspace, cursor, options.withTimeoutMillis(leftMillis), done), cursor));
     }
 
-    private void scan(KeyspaceState keyspace, Cursor cursor, ReadOptions options, Completion<Timed> done) {
+    private PageScan scanOf(KeyspaceState keyspace, Cursor cursor, ReadOptions options, Completion<Timed> done) {
         NodeContext node = parts.node();
         Completion<Chunk<PageScan.Scanned>> timed =
                 Completion.of(page -> done.onResult(new Timed(page, node.clock().millis())), done::onFailure);
         DecidedScan decided = new DecidedScan(
                 node, parts.consensus(), parts.versioning(), keyspace, cursor, options.timeoutMillis(), timed);
-        new PageScan(node, parts.reads(), parts.versioning(), keyspace, options, decided).start(cursor);
+        return new PageScan(node, parts.reads(), parts.versioning(), keyspace, options, decided);
     }
 
     /** Ballots belong to their ring, so only the value can move. */

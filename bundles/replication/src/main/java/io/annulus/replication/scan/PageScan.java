@@ -6,6 +6,7 @@ import io.annulus.api.UnavailableException;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
@@ -77,6 +78,7 @@ public final class PageScan extends Underway {
     private final boolean isByConsensus;
 
     private Cursor cursor;
+    private boolean asksAll;
     private boolean hasAdvanced;
     private long bytes;
     private Attempt attempt;
@@ -115,6 +117,12 @@ public final class PageScan extends Underway {
         ask();
     }
 
+    /** As {@link #start}, but it also finds writes that have not reached a quorum, if a reachable owner has them. */
+    public void startAtAllOwners(Cursor from) {
+        asksAll = !isByConsensus;
+        start(from);
+    }
+
     /** What was read so far is a valid page. */
     @Override
     public void abandon() {
@@ -143,6 +151,14 @@ public final class PageScan extends Underway {
         }
     }
 
+    /** A majority does not overlap a W that is less than half of N. */
+    private GetCommand levelIn(ReplicaSet owners) {
+        int overlapping = owners.copies() - owners.writes() + 1;
+        return asksAll && overlapping > owners.majority()
+                ? level.at(ReadOptions.of(overlapping), level.timeoutMillis())
+                : level;
+    }
+
     private void deliver(Optional<Cursor> next) {
         if (end()) {
             completion.onResult(new Chunk<>(found, next));
@@ -169,7 +185,7 @@ public final class PageScan extends Underway {
 
         Attempt(Placement placement) {
             this.placement = placement;
-            this.quorum = level.quorum(keyspace, placement);
+            this.quorum = levelIn(placement.replicas().read()).quorum(keyspace, placement);
             int arcBits = node.ring().state().ring().orElseThrow().finestArcBits();
             this.last =
                     Collections.min(List.of(new Token(cursor.first().high() | -1L >>> arcBits, -1L), cursor.last()));
@@ -192,7 +208,7 @@ public final class PageScan extends Underway {
                 abandon();
                 return;
             }
-            IntStream.range(0, quorum.required()).forEach(any -> askNext());
+            IntStream.range(0, asksAll ? unasked.size() : quorum.required()).forEach(any -> askNext());
         }
 
         private void askNext() {
@@ -239,7 +255,7 @@ public final class PageScan extends Underway {
                     || pages.size() + awaited + unasked.size() < quorum.required()) {
                 isOver = true;
                 node.after(PAUSE_MILLIS, PageScan.this::ask);
-            } else if (pages.size() == quorum.required()) {
+            } else if (pages.size() >= quorum.required() && awaited == 0) {
                 isOver = true;
                 conclude();
             } else if (pages.size() + awaited < quorum.required()) {

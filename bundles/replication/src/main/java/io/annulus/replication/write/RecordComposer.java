@@ -67,7 +67,7 @@ public final class RecordComposer {
      * The largest record with several siblings that a put may create. Three owners can each reach it at once, and their
      * join still fits into one message and one commit log entry.
      */
-    private static final int MAX_SIBLING_RECORD_BYTES = KeyspaceSettings.MAX_VALUE_BYTES;
+    public static final int MAX_SIBLING_RECORD_BYTES = KeyspaceSettings.MAX_VALUE_BYTES;
 
     private final NodeContext node;
     private final Versioning versioning;
