@@ -104,6 +104,7 @@ keys = admin
 count = admin
 watch = admin
 export = admin
+export-verify = admin
 import = admin
 truncate = admin
 keyspace-create = admin

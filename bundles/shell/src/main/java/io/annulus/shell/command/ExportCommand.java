@@ -7,7 +7,6 @@ import io.annulus.shell.Node;
 import io.annulus.shell.transfer.JsonLines;
 import java.io.PrintStream;
 import java.nio.file.Path;
-import java.util.Locale;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -19,7 +18,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "kv",
         name = "export",
         description = "Writes all keys of a keyspace, from the whole cluster, to a file on this node."
-                + " Run it again to continue an interrupted export.")
+                + " It discards what an interrupted export has left, unless you give --resume.")
 public final class ExportCommand extends KeyspaceAction {
 
     @Option(
@@ -29,14 +28,18 @@ public final class ExportCommand extends KeyspaceAction {
             valueToShowInHelp = "")
     String format;
 
+    @Option(
+            name = "--resume",
+            description =
+                    "Continue an interrupted export. The file may then lack writes and deletes since the first attempt began.")
+    boolean resume;
+
     @Argument(name = "file", required = true, description = "File to create.")
     String file;
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        String chosen = format != null
-                ? format
-                : file.toLowerCase(Locale.ROOT).matches(".*\\.(jsonl|ndjson|json)") ? "jsonl" : "exact";
+        String chosen = format != null ? format : ExportFiles.hasJsonName(file) ? "jsonl" : "exact";
         FileFormat layout =
                 switch (chosen) {
                     case "exact" -> FileFormat.EXACT;
@@ -49,8 +52,10 @@ public final class ExportCommand extends KeyspaceAction {
         long keys = withProgress(
                 node,
                 out,
-                "Run the same command to continue.",
-                progress -> Export.run(keyspace, path, layout, progress));
+                "Run it again, or continue it with --resume.",
+                progress -> resume
+                        ? Export.resume(keyspace, path, layout, progress).keys()
+                        : Export.run(keyspace, path, layout, progress));
         out.println("Exported " + keys + " keys to " + path + ".");
     }
 }

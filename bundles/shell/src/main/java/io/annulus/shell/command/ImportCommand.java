@@ -4,7 +4,6 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.shell.Node;
-import io.annulus.shell.transfer.JsonLines;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -47,14 +46,10 @@ public final class ImportCommand extends KeyspaceAction {
         Keyspace keyspace = node.keyspace(keyspaceName);
         Path path = Path.of(file).toAbsolutePath();
         Import.Result result = withProgress(node, out, "Continue it with --resume.", progress -> {
-            FileFormat format = FileFormat.isExact(path) ? FileFormat.EXACT : new JsonLines();
-            try {
-                return resume
-                        ? Import.resume(keyspace, path, format, progress)
-                        : Import.run(keyspace, path, format, policy, progress);
-            } catch (IllegalStateException e) {
-                throw new IllegalStateException(e.getMessage() + " Nothing was changed. See the option --existing.", e);
-            }
+            FileFormat format = ExportFiles.formatOf(path);
+            return resume
+                    ? Import.resume(keyspace, path, format, progress)
+                    : Import.run(keyspace, path, format, policy, progress);
         });
         out.println("Imported " + result.keys() + " keys"
                 + result.origin()

@@ -19,6 +19,8 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -58,6 +60,7 @@ abstract class KeyspaceAction extends NodeAction {
     static <T> T withProgress(Node node, PrintStream out, String afterOutage, Work<T> work)
             throws CommandException, InterruptedException {
         ProgressLine line = new ProgressLine(out, node.console().columns());
+        List<String> notes = new ArrayList<>();
         try {
             return work.run(new Progress() {
                 private int shownPercent = -1;
@@ -68,6 +71,11 @@ abstract class KeyspaceAction extends NodeAction {
                         shownPercent = (int) (100 * share);
                         line.show("", String.format(Locale.ROOT, "%d %%, %,d keys", shownPercent, keys));
                     }
+                }
+
+                @Override
+                public void note(String text) {
+                    notes.add(text);
                 }
 
                 @Override
@@ -86,6 +94,7 @@ abstract class KeyspaceAction extends NodeAction {
             throw new CommandException("It stopped midway. " + afterOutage + " Cause: " + e.getMessage());
         } finally {
             line.end();
+            notes.forEach(out::println);
         }
     }
 }

@@ -1,99 +1,114 @@
 package io.annulus.shell.transfer;
 
-import java.io.ByteArrayOutputStream;
+import io.annulus.api.KeyspaceSettings;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.Reader;
 import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
+import java.nio.CharBuffer;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 
-/** The lines of a text file that are not blank. It is UTF-8, or UTF-16 with a byte order mark, and lines end with LF, CRLF or CR. */
-final class TextLines {
+/**
+ * Reads the lines of a text file that are not blank, each as a stream that ends with the line. The file is UTF-8, or UTF-16 with a byte order mark,
+ * and lines end with LF, CRLF or CR. No line is held in memory.
+ */
+final class TextLines extends Reader {
     private static final char MARK = '\uFEFF';
+    private static final int BUFFER_SIZE = 1 << 16;
 
     private final InputStream in;
-    private final Charset charset;
+    private final CharsetDecoder decoder;
     private final int mostChars;
-    private final byte[] buffer = new byte[1 << 16];
-    private int position;
-    private int limit;
-    private long number;
-    private boolean followsReturn;
+    private final ByteBuffer bytes = ByteBuffer.allocate(BUFFER_SIZE);
+    private final CharBuffer chars = CharBuffer.allocate(BUFFER_SIZE).flip();
+    private long number = 1;
+
+    /** How many characters of the line have been read. */
+    private int length;
+
+    private Optional<StringBuilder> recorded = Optional.empty();
 
     TextLines(InputStream in, int mostChars) throws IOException {
         this.in = in;
         this.mostChars = mostChars;
-        limit = in.readNBytes(buffer, 0, buffer.length);
-        int first = limit < 2 ? 0 : (buffer[0] & 0xff) << Byte.SIZE | buffer[1] & 0xff;
-        charset = first == MARK
-                ? StandardCharsets.UTF_16BE
-                : first == Character.reverseBytes(MARK) ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
+        bytes.put(in.readNBytes(Character.BYTES)).flip();
+        char first = bytes.limit() < Character.BYTES ? 0 : bytes.getChar(0);
+        boolean isWide = first == MARK || first == Character.reverseBytes(MARK);
+        decoder = (isWide ? StandardCharsets.UTF_16 : StandardCharsets.UTF_8).newDecoder();
     }
 
-    /** The number of the last line, from 1. */
+    /** The number of the current line, from 1. */
     long number() {
         return number;
     }
 
-    /** Concatenated files have a byte order mark at the start of any line. */
-    Optional<String> next() throws IOException {
-        for (Optional<byte[]> bytes = nextBytes(); bytes.isPresent(); bytes = nextBytes()) {
-            String line;
-            try {
-                line = charset.newDecoder().decode(ByteBuffer.wrap(bytes.get())).toString();
-            } catch (CharacterCodingException e) {
-                throw new IOException(
-                        "Line " + number + " is not " + charset
-                                + " text. Save the file as UTF-8, and unpack it if it is compressed.",
-                        e);
+    /** Moves from the end of a line to the next text, if there is any. Concatenated files have a byte order mark at the start of any line. */
+    boolean next() throws IOException {
+        length = 0;
+        for (char before = 0; fill(); before = chars.get()) {
+            char next = chars.charAt(0);
+            if (next != MARK && !Character.isWhitespace(next)) {
+                return true;
             }
-            line = line.indexOf(MARK) == 0 ? line.substring(1) : line;
-            if (!line.isBlank()) {
-                return Optional.of(line);
-            }
+            number += next == '\r' || next == '\n' && before != '\r' ? 1 : 0;
         }
-        return Optional.empty();
+        return false;
     }
 
-    private Optional<byte[]> nextBytes() throws IOException {
-        int width = charset == StandardCharsets.UTF_8 ? 1 : 2;
-        ByteArrayOutputStream line = new ByteArrayOutputStream();
-        number++;
-        while (position < limit || fill()) {
-            int start = position;
-            int unit = 0;
-            while (position < limit && unit != '\n' && unit != '\r') {
-                unit = unitAt(position, width);
-                position = Math.min(limit, position + width);
-            }
-            boolean isEnd = unit == '\n' || unit == '\r';
-            line.write(buffer, start, position - start - (isEnd ? width : 0));
-            if (line.size() / width > mostChars) {
-                throw new IOException("Line " + number + " is longer than " + mostChars
-                        + " characters. Write one JSON object on each line.");
-            }
-            boolean endsCrLf = followsReturn && unit == '\n' && line.size() == 0;
-            followsReturn = unit == '\r';
-            if (isEnd && !endsCrLf) {
-                return Optional.of(line.toByteArray());
-            }
+    @Override
+    public int read(char[] into, int offset, int most) throws IOException {
+        int available = fill() ? Math.min(most, chars.remaining()) : 0;
+        int count = 0;
+        while (count < available && chars.charAt(count) != '\n' && chars.charAt(count) != '\r') {
+            count++;
         }
-        return line.size() == 0 ? Optional.empty() : Optional.of(line.toByteArray());
+        chars.get(into, offset, count);
+        length += count;
+        if (length > mostChars) {
+            throw new IOException("Line " + number + " is longer than " + mostChars
+                    + " characters. Write one JSON object on each line.");
+        }
+        if (recorded.isPresent()) {
+            if (recorded.get().length() > KeyspaceSettings.MAX_VALUE_BYTES) {
+                throw new IllegalArgumentException("it has more than " + KeyspaceSettings.MAX_VALUE_BYTES + " bytes");
+            }
+            recorded.get().append(into, offset, count);
+        }
+        return count == 0 && most > 0 ? -1 : count;
     }
 
-    private int unitAt(int at, int width) {
-        if (width == 1 || at + 1 == limit) {
-            return width == 1 ? buffer[at] : 0;
-        }
-        char unit = (char) (buffer[at] << Byte.SIZE | buffer[at + 1] & 0xff);
-        return charset == StandardCharsets.UTF_16BE ? unit : Character.reverseBytes(unit);
+    /** Keeps the line's text from an offset within the last read, up to the size of the largest value. */
+    void recordFrom(int offset) {
+        int count = length - offset;
+        recorded = Optional.of(new StringBuilder().append(chars.array(), chars.position() - count, count));
     }
 
+    /** Ends the recording, and returns its first characters. */
+    String takeRecorded(int count) {
+        String text = recorded.orElseThrow().substring(0, count);
+        recorded = Optional.empty();
+        return text;
+    }
+
+    /** The stream belongs to the caller. */
+    @Override
+    public void close() {}
+
+    /** Invalid bytes are reported only after the text before them has been read, so that the error has their line. */
     private boolean fill() throws IOException {
-        position = 0;
-        limit = in.readNBytes(buffer, 0, buffer.length);
-        return limit > 0;
+        if (chars.hasRemaining()) {
+            return true;
+        }
+        bytes.compact();
+        int count = in.readNBytes(bytes.array(), bytes.position(), bytes.remaining());
+        bytes.position(bytes.position() + count).flip();
+        decoder.decode(bytes, chars.clear(), false);
+        if (!chars.flip().hasRemaining() && bytes.hasRemaining()) {
+            throw new IOException("Line " + number + " is not " + decoder.charset()
+                    + " text. Save the file as UTF-8, and unpack it if it is compressed.");
+        }
+        return chars.hasRemaining();
     }
 }

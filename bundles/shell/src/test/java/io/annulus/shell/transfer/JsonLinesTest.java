@@ -11,17 +11,24 @@ import io.annulus.api.transfer.FileFormat;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.SequenceInputStream;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
+import java.util.Enumeration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class JsonLinesTest {
@@ -68,12 +75,80 @@ class JsonLinesTest {
         assertTrue(message.startsWith("Line 3 "), message);
     }
 
-    @Test
-    void aLineBeyondTheLimitIsRefused() {
-        String message = assertThrows(IOException.class, () -> read(new byte[JsonLines.MOST_LINE_CHARS + 1]))
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'value':'x','keyBase64':null,'valueBase64':null,'sibling':null,'expiresMillis':1893456000000.0",
+                "'value':'x','expiresMillis':'1893456000000'",
+                "'value':null,'valueBase64':'eA==','sibling':0.0,'expiresMillis':1.893456e12",
+                "'value':NaN,'valueBase64':'eA==','sibling':NaN,'expiresMillis':1893456000000",
+                "'value':'','keyBase64':'','valueBase64':'eA==','sibling':'FALSE','expiresMillis':' 1.893456E+12'"
+            })
+    void cellsOfDataFramesAndSpreadsheetsReadTheSame(String fields) throws IOException {
+        assertEquals(
+                "[97][[120]1893456000000]",
+                exactly(read(json("{'key':'a'," + fields + "}")).get(0)));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "expiresMillis|'soon'",
+                "expiresMillis|1e999",
+                "expiresMillis|[]",
+                "sibling|2",
+                "valueBase64|'!'",
+                "value|null",
+                "value|{'a':[tru]}",
+                "value|'\\ud800'",
+                "key|'b'"
+            })
+    void anErrorNamesItsField(String field, String content) {
+        String message = assertThrows(
+                        IOException.class, () -> read(json("{'key':'a','" + field + "':" + content + "}")))
                 .getMessage();
 
-        assertTrue(message.startsWith("Line 1 is longer than"), message);
+        assertTrue(message.startsWith("Line 1 ") && message.contains("field '" + field + "'"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'a':0|,'b':0|1",
+                "{'|n|1",
+                "{'a':|[|1",
+                "{'value':'|x|7",
+                "{'value':|1|7",
+                "{'value':[|0,|5",
+                "{'ignored':'|x|33"
+            })
+    void anEndlessLineIsRefusedEarly(String start, String repeated, int mostMebibytes) {
+        assertTrue(
+                refusalOfEndless(start, repeated.repeat(4_096), mostMebibytes).startsWith("Line 1 "));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0,65537", "900000,20"})
+    void endlessSiblingsAreRefusedEarly(int bytes, int line) {
+        String sibling = "{'key':'a','sibling':true,'value':'" + "y".repeat(bytes) + "'}\n";
+
+        assertTrue(refusalOfEndless("{'key':'a','value':0}\n", sibling, 20).startsWith("Line " + line + " "));
+    }
+
+    @Test
+    void aNestedValueIsKeptAsWrittenWhereverBuffersEnd() throws IOException {
+        String value = "[ {\"é😀\":\"]\"}, 1.50 ]";
+        String file = IntStream.range(3_900, 4_100)
+                .mapToObj(width -> " {\"key\":1,\"pad\":\"" + "€".repeat(width) + "\",\"value\": " + value + "}\r\n")
+                .collect(Collectors.joining());
+
+        for (Charset charset : List.of(StandardCharsets.UTF_8, StandardCharsets.UTF_16)) {
+            assertEquals(Collections.nCopies(200, "1=" + value), texts(file.getBytes(charset)));
+        }
     }
 
     @Test
@@ -98,6 +173,25 @@ class JsonLinesTest {
         assertEquals(
                 records.stream().map(JsonLinesTest::exactly).toList(),
                 read(out.toByteArray()).stream().map(JsonLinesTest::exactly).toList());
+    }
+
+    private static String refusalOfEndless(String start, String repeated, int mostMebibytes) {
+        byte[] part = json(repeated);
+        List<InputStream> parts = Stream.concat(
+                        Stream.of(json(start)), Stream.generate(() -> part).limit((mostMebibytes << 20) / part.length))
+                .<InputStream>map(ByteArrayInputStream::new)
+                .toList();
+        Enumeration<InputStream> unread = Collections.enumeration(parts);
+        String message = assertThrows(IOException.class, () -> new JsonLines()
+                        .read(new SequenceInputStream(unread), null)
+                        .next())
+                .getMessage();
+        assertTrue(unread.hasMoreElements(), message);
+        return message;
+    }
+
+    private static byte[] json(String text) {
+        return text.replace('\'', '"').getBytes(StandardCharsets.UTF_8);
     }
 
     private static String exactly(StoredRecord record) {

@@ -96,6 +96,7 @@ public class EverydayIT {
         assertEquals("capital = " + json + "\n", run("kv:watch -n 1 capital"));
         for (String file : List.of("cities.backup", "cities.jsonl")) {
             assertTrue(run("kv:export " + file).contains("Exported 1 keys"));
+            assertTrue(run("kv:export-verify " + file).contains(" 1 keys"));
             assertTrue(run("kv:import -k copy --existing overwrite " + file).contains("Imported 1 keys"));
             assertEquals(json + "\n", run("kv:get -k copy capital"));
             assertThrows(Exception.class, () -> run("kv:truncate -k copy --confirm default"));

@@ -1,0 +1,179 @@
+package io.annulus.shell.transfer;
+
+import com.fasterxml.jackson.core.Base64Variants;
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.core.JsonStreamContext;
+import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.json.JsonReadFeature;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.bulk.StoredValue;
+import io.annulus.api.map.Codecs;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.regex.Pattern;
+
+/** Parses one line of a {@link JsonLines} file, in bounded memory. Used once. */
+final class LineParser {
+    record Line(byte[] key, StoredValue value, boolean isSibling, long number) {}
+
+    /** As many as a spreadsheet has columns. */
+    private static final int MOST_FIELDS = 16_384;
+
+    private static final int MOST_NAME_CHARS = 8_192;
+    private static final int MOST_SHOWN_CHARS = 60;
+
+    /** The largest value fits in Base64 with line breaks. */
+    private static final int MOST_TEXT_CHARS = KeyspaceSettings.MAX_VALUE_BYTES / 2 * 3;
+
+    private static final JsonFactory JSON = JsonFactory.builder()
+            .disable(JsonFactory.Feature.CANONICALIZE_FIELD_NAMES)
+            .enable(JsonReadFeature.ALLOW_NON_NUMERIC_NUMBERS)
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxStringLength(MOST_TEXT_CHARS)
+                    .maxNameLength(MOST_NAME_CHARS)
+                    .build())
+            .build();
+    private static final Set<String> FIELDS =
+            Set.of("key", "keyBase64", "value", "valueBase64", "expiresMillis", "sibling");
+    private static final Pattern NUMBER = Pattern.compile("[+-]?\\d{1,30}(\\.\\d{0,30})?([eE][+-]?\\d{1,2})?");
+    private static final long EARLIEST_EXPIRY_MILLIS =
+            Instant.parse("2001-01-01T00:00:00Z").toEpochMilli();
+    private static final long LATEST_EXPIRY_MILLIS =
+            Instant.parse("2126-01-01T00:00:00Z").toEpochMilli();
+
+    private final TextLines text;
+    private final Consumer<String> ignored;
+    private final Set<String> seen = new HashSet<>();
+    private final Map<String, byte[]> bytes = new HashMap<>();
+    private long expiryMillis;
+    private boolean isSibling;
+
+    /** @param ignored receives the name of each unknown field that is not null */
+    LineParser(TextLines text, Consumer<String> ignored) {
+        this.text = text;
+        this.ignored = ignored;
+    }
+
+    Line parse() throws IOException {
+        JsonParser parser = JSON.createParser(text);
+        try (parser) {
+            require(parser.nextToken() == JsonToken.START_OBJECT, "it is not a JSON object");
+            for (int count = 1; parser.nextToken() == JsonToken.FIELD_NAME; count++) {
+                require(count <= MOST_FIELDS, "the line has more than " + MOST_FIELDS + " fields");
+                readField(parser, parser.currentName());
+            }
+            require(parser.nextToken() == null, "it has more than one JSON value");
+            return new Line(
+                    required("key"), new StoredValue(required("value"), expiryMillis), isSibling, text.number());
+        } catch (JsonProcessingException | IllegalArgumentException e) {
+            String why = e instanceof JsonProcessingException json ? json.getOriginalMessage() : e.getMessage();
+            throw new IOException(
+                    "Line " + text.number() + " is invalid" + fieldOf(parser) + ": "
+                            + why.replaceAll(", from `.*`|\\.$", "")
+                            + ". Write one object on each line, such as {\"key\":\"a\",\"value\":\"b\"}.",
+                    e);
+        }
+    }
+
+    private void readField(JsonParser parser, String name) throws IOException {
+        JsonToken token = parser.nextToken();
+        // Python writes a missing cell as NaN.
+        if (token == JsonToken.VALUE_NULL
+                || token.isNumeric() && parser.getText().equals("NaN")) {
+            return;
+        }
+        if (!FIELDS.contains(name)) {
+            ignored.accept(quoted(name));
+            parser.skipChildren();
+            return;
+        }
+        require(seen.add(name), "the line has it twice");
+        String content = textOf(parser);
+        switch (name) {
+            case "expiresMillis" -> expiryMillis = expiryOf(content.strip());
+            case "sibling" -> isSibling = flagOf(content.strip());
+            case "key", "value" -> put(name, Codecs.STRING.encode(content));
+            default ->
+                put(
+                        name.replace("Base64", ""),
+                        Base64Variants.getDefaultVariant().decode(content));
+        }
+    }
+
+    /** A spreadsheet writes an empty text into the column that a row does not use. */
+    private void put(String field, byte[] content) {
+        int most = KeyspaceSettings.MAX_VALUE_BYTES;
+        if (content.length > most) {
+            throw new IllegalArgumentException("it has " + content.length + " bytes, but the limit is " + most);
+        }
+        bytes.merge(field, content, (one, other) -> {
+            require(one.length == 0 || other.length == 0, "the line has both " + field + " and " + field + "Base64");
+            return one.length == 0 ? other : one;
+        });
+    }
+
+    private byte[] required(String field) {
+        return Optional.ofNullable(bytes.get(field))
+                .orElseThrow(() -> new IllegalArgumentException("field '" + field + "' is missing or null"));
+    }
+
+    private String textOf(JsonParser parser) throws IOException {
+        if (parser.currentToken().isScalarValue()) {
+            return parser.getText();
+        }
+        int start = (int) parser.currentLocation().getCharOffset() - 1;
+        text.recordFrom(start);
+        parser.skipChildren();
+        return text.takeRecorded((int) parser.currentLocation().getCharOffset() - start);
+    }
+
+    private static long expiryOf(String content) {
+        if (content.isEmpty()) {
+            return 0;
+        }
+        double millis = NUMBER.matcher(content).matches() ? Double.parseDouble(content) : -1;
+        if (millis != 0 && (millis < EARLIEST_EXPIRY_MILLIS || millis >= LATEST_EXPIRY_MILLIS)) {
+            throw new IllegalArgumentException(
+                    quoted(content) + " is not in milliseconds since 1970, or not in the years 2001 to 2125");
+        }
+        return (long) millis;
+    }
+
+    private static boolean flagOf(String content) {
+        return switch (content.toLowerCase(Locale.ROOT)) {
+            case "true", "1", "1.0" -> true;
+            case "false", "0", "0.0", "" -> false;
+            default -> throw new IllegalArgumentException(quoted(content) + " is neither true nor false");
+        };
+    }
+
+    /** The line's own field, however deep in its value the parser is. */
+    private static String fieldOf(JsonParser parser) {
+        JsonStreamContext context = parser.getParsingContext();
+        while (context.getNestingDepth() > 1) {
+            context = context.getParent();
+        }
+        return context.hasCurrentName() ? " at field " + quoted(context.getCurrentName()) : "";
+    }
+
+    private static String quoted(String content) {
+        return "'" + (content.length() > MOST_SHOWN_CHARS ? content.substring(0, MOST_SHOWN_CHARS) + "..." : content)
+                + "'";
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalArgumentException(otherwise);
+        }
+    }
+}
