@@ -70,6 +70,7 @@ final class Operator {
         }
         clients.wake();
         stage.pause(500, 2_000);
+        transfers.repeatInterrupted(stage.regions.get(0));
         weather.end();
     }
 

@@ -3,13 +3,11 @@ package io.annulus.itests.general;
 import io.annulus.api.Leases;
 import io.annulus.api.Receipt;
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.api.bulk.Chunk;
-import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
-import io.annulus.api.bulk.StoredValue;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -22,31 +20,37 @@ import java.util.stream.Stream;
 final class Transfers {
 
     private static final int BATCH = 12;
+    private static final int ATTEMPTS = 3;
 
     /** @param facts what the export must hold */
     private record Export(
             Region region, Space space, long startMillis, List<StoredRecord> records, List<Fact> facts, long token) {}
 
     private final Stage stage;
-    private final Registers registers;
     private final LeaseClients leases;
     private final Runnable leap;
     private final List<Export> exports = new ArrayList<>();
+    private final Map<Space, ExportJob> jobs = new EnumMap<>(Space.class);
 
     /** @param leap lets more than {@code tombstone.hours} pass */
     Transfers(Stage stage, Registers registers, LeaseClients leases, Runnable leap) {
         this.stage = stage;
-        this.registers = registers;
         this.leases = leases;
         this.leap = leap;
+        stage.spaces.stream()
+                .filter(space -> space != Space.BOUNDED)
+                .forEach(space -> jobs.put(space, new ExportJob(stage, registers, leases)));
     }
 
     /** Takes an export, or imports one. Returns whether something was imported. */
     boolean step(Region region) {
+        repeatInterrupted(region);
         if (exports.isEmpty() || stage.oneIn(3)) {
-            stage.oneOf(stage.spaces.stream().filter(space -> space != Space.BOUNDED))
-                    .flatMap(space -> region.desk().flatMap(node -> Call.at(stage, region, node, space)))
-                    .ifPresent(this::export);
+            stage.oneOf(jobs.keySet().stream()).ifPresent(space -> {
+                export(region, space);
+                // If this one fails, its files stay through the operator's next steps.
+                attempt(region, space, true);
+            });
             return false;
         }
         Export export = stage.anyOf(exports);
@@ -57,36 +61,38 @@ final class Transfers {
                 .isPresent();
     }
 
-    private void export(Call call) {
-        Scan scan = new Scan(call, "an export", registers);
-        long startMillis = call.node().node().clock().millis();
-        long token = leases.greatestToken(call.region());
-        List<StoredRecord> records = new ArrayList<>();
-        for (Optional<Cursor> next = Optional.of(Cursor.start()); next.isPresent(); ) {
-            Cursor cursor = next.get();
-            Optional<Chunk<StoredRecord>> page = stage.command(
-                    "OPERATOR exports " + call.space() + " at " + call,
-                    () -> call.keyspace().records().read(cursor));
-            if (page.isEmpty()) {
-                return;
+    void repeatInterrupted(Region region) {
+        jobs.forEach((space, job) -> {
+            if (job.isInterrupted()) {
+                export(region, space);
             }
-            scan.page(call);
-            page.get()
-                    .items()
-                    .forEach(record -> scan.add(
-                            record.key(),
-                            record.values().stream().map(StoredValue::bytes).toList()));
-            page.get().items().stream()
-                    .filter(record -> !Key.of(call.space(), record.key()).name().startsWith(Leases.KEY_PREFIX))
-                    .forEach(records::add);
-            next = page.get().next();
+        });
+    }
+
+    private void export(Region region, Space space) {
+        for (int left = ATTEMPTS; left > 0 && !attempt(region, space, left > 1 && stage.oneIn(2)); left--) {
+            stage.pause(0, 500);
         }
-        scan.judge();
+    }
+
+    private boolean attempt(Region region, Space space, boolean mayFail) {
+        Optional<ExportJob.Finished> finished = region.desk()
+                .flatMap(node -> Call.at(stage, region, node, space))
+                .flatMap(call -> jobs.get(space).attempt(call, mayFail));
+        finished.ifPresent(file -> keep(file.start(), file.records()));
+        return finished.isPresent();
+    }
+
+    private void keep(ExportJob.Start start, List<StoredRecord> all) {
+        Call call = start.scan().first();
+        List<StoredRecord> records = all.stream()
+                .filter(record -> !Key.of(call.space(), record.key()).name().startsWith(Leases.KEY_PREFIX))
+                .toList();
         List<Fact> facts = stage.ledger
                 .facts(call)
-                .filter(fact -> fact.overlaps() && scan.overlaps())
+                .filter(fact -> fact.overlaps() && start.scan().overlaps())
                 .toList();
-        exports.add(new Export(call.region(), call.space(), startMillis, records, facts, token));
+        exports.add(new Export(call.region(), call.space(), start.millis(), records, facts, start.token()));
     }
 
     private boolean importInto(Call call, Export export) {
