@@ -22,9 +22,11 @@ public interface Lease {
     CompletionStage<Boolean> release();
 
     /**
-     * Completes with this lease when it expires, is taken over, or its node stops; never after {@link #release}. It is also lost in a truncation, a drop, a
+     * Completes with this lease when it expires, is taken over, or its node drains or stops; never after {@link #release}. It is also lost in a truncation, a drop, a
      * restore or an accepted loss of its key, and when its node has not reached a majority of the ring's voters for a minute, or for its duration if that is
      * longer. On a node outside the ring, that time is 20 s.
+     *
+     * <p>It completes on a thread that no other callback holds up. A drain releases the lease when the actions chained to this have returned.
      */
     CompletionStage<Lease> lost();
 }

@@ -7,7 +7,7 @@ import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Leases with fencing tokens, stored in a linearizable keyspace under the keys {@code lease/NAME}. No wall clocks are compared: a contender
+ * Leases with fencing tokens, stored in a linearizable keyspace apart from its keys. No wall clocks are compared: a contender
  * takes a lease over once it has itself seen no renewal for 9/8 of the lease's duration. Any thread may call; no call blocks.
  *
  * <p>A lease is not a lock. A holder can be paused after it has checked {@link Lease#isValid}, so the guarded resource must refuse every
@@ -15,7 +15,7 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface Leases {
-    /** What the key of a lease begins with. */
+    /** Below feature level 3, a lease and the key with this prefix and its name cannot exist at the same time. */
     String KEY_PREFIX = "lease/";
 
     /** The most leases that one node holds or waits for. Further acquisitions fail with a {@link LimitExceededException}. */
@@ -28,8 +28,8 @@ public interface Leases {
      * @param name 1 to 200 characters
      * @param holder names the caller for operators; up to 200 characters
      * @param duration 100 ms to 12 hours
-     * @param wait for how long to keep trying, up to 1 day; to take over from a dead holder, one call must wait for more than 9/8 of that
-     *     holder's duration
+     * @param wait for how long to keep trying, up to 1 day; a try of any length takes over from a dead holder once this node's
+     *     tries have seen no renewal for 9/8 of that holder's duration
      * @return empty if another holder still had it at the end of the wait, or may have had it because its key was lost or is in doubt;
      *     fails if the last try failed
      * @throws IllegalArgumentException if an argument is out of range

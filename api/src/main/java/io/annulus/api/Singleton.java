@@ -6,7 +6,8 @@ import org.osgi.annotation.versioning.ConsumerType;
  * Work that runs on one node of the cluster at a time. In OSGi, register it on each node as a service with the properties {@code kv.keyspace}
  * and {@value #NAME}; in plain Java, pass it to {@link Leases#run}.
  *
- * <p>The two methods are called in turns, never at the same time, and must return promptly: a withdrawal waits for them.
+ * <p>The two methods may take long, because the lease is renewed meanwhile; a withdrawal waits for them. They are called in turns, with one exception: if the
+ * lease is lost while {@link #start} runs, {@link #stop} is called at once on another thread, and again after the start has returned.
  */
 @ConsumerType
 public interface Singleton {

@@ -238,7 +238,7 @@ class TransferTest {
 
     @Test
     void aLinearizableKeyspaceRefusesAMergeAndKeepsItsLeases() throws IOException, InterruptedException {
-        map(source, "agreed").put("a", 1L);
+        map(source, "agreed").put("lease/job", 1L);
         Leases leases = source.keyspace("agreed").leases();
         leases.acquire("job", "me", Duration.ofMinutes(10), Duration.ZERO)
                 .toCompletableFuture()
@@ -250,7 +250,7 @@ class TransferTest {
         assertEquals(1, leases.list().toCompletableFuture().join().size());
         assertThrows(IllegalStateException.class, () -> importInto(source, "agreed", file, Import.Existing.MERGE));
         importInto(target, "agreed", file, Import.Existing.REFUSE);
-        assertEquals(Map.of("a", 1L), contents(target, "agreed"));
+        assertEquals(Map.of("lease/job", 1L), contents(target, "agreed"));
     }
 
     @Test

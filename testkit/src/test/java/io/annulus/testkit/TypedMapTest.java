@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.Expected;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -61,6 +60,7 @@ class TypedMapTest {
             NodeSetup.defaults()
                     .with("annulus.keyspace-brief/defaultTtlMillis", "1m")
                     .with("annulus.keyspace-close/maxVersionsBehind", "2")
+                    .with("annulus.keyspace-agreed/feed", "true")
                     .with("annulus.keyspace-causal/feed", "true"));
 
     @AfterEach
@@ -264,13 +264,34 @@ class TypedMapTest {
         Lease lease = join(leases.acquire("job", "me", Duration.ofMinutes(1), Duration.ZERO))
                 .orElseThrow();
 
-        long version =
-                Expected.versionOf(join(cluster.keyspace("agreed").get("lease/job".getBytes(StandardCharsets.UTF_8))));
+        long version = join(leases.list()).get(0).version();
         assertEquals(
                 List.of(new LeaseHolder("job", "me", lease.token(), Duration.ofMinutes(1), version)),
                 join(leases.list()));
+        assertTrue(join(lease.renew()));
+        assertTrue(join(leases.list()).get(0).version() > version);
+        List<String> keys = new ArrayList<>();
+        map("agreed", 1).forEach((key, value) -> keys.add(key));
+        assertEquals(List.of("lease/not one"), keys);
         join(lease.release());
         assertEquals(List.of(), join(leases.list()));
+    }
+
+    @Test
+    void aFeedHasAUsersKeyButNoLease() {
+        Keyspace keyspace = cluster.keyspace("agreed");
+        FeedCursor cursor = join(keyspace.changes(FeedCursor.now())).next();
+        join(join(keyspace.leases().acquire("job", "me", Duration.ofMinutes(1), Duration.ZERO))
+                .orElseThrow()
+                .release());
+        map("agreed", 1).put("lease/flat", 1L);
+        cluster.advance(Duration.ofSeconds(1));
+
+        assertEquals(
+                List.of("lease/flat"),
+                join(keyspace.changes(cursor)).items().stream()
+                        .map(item -> new String(item.key(), StandardCharsets.UTF_8))
+                        .toList());
     }
 
     @Test

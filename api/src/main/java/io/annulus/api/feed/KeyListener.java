@@ -3,7 +3,7 @@ package io.annulus.api.feed;
 import io.annulus.api.ReadResult;
 
 /**
- * Receives the state of keys that changed. Calls for one subscription never overlap, and run on the consumer's callback threads with the
+ * Receives the state of keys that changed. Calls for one subscription never overlap, and run on a thread that no other listener waits for, with the
  * listener's class loader as context class loader. While a call runs, further changes of a key are combined into one. An exception is logged.
  *
  * <p>In OSGi, register it as a service with {@code kv.keyspace} and either {@value #WATCH} or {@value #FEED}.

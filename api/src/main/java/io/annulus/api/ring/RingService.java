@@ -1,6 +1,7 @@
 package io.annulus.api.ring;
 
 import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.identity.DirectoryCheck;
@@ -50,6 +51,14 @@ public interface RingService {
      */
     default Cancellable foundWith(Supplier<AgreedValues> values) {
         return () -> {};
+    }
+
+    /**
+     * For the store: the highest feature level that a node has shown since a monotonic time, or 0 if it was silent. Until its answer has arrived, a node may
+     * show level 1. Each call asks it again. On the event loop.
+     */
+    default int supportedLevel(NodeId node, long sinceNanos) {
+        return 0;
     }
 
     /** For the store: whether only an operator may cause a vote, because it would declare a copied data directory to be the latest. */

@@ -1,7 +1,6 @@
 package io.annulus.api.transfer;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.Leases;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
@@ -9,7 +8,6 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
 import io.annulus.spi.health.Blocking;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
 
@@ -30,9 +28,7 @@ public final class Truncation {
         for (Optional<Cursor> next = Optional.of(Cursor.start().keysOnly()); next.isPresent(); ) {
             Cursor cursor = next.get();
             Chunk<Item> page = Retries.call(progress, () -> read(keyspace, cursor));
-            List<Item> items = page.items().stream()
-                    .filter(item -> !isLease(keyspace, item.key()))
-                    .toList();
+            List<Item> items = page.items();
             for (int from = 0; from < items.size(); from += IN_FLIGHT) {
                 List<Item> some = items.subList(from, Math.min(items.size(), from + IN_FLIGHT));
                 deleted += Retries.call(progress, () -> delete(keyspace, some));
@@ -41,12 +37,6 @@ public final class Truncation {
             progress.at(deleted, next.map(Cursor::position).orElse(1.0));
         }
         return deleted;
-    }
-
-    /** Deleting or replacing the key of a lease would give it a second holder. */
-    static boolean isLease(Keyspace keyspace, byte[] key) {
-        return keyspace.settings().linearizable()
-                && new String(key, StandardCharsets.ISO_8859_1).startsWith(Leases.KEY_PREFIX);
     }
 
     /** Each delete names the versions that the iteration saw, because a quorum may not know all of them. */

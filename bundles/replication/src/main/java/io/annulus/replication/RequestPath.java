@@ -41,6 +41,7 @@ import io.annulus.replication.keyspace.Discards;
 import io.annulus.replication.keyspace.KeyspaceParts;
 import io.annulus.replication.keyspace.LocalReads;
 import io.annulus.replication.keyspace.Operations;
+import io.annulus.replication.keyspace.StoredKeys;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.LoadConfig;
@@ -164,12 +165,13 @@ final class RequestPath {
                 clientReads,
                 localReads,
                 clientWrites,
-                new Operations.Resolvers(outcomes, consensus, new AwayKeys(node, reads, versioning)),
+                new Operations.Resolvers(
+                        outcomes, new StoredKeys(node, consensus, new AwayKeys(node, reads, versioning))),
                 writeIds);
 
         parts = newParts(retention);
         writers = new WriterStore(storage, runtime.random(), retention::keepMillis);
-        drain = new Drain(node, clients, writes, hints, storage);
+        drain = new Drain(node, clients, writes, hints, storage, leases);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
         Forgetter.Records records = newPurgeRecords(floors);
         HintStore held = openHints(HeldHints.TABLE, 0);

@@ -5,6 +5,7 @@ import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.RingReply;
@@ -413,6 +414,15 @@ final class RingFormation implements RingService {
     /** Tells operators as well what keeps this node from voting. */
     void alsoTell(Supplier<Optional<String>> troubleOfVotes) {
         voting = troubleOfVotes;
+    }
+
+    @Override
+    public int supportedLevel(NodeId node, long sinceNanos) {
+        if (node.equals(membership.self().node())) {
+            return levels.own();
+        }
+        membership.member(node).ifPresent(view -> levels.ask(view.member().endpoint()));
+        return levels.since(node, sinceNanos).orElse(0);
     }
 
     /** What other nodes have said of their feature levels. */

@@ -161,6 +161,8 @@ final class SampleRecords {
                         .sequence()));
         Lease lease = await(keyspace.leases().acquire("job", "sample", Duration.ofMillis(500), Duration.ZERO))
                 .orElseThrow();
+        // A clean stop would release it.
+        await(lease.lost());
         kept.put("lease-token", Long.toString(lease.token()));
         kept.put(
                 "causal-session-token",

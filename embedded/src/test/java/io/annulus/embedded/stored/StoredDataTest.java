@@ -18,6 +18,7 @@ import io.annulus.api.Expected;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Lease;
+import io.annulus.api.LeaseHolder;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
@@ -309,6 +310,10 @@ class StoredDataTest {
         long version = Long.parseLong(sample.kept("linearizable-version"));
         ConditionalResult result = await(keyspace.compareAndSet(key, Expected.version(version), bytes("third")));
         assertTrue(result.applied() && result.version() > version, result::toString);
+        assertEquals(
+                List.of(Long.parseLong(sample.kept("lease-token"))),
+                await(keyspace.leases().list()).stream().map(LeaseHolder::token).toList());
+        assertEquals(List.of(), await(keyspace.get(bytes("lease/job"))).values());
         assertTrue(acquireAfterRestore(cluster, keyspace).token() > Long.parseLong(sample.kept("lease-token")));
         Session causal = Session.of(Base64.getDecoder().decode(sample.kept("causal-session-token")));
         assertTrue(causal.floors().isCausal());

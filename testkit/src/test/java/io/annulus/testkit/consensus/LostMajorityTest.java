@@ -9,8 +9,6 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.Guarantee;
-import io.annulus.api.ReadOptions;
 import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.repair.Repairs;
@@ -112,7 +110,7 @@ class LostMajorityTest {
     }
 
     @Test
-    void aLeaseInDoubtIsNotGrantedAndItsKeyIsReadWithoutAGuarantee() {
+    void aLeaseInDoubtIsNotGrantedAndAUsersKeyOfItsNameIsNotRead() {
         String name = IntStream.range(0, 100)
                 .mapToObj(number -> "job" + number)
                 .filter(job -> cluster.owners("lease/" + job).containsAll(lost))
@@ -122,9 +120,7 @@ class LostMajorityTest {
         lose(Loss.REMOVED_TOGETHER);
 
         assertEquals(Optional.empty(), cluster.acquire(at, name, Duration.ofSeconds(5), Duration.ofSeconds(3)));
-        assertEquals(
-                Guarantee.EVENTUAL, cluster.await(keys(at).get(key)).receipt().guarantee());
-        cluster.assertUnavailable(keys(at).get(key, ReadOptions.atomic()), "--accept-loss");
+        cluster.assertUnavailable(keys(at).get(key), "--accept-loss");
     }
 
     private void lose(Loss loss) {

@@ -14,6 +14,7 @@ import io.annulus.replication.client.Clients.Refused;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.hint.HintStore;
+import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.health.Callbacks;
 import java.util.ArrayList;
@@ -34,9 +35,11 @@ public final class Drain {
     private final Writes writes;
     private final HintStore hints;
     private final StorageEngine storage;
+    private final NodeLeases leases;
     private final Departure departure;
     private final List<Runnable> listeners = new CopyOnWriteArrayList<>();
     private final List<StoreStage<DrainStatus>> waiting = new ArrayList<>();
+    private long startNanos;
     private long deadlineNanos;
     private long attempts;
     private Cancellable timer = () -> {};
@@ -44,7 +47,14 @@ public final class Drain {
     /** Written by the event loop, read by any thread. */
     private volatile DrainStatus status = DrainStatus.NONE;
 
-    public Drain(NodeContext node, Clients clients, Writes writes, HintStore hints, StorageEngine storage) {
+    public Drain(
+            NodeContext node,
+            Clients clients,
+            Writes writes,
+            HintStore hints,
+            StorageEngine storage,
+            NodeLeases leases) {
+        this.leases = leases;
         this.node = node;
         this.clients = clients;
         this.writes = writes;
@@ -92,9 +102,10 @@ public final class Drain {
         }
         deadlineNanos = deadline;
         attempts++;
-        clients.refuse(Refused.CLIENTS);
+        startNanos = node.now();
         show(Phase.OPERATIONS, 0, "");
-        look();
+        leases.drain();
+        awaitLeases();
     }
 
     /** Serves again; who waits is told how far it was. */
@@ -103,6 +114,7 @@ public final class Drain {
             timer.cancel();
             attempts++;
             clients.refuse(Refused.NONE);
+            leases.undoDrain();
             boolean withdrawn = isWithdrawn();
             DrainStatus last = status;
             status = DrainStatus.NONE;
@@ -110,6 +122,17 @@ public final class Drain {
             if (withdrawn) {
                 callListeners();
             }
+        }
+    }
+
+    /** Holders get up to half of the time, and may use the store while they end their work. */
+    private void awaitLeases() {
+        if (leases.isDrained() || node.now() - startNanos >= (deadlineNanos - startNanos) / 2) {
+            leases.abandonAll();
+            clients.refuse(Refused.CLIENTS);
+            look();
+        } else {
+            timer = node.loop().schedule(LOOK_NANOS, this::awaitLeases);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.replication.cas;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
@@ -19,6 +20,7 @@ import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
+import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.LostArcs;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -154,7 +156,7 @@ final class Acceptor {
             Grant grant = grants.remove(key);
             if (startNanos - deadlineNanos >= 0) {
                 refuse(ReplicaStatus.OVERLOADED);
-            } else if (!isOfACurrentRing()) {
+            } else if (!isOfACurrentRing() || mayMissLevel()) {
                 refuse(ReplicaStatus.WRONG_EPOCH);
             } else if (isInDoubt()) {
                 refuse(ReplicaStatus.IN_DOUBT);
@@ -167,10 +169,16 @@ final class Acceptor {
             }
         }
 
-        /** Proposers know the lost arcs too, unless they run an older release. Only the key of a lease may still be read. */
+        /** Proposers know the lost arcs too, unless they run an older release. */
         private boolean isInDoubt() {
-            return (request.record().length > 0 || !Claims.isLeaseKey(request.key()))
-                    && new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), token, token);
+            return new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), token, token);
+        }
+
+        /** A read under feature level 3 must prove that no proposer of a lower level can write a claim to the shared key afterwards. */
+        private boolean mayMissLevel() {
+            return request.ringEpoch() > node.ring().epoch()
+                    && node.ring().featureLevel() < FeatureLevel.THIRD
+                    && LeaseKeys.isShared(request.key());
         }
 
         private boolean refusesNewHolders() {

@@ -13,7 +13,6 @@ import java.util.Optional;
  * @param ttlMillis 0 for a value that does not expire
  * @param writeId the client's id of the write; for a read, the id of a write to look for
  * @param hasSession whether a read has a session
- * @param servesDoubt whether a read may return what the owners have left of a key in doubt, without any guarantee
  * @param function makes the new value of an update
  */
 public record KeyCommand(
@@ -24,20 +23,18 @@ public record KeyCommand(
         long ttlMillis,
         Optional<WriteId> writeId,
         boolean hasSession,
-        boolean servesDoubt,
         Optional<KeyFunction> function) {
 
     public KeyCommand withSession(boolean has) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has, servesDoubt, function);
+        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has, function);
     }
 
-    public KeyCommand servingDoubt(boolean serves) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, hasSession, serves, function);
+    public KeyCommand withFunction(Optional<KeyFunction> other) {
+        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, hasSession, other);
     }
 
     public static KeyCommand read(byte[] key, Optional<WriteId> sought) {
-        return new KeyCommand(
-                key, false, Optional.empty(), Optional.empty(), 0, sought, false, false, Optional.empty());
+        return new KeyCommand(key, false, Optional.empty(), Optional.empty(), 0, sought, false, Optional.empty());
     }
 
     public static KeyCommand update(byte[] key, KeyFunction function, long ttlMillis) {
@@ -48,7 +45,6 @@ public record KeyCommand(
                 Optional.empty(),
                 ttlMillis,
                 Optional.empty(),
-                false,
                 false,
                 Optional.of(function));
     }

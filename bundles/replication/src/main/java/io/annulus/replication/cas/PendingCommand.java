@@ -5,6 +5,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.RecentWrites;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -58,9 +59,10 @@ final class PendingCommand extends Pending {
             seen = seen.filter(any -> applied.isPresent());
             return before;
         }
+        // Only a user writes without a condition, and that must not replace a lease.
         if (command.expected()
-                .filter(expected -> !expected.isMetBy(before.value(), before.version()))
-                .isPresent()) {
+                .map(expected -> !expected.isMetBy(before.value(), before.version()))
+                .orElseGet(() -> LeaseKeys.isLease(command.key(), before.value()))) {
             return before;
         }
         isProposed = true;

@@ -125,10 +125,8 @@ final class Proposer extends Underway {
     private void nextRound() {
         Optional<Placement> now = node.ring().placeAgain(keyspace, token);
         boolean hasMajority = now.isPresent() && Phase.isPossible(node, now.get());
-        boolean isInDoubt = new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), token, token);
-        if (isInDoubt) {
-            List.copyOf(waiting).stream()
-                    .filter(pending -> !pending.command.servesDoubt())
+        if (new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), token, token)) {
+            List.copyOf(waiting)
                     .forEach(pending -> pending.giveUp(LostArcs.explanation(keyspace.name()), Receipt.none(0)));
         }
         if (!hasMajority) {
@@ -148,8 +146,6 @@ final class Proposer extends Underway {
             batch = new Batch(waiting, pace.expectedMillis(), ballots, keyspace.name());
             if (batch.isEmpty()) {
                 state = State.PARKED;
-            } else if (isInDoubt) {
-                ask(ONLY_READ, this::onRemains);
             } else if (batch.writes()) {
                 prepare();
             } else {
@@ -170,18 +166,11 @@ final class Proposer extends Underway {
                 && states.stream().allMatch(each -> each.promised().equals(each.accepted()));
         if (isDecided) {
             batch.applyTo(first.value(), KeyBallot.NONE);
-            finish(Guarantee.ATOMIC);
+            finish();
         } else {
             states.forEach(each -> ballots.saw(each.promised().number()));
             prepare();
         }
-    }
-
-    private void onRemains(List<AcceptorState> states) {
-        KeyValue left =
-                states.stream().reduce(AcceptorState::join).orElseThrow().value();
-        batch.applyTo(left.at(node.clock().millis()), KeyBallot.NONE);
-        finish(Guarantee.EVENTUAL);
     }
 
     private void prepare() {
@@ -294,7 +283,7 @@ final class Proposer extends Underway {
                 retry();
             } else {
                 AcceptorState proposal = new AcceptorState(ballot, ballot, batch.applyTo(stored, ballot));
-                ask(records.encode(proposal), states -> finish(Guarantee.ATOMIC));
+                ask(records.encode(proposal), states -> finish());
             }
         }
     }
@@ -330,8 +319,8 @@ final class Proposer extends Underway {
         }
     }
 
-    private void finish(Guarantee guarantee) {
-        Receipt receipt = node.sure(phase.orElseThrow().receipt(guarantee));
+    private void finish() {
+        Receipt receipt = node.sure(phase.orElseThrow().receipt(Guarantee.ATOMIC));
         pace.decided();
         decidedNanos = OptionalLong.of(node.now());
         batch.decided(receipt);

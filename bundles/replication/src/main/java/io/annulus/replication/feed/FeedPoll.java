@@ -17,6 +17,7 @@ import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
+import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.ring.EpochFloor;
 import io.annulus.spi.scan.FeedRequest;
 import io.annulus.spi.scan.PageReply;
@@ -212,7 +213,8 @@ public final class FeedPoll extends Underway {
                     name
                             + " no longer has part of its change log. The reader was more than max.feed.bytes behind, the feed was off, or the keyspace was truncated.");
         }
-        page.entries()
+        page.entries().stream()
+                .filter(entry -> !keyspace.settings().linearizable() || !LeaseKeys.isReserved(entry.key()))
                 .forEach(entry -> floors.merge(ByteBuffer.wrap(entry.key()), floorOf(entry.record()), Floor::join));
         positions.put(name, new FeedCursor.Position(page.storeId(), page.next()));
         if (!members.containsKey(name) && !page.more()) {

@@ -117,14 +117,14 @@ abstract class Listening extends Underway implements Subscription {
                 && !Generation.of(node.ring().agreed(), subscriber.keyspace()).isDropped();
     }
 
-    /** Hands the result of a read to the listener on a callback thread, and then continues on the event loop with the result, if there was one. */
+    /** Hands the result of a read to the listener on a thread that no other listener waits for, and then continues on the event loop with the result, if there was one. */
     final <T> void deliver(CompletionStage<T> read, Consumer<T> delivery, Consumer<Optional<T>> next) {
         read.thenApplyAsync(
                         result -> {
                             delivery.accept(result);
                             return result;
                         },
-                        subscriber.callbacks())
+                        subscriber.callbacks().apart("listeners"))
                 .whenComplete((result, failure) -> node.loop().execute(() -> {
                     if (failure != null && !isFailing && !isOver.get()) {
                         LOG.warn(

@@ -6,12 +6,17 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.spi.health.Callbacks;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Counts the acknowledged writes that lost to a later one at once, and tells whoever wants to know. Any thread; told on the event loop. */
 public final class Discards {
 
+    /** Each has threads of its own, even beside another of its class. */
+    private record Registered(DiscardListener listener, Callbacks callbacks) {}
+
     private final NodeRuntime runtime;
-    private final List<DiscardListener> listeners = new CopyOnWriteArrayList<>();
+    private final List<Registered> listeners = new CopyOnWriteArrayList<>();
+    private final AtomicInteger added = new AtomicInteger();
 
     /** Written on the event loop, read by any thread. */
     private volatile long count;
@@ -21,11 +26,15 @@ public final class Discards {
     }
 
     public void add(DiscardListener listener) {
-        listeners.add(listener);
+        String name = "discard listener " + listener.getClass().getName() + " [" + added.incrementAndGet() + "]";
+        listeners.add(new Registered(listener, runtime.callbacksOf(name)));
     }
 
     public void remove(DiscardListener listener) {
-        listeners.remove(listener);
+        listeners.stream()
+                .filter(each -> each.listener().equals(listener))
+                .findFirst()
+                .ifPresent(listeners::remove);
     }
 
     public boolean hasListeners() {
@@ -39,12 +48,10 @@ public final class Discards {
     /** Called on the event loop only. */
     public void tell(DiscardedWrite write) {
         count = count + 1;
-        for (DiscardListener listener : listeners) {
+        for (Registered each : listeners) {
             // A listener that falls behind misses writes; its lane reports that as a problem.
-            Callbacks callbacks = runtime.callbacksOf(
-                    "discard listener " + listener.getClass().getName());
-            if (callbacks.refusal().isEmpty()) {
-                callbacks.execute(() -> listener.discarded(write));
+            if (each.callbacks().refusal().isEmpty()) {
+                each.callbacks().execute(() -> each.listener().discarded(write));
             }
         }
     }

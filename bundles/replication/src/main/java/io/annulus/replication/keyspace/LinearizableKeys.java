@@ -21,7 +21,6 @@ import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.KeyValue;
 import java.util.EnumSet;
 import java.util.List;
@@ -44,13 +43,11 @@ final class LinearizableKeys {
         this.node = node;
     }
 
-    /** Contenders keep watching the key of a lease while it is in doubt. They cannot write it, so what they read needs no guarantee. */
     StoreStage<ReadResult> get(byte[] key, ReadOptions options) {
         check(options);
         return submit(
                 KeyCommand.read(key, Optional.empty())
-                        .withSession(options.session().isPresent())
-                        .servingDoubt(Claims.isLeaseKey(key) && options.level() != ReadOptions.Level.ATOMIC),
+                        .withSession(options.session().isPresent()),
                 Operation.GET,
                 options.timeoutMillis(),
                 LinearizableKeys::readResult);
@@ -129,7 +126,6 @@ final class LinearizableKeys {
                 value,
                 value.isPresent() ? options.ttlMillis() : 0,
                 options.writeId(),
-                false,
                 false,
                 Optional.empty());
     }

@@ -12,6 +12,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.DataIdentity;
@@ -36,6 +37,7 @@ import io.annulus.replication.scan.PageScan;
 import io.annulus.replication.scan.ScanHandler;
 import io.annulus.replication.write.PutCommand;
 import io.annulus.spi.consensus.LeaseBreaks;
+import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.ring.Generation;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -89,6 +91,18 @@ final class ManyKeys implements Records {
 
     <T> StoreStage<List<KeyResult<T>>> each(
             List<byte[]> keys, int timeoutMillis, long mostReadBytes, IntFunction<CompletionStage<T>> operation) {
+        checkKeys(keys);
+        return new PacedBatch<>(
+                        parts.node(),
+                        access.callbacks(),
+                        keys,
+                        store.orDefault(timeoutMillis),
+                        mostReadBytes,
+                        operation)
+                .start();
+    }
+
+    private static void checkKeys(List<byte[]> keys) {
         if (keys.size() > KeyResult.MOST_KEYS) {
             throw new IllegalArgumentException("The batch has " + keys.size() + " keys; the limit is "
                     + KeyResult.MOST_KEYS + ". Nothing was applied. Split the batch.");
@@ -101,14 +115,6 @@ final class ManyKeys implements Records {
                         + " of the batch repeats an earlier one. Nothing was applied. List each key once.");
             }
         }
-        return new PacedBatch<>(
-                        parts.node(),
-                        access.callbacks(),
-                        keys,
-                        store.orDefault(timeoutMillis),
-                        mostReadBytes,
-                        operation)
-                .start();
     }
 
     CompletionStage<List<KeyResult<WriteResult>>> putAll(
@@ -130,6 +136,18 @@ final class ManyKeys implements Records {
             throw new IllegalArgumentException(
                     "An iteration cannot be atomic or bounded, or have a session or a fallback. Set only R and a timeout.");
         }
+        StoreStage<Chunk<Item>> stored = iterateStored(cursor, options, merge);
+        if (!store.settings().linearizable()) {
+            return stored;
+        }
+        StoredLeases leases = new StoredLeases(store, parts, access, this);
+        return compound(
+                stored.thenCompose(page -> leases.hiddenFrom(page, cursor, options.timeoutMillis())),
+                options.timeoutMillis());
+    }
+
+    /** Includes leases. */
+    StoreStage<Chunk<Item>> iterateStored(Cursor cursor, ReadOptions options, UnaryOperator<ReadResult> merge) {
         return scan(cursor, options, PageScan::start)
                 .mapped(page -> new Chunk<>(
                         page.scanned().items().stream()
@@ -157,6 +175,7 @@ final class ManyKeys implements Records {
                         page.scanned().items().stream()
                                 .map(each -> open(
                                         each.key(), parts.versioning().withoutExpired(each.record(), page.nowMillis())))
+                                .filter(record -> !isLease(record))
                                 .toList(),
                         page.scanned().next()));
     }
@@ -174,7 +193,7 @@ final class ManyKeys implements Records {
         opened.forEach(record -> wrongMode(record.record()).ifPresent(why -> {
             throw new IllegalArgumentException(why);
         }));
-        return each(opened.stream().map(StoredRecord::key).toList(), 0, index -> {
+        return importing(opened, index -> {
             StoredRecord record = opened.get(index);
             record.values().forEach(value -> store.checks().checkSize(value.bytes(), WriteOptions.defaults()));
             checkAge(asOfMillis, wallMillis());
@@ -182,6 +201,32 @@ final class ManyKeys implements Records {
                     ? putIfAbsent(record)
                     : ImportedRecords.join(store, parts.versioning(), record, own -> replicate(own, asOfMillis));
         });
+    }
+
+    /** Fencing tokens must not fall when an application follows its data to this ring. */
+    private CompletionStage<List<KeyResult<Receipt>>> importing(
+            List<StoredRecord> records, IntFunction<CompletionStage<Receipt>> write) {
+        List<byte[]> keys = records.stream().map(StoredRecord::key).toList();
+        if (!store.settings().linearizable() || parts.node().ring().featureLevel() >= FeatureLevel.THIRD) {
+            return each(keys, 0, write);
+        }
+        checkKeys(keys);
+        StoreStage<Ring> ready = parts.operations()
+                .run(
+                        store.settings().name(),
+                        access,
+                        Operation.GET,
+                        0,
+                        store.orDefault(0),
+                        (keyspace, leftMillis, done) -> {
+                            parts.node().ring().requireSecondLevel("A linearizable keyspace");
+                            parts.leases().clockTokens().require(leftMillis, done);
+                        });
+        return compound(ready.thenCompose(ring -> each(keys, 0, write)), 0);
+    }
+
+    private boolean isLease(StoredRecord record) {
+        return store.settings().linearizable() && LeaseKeys.isLease(record);
     }
 
     @Override
@@ -269,10 +314,7 @@ final class ManyKeys implements Records {
                             + "' cannot hold. Nothing was applied. Resolve them first, or use a causal keyspace.");
         }
         StoreKeyspace exact = store.withoutDefaultTtl();
-        return each(
-                own.stream().map(StoredRecord::key).toList(),
-                0,
-                index -> overwrite(own.get(index).record().length == 0 ? store : exact, own.get(index)));
+        return importing(own, index -> overwrite(own.get(index).record().length == 0 ? store : exact, own.get(index)));
     }
 
     private CompletionStage<Receipt> overwrite(StoreKeyspace target, StoredRecord record) {
@@ -300,8 +342,10 @@ final class ManyKeys implements Records {
         return last.thenApply(WriteResult::receipt);
     }
 
+    /** Earlier releases also exported leases, which belong to their ring. */
     private List<StoredValue> live(StoredRecord record) {
         return record.values().stream()
+                .filter(any -> !isLease(record))
                 .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > wallMillis())
                 .toList();
     }

@@ -16,7 +16,6 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.cas.Deadline;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
@@ -50,7 +49,7 @@ import java.util.function.Function;
  */
 public final class Operations {
     /** The parts that settle a write among all owners: its unknown outcome, or its place in a linearizable keyspace. */
-    public record Resolvers(Outcomes outcomes, Consensus consensus, AwayKeys away) {}
+    public record Resolvers(Outcomes outcomes, StoredKeys keys) {}
 
     private final NodeContext node;
     private final Admission admission;
@@ -240,14 +239,9 @@ public final class Operations {
             StoreStage<T> stage) {
         Deadline deadline = new Deadline(node.now(), timeoutMillis);
         Body<T> body = (state, leftMillis, done) -> {
-            Failures.requireMode(state, true);
             Completion<KeyOutcome> decided =
                     Completion.of(outcome -> done.onResult(result.apply(outcome)), done::onFailure);
-            if (resolvers.away().homeOf(state).isPresent()) {
-                resolvers.away().submit(state, command, leftMillis, decided);
-            } else {
-                resolvers.consensus().submit(state, command, deadline, decided);
-            }
+            resolvers.keys().submitForUser(state, command, deadline, decided);
         };
         submit(new Task<>(
                 new Asked(keyspace, operation, command.writeId(), false),
@@ -256,6 +250,10 @@ public final class Operations {
                 timeoutMillis,
                 stage,
                 body));
+    }
+
+    StoredKeys storedKeys() {
+        return resolvers.keys();
     }
 
     /** Asks every owner for its own copy of a key. */

@@ -34,7 +34,6 @@ import io.annulus.replication.client.Access;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.replication.lease.KeyspaceLeases;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.type.TypedReads;
 import io.annulus.replication.type.WriterStore;
@@ -171,7 +170,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     @Override
     public Leases leases() {
         requireLinearizable("leases");
-        return new KeyspaceLeases(node, withoutDefaultTtl(), callbacks, access::isClosed, parts.leases());
+        return new StoredLeases(this, parts, access, many).open();
     }
 
     private void requireLinearizable(String what) {

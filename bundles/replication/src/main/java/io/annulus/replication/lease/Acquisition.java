@@ -12,7 +12,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
-import java.nio.charset.StandardCharsets;
+import io.annulus.replication.lease.LeaseRecord.Stored;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import org.slf4j.Logger;
@@ -22,7 +22,6 @@ import org.slf4j.LoggerFactory;
 final class Acquisition extends Underway {
     private static final Logger LOG = LoggerFactory.getLogger(Acquisition.class);
     private static final int LOOKS = 8;
-    private static final long MOST_PAUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int MOST_BRIEF_MILLIS = 250;
 
     /** For how long after its deadline it waits for a brief obstacle. */
@@ -35,12 +34,9 @@ final class Acquisition extends Underway {
     private final NodeContext node;
     private final Claim claim;
     private final long deadlineNanos;
+    private final long mostPauseNanos;
     private final StoreStage<Optional<Lease>> stage;
 
-    /** The version of another holder that was seen last, and when it was first seen. */
-    private long watched;
-
-    private long watchedNanos;
     private boolean isFailing;
     private int briefMillis;
     private boolean isHeldBack;
@@ -48,11 +44,13 @@ final class Acquisition extends Underway {
     private Cancellable timer = () -> {};
     private Cancellable faults = () -> {};
 
-    Acquisition(LeaseKey key, Claim claim, long deadlineNanos, StoreStage<Optional<Lease>> stage) {
+    /** @param mostPauseNanos between two reads */
+    Acquisition(LeaseKey key, Claim claim, long deadlineNanos, long mostPauseNanos, StoreStage<Optional<Lease>> stage) {
         this.key = key;
         this.node = key.node();
         this.claim = claim;
         this.deadlineNanos = deadlineNanos;
+        this.mostPauseNanos = mostPauseNanos;
         this.stage = stage;
     }
 
@@ -79,51 +77,67 @@ final class Acquisition extends Underway {
     }
 
     private void look() {
+        if (!goesOn()) {
+            return;
+        }
+        key.leases().doubt(key).ifPresentOrElse(this::holdBack, () -> key.read(Completion.of(this::saw, this::failed)));
+    }
+
+    /** Ends the acquisition if it was cancelled, its consumer is gone or the node drains. */
+    private boolean goesOn() {
         if (stage.isDone()) {
             end();
-        } else {
-            key.read(Completion.of(this::saw, this::failed));
+            return false;
         }
+        Optional<StoreClosedException> refusal = refusal();
+        refusal.ifPresent(this::fail);
+        return refusal.isEmpty();
+    }
+
+    private Optional<StoreClosedException> refusal() {
+        if (key.access().isClosed()) {
+            return Optional.of(key.access().gone());
+        }
+        return key.leases().isDraining() || node.isClosed()
+                ? Optional.of(new StoreClosedException(
+                        "The node is drained or stopping. The lease was not acquired. Use another node.",
+                        Receipt.none(0)))
+                : Optional.empty();
     }
 
     /** An own claim comes from a try with an unknown outcome. It is written again, because it is not known how old it is. */
-    private void saw(LeaseKey.Stored stored) {
+    private void saw(Stored stored) {
         isFailing = false;
-        if (stage.isDone()) {
-            end();
+        if (!goesOn()) {
             return;
         }
         if (stored.claim().isEmpty() || stored.isOf(claim)) {
-            take(stored.version());
+            take(stored);
             return;
         }
-        if (stored.version() != watched) {
-            watched = stored.version();
-            watchedNanos = node.now();
-        }
+        long watchedNanos = key.leases().observations().unchangedSince(key, stored, node.now());
         long eighth = stored.claim().get().durationNanos() / LOOKS;
         long leftNanos = watchedNanos + (LOOKS + 1) * eighth - node.now();
         if (leftNanos <= 0) {
-            take(stored.version());
+            take(stored);
         } else if (!lookAgain(Math.min(eighth, leftNanos))) {
             end();
             stage.deliver(Optional.empty());
         }
     }
 
-    private void take(long version) {
-        if (stage.isDone()) {
-            end();
+    private void take(Stored seen) {
+        if (!goesOn()) {
             return;
         }
         Optional<Obstacle> obstacle = key.leases().obstacle(key, claim);
         if (obstacle.isPresent()) {
-            waitOut(obstacle.get(), version);
+            waitOut(obstacle.get(), seen);
             return;
         }
         Permit permit = new Permit(node.ring().epoch(), node.now(), key.leases().allowedUntil(key));
         key.replace(
-                version,
+                seen,
                 Optional.of(claim),
                 Completion.of(
                         stored -> {
@@ -137,33 +151,34 @@ final class Acquisition extends Underway {
                         this::failed));
     }
 
-    private void waitOut(Obstacle obstacle, long version) {
+    private void waitOut(Obstacle obstacle, Stored seen) {
         if (obstacle.isBrief() && node.now() - deadlineNanos < GRACE_NANOS) {
             briefMillis = Math.min(MOST_BRIEF_MILLIS, briefMillis + 1 + briefMillis / 4);
-            timer = node.after(briefMillis, () -> take(version));
+            timer = node.after(briefMillis, () -> take(seen));
         } else if (obstacle.kind() == Obstacle.Kind.VOTERS) {
             fail(new UnavailableException(obstacle.why() + " The lease was not acquired.", Receipt.none(0)));
         } else {
-            if (!isHeldBack) {
-                isHeldBack = true;
-                LOG.warn(
-                        "'{}' cannot be acquired yet. {}",
-                        new String(key.key(), StandardCharsets.UTF_8),
-                        obstacle.why());
-            }
-            if (!lookAgain(MOST_PAUSE_NANOS)) {
-                end();
-                stage.deliver(Optional.empty());
-            }
+            holdBack(obstacle);
         }
     }
 
-    private void hold(LeaseKey.Stored stored, Permit permit) {
+    private void holdBack(Obstacle obstacle) {
+        if (!isHeldBack) {
+            isHeldBack = true;
+            LOG.warn("Lease '{}' cannot be acquired yet. {}", key.name(), obstacle.why());
+        }
+        if (!lookAgain(mostPauseNanos)) {
+            end();
+            stage.deliver(Optional.empty());
+        }
+    }
+
+    private void hold(Stored stored, Permit permit) {
         if (!stored.isOf(claim)) {
             saw(stored);
             return;
         }
-        HeldLease lease = new HeldLease(key, stored.claim().orElseThrow(), stored.version(), permit.epoch());
+        HeldLease lease = new HeldLease(key, stored, permit.epoch());
         if (!key.leases().add(lease)) {
             saw(stored);
             return;
@@ -173,6 +188,10 @@ final class Acquisition extends Underway {
         hasPlace = false;
         end();
         lease.start(permit.askedNanos(), permit.allowedNanos(), passesPlace);
+        if (!goesOn()) {
+            lease.release();
+            return;
+        }
         stage.whenComplete((delivered, cancelled) -> {
             if (cancelled != null) {
                 lease.release();
@@ -182,23 +201,23 @@ final class Acquisition extends Underway {
     }
 
     private void failed(Throwable cause) {
-        if (cause instanceof WrongTypeException
-                || cause instanceof StoreClosedException
-                || !lookAgain(claim.durationNanos() / LOOKS)) {
+        if (cause instanceof WrongTypeException || cause instanceof StoreClosedException) {
+            fail(cause);
+        } else if (key.leases().refusesNewHolders()) {
+            // Owners on copied directories also refuse a claim that is only being moved.
+            holdBack(NodeLeases.COPIED);
+        } else if (!lookAgain(claim.durationNanos() / LOOKS)) {
             fail(cause);
         } else if (!isFailing) {
             isFailing = true;
-            LOG.warn(
-                    "Acquiring '{}' failed, and is tried again: {}",
-                    new String(key.key(), StandardCharsets.UTF_8),
-                    cause.getMessage());
+            LOG.warn("Acquiring lease '{}' failed, and is tried again: {}", key.name(), cause.getMessage());
         }
     }
 
     private boolean lookAgain(long pauseNanos) {
         long leftNanos = deadlineNanos - node.now();
         if (leftNanos > 0 && !node.isClosed()) {
-            timer = node.loop().schedule(Math.min(Math.min(pauseNanos, MOST_PAUSE_NANOS), leftNanos), this::look);
+            timer = node.loop().schedule(Math.min(Math.min(pauseNanos, mostPauseNanos), leftNanos), this::look);
         }
         return leftNanos > 0;
     }

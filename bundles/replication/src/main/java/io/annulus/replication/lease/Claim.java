@@ -1,5 +1,6 @@
 package io.annulus.replication.lease;
 
+import io.annulus.spi.consensus.LeaseKeys;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
@@ -8,19 +9,19 @@ import java.util.concurrent.TimeUnit;
 /**
  * The value of a lease's key. Big endian: u8 format 0xb1, i64 token, i64 duration in milliseconds, i64 id, and the holder in UTF-8.
  *
- * @param token {@link #NEW} until the proposer of the acquiring write sets it. Older releases store 0 there, and the version of that write is the token.
+ * @param token until the proposer of the acquiring write sets it, {@link #NEW} plus a timestamp that it must exceed.
+ *     Older releases store 0 there, and the version of that write is the token.
  * @param id a random number by which an acquisition recognizes its own writes
  */
 record Claim(long token, long durationMillis, long id, String holder) {
     static final long NEW = Long.MIN_VALUE;
 
-    private static final byte FORMAT = (byte) 0xb1;
-    private static final int HEADER_BYTES = 1 + 3 * Long.BYTES;
+    private static final int HEADER_BYTES = LeaseKeys.CLAIM_HEADER_BYTES;
 
     byte[] encode() {
         byte[] name = holder.getBytes(StandardCharsets.UTF_8);
         return ByteBuffer.allocate(HEADER_BYTES + name.length)
-                .put(FORMAT)
+                .put(LeaseKeys.CLAIM_FORMAT)
                 .putLong(token)
                 .putLong(durationMillis)
                 .putLong(id)
@@ -30,7 +31,7 @@ record Claim(long token, long durationMillis, long id, String holder) {
 
     /** Empty if the value is no claim. */
     static Optional<Claim> decode(byte[] value) {
-        if (value.length < HEADER_BYTES || value[0] != FORMAT) {
+        if (!LeaseKeys.isClaim(value)) {
             return Optional.empty();
         }
         ByteBuffer in = ByteBuffer.wrap(value).position(1);
@@ -44,6 +45,15 @@ record Claim(long token, long durationMillis, long id, String holder) {
     /** The same as it is written by renewals, given the version under which it is stored. */
     Claim storedAs(long version) {
         return token != 0 ? this : withToken(version);
+    }
+
+    boolean isNew() {
+        return token < 0;
+    }
+
+    /** The same, with a token that will be above those up to a timestamp unless it has one already. */
+    Claim after(long timestamp) {
+        return isNew() ? withToken(NEW + timestamp) : this;
     }
 
     Claim withToken(long other) {

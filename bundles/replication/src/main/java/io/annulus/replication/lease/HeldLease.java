@@ -1,14 +1,17 @@
 package io.annulus.replication.lease;
 
 import io.annulus.api.Lease;
+import io.annulus.api.OverloadedException;
+import io.annulus.api.Receipt;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.client.StoreStage;
-import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
+import io.annulus.replication.lease.LeaseRecord.Stored;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -19,6 +22,7 @@ final class HeldLease extends Underway implements Lease {
     private static final Logger LOG = LoggerFactory.getLogger(HeldLease.class);
     private static final int RENEWALS = 3;
     private static final int RETRIES = 12;
+    private static final int MOST_CALLS = 256;
 
     private final LeaseKey key;
     private final NodeContext node;
@@ -26,6 +30,7 @@ final class HeldLease extends Underway implements Lease {
     private final long epoch;
     private final StoreStage<Lease> lost;
     private final AtomicBoolean isOver = new AtomicBoolean();
+    private final Semaphore calls = new Semaphore(MOST_CALLS);
 
     /** Written by the event loop, read by any thread. */
     private volatile long validUntilNanos;
@@ -33,7 +38,10 @@ final class HeldLease extends Underway implements Lease {
     /** The end of its allowance. Written by the event loop, read by any thread. */
     private volatile long allowedUntilNanos;
 
-    private long version;
+    /** The latest reply that showed this claim. */
+    private Stored last;
+
+    private Runnable handOver = this::reportAndRelease;
     private boolean isKeptAlive;
     private boolean hasPlace;
     private Cancellable expiry = () -> {};
@@ -41,13 +49,13 @@ final class HeldLease extends Underway implements Lease {
     private Cancellable faults = () -> {};
 
     /** @param epoch of the ring before its claim was written */
-    HeldLease(LeaseKey key, Claim claim, long version, long epoch) {
+    HeldLease(LeaseKey key, Stored stored, long epoch) {
         this.epoch = epoch;
         this.key = key;
         this.node = key.node();
-        this.claim = claim;
-        this.version = version;
-        this.lost = key.newStage();
+        this.claim = stored.claim().orElseThrow();
+        this.last = stored;
+        this.lost = new StoreStage<>(key.notices());
     }
 
     /** The duration counts from before the request, so it ends before any contender's wait. */
@@ -138,17 +146,44 @@ final class HeldLease extends Underway implements Lease {
         lose();
     }
 
+    /** Ends the renewals of {@link #keepAlive}. Any thread. */
+    void letExpire() {
+        node.loop().execute(() -> isKeptAlive = false);
+    }
+
+    /** Replaces what {@link #handOver} does. The task must end the holder's work, and then release the lease. */
+    void onHandOver(Runnable task) {
+        handOver = task;
+    }
+
+    /** Gives the lease up because the node drains. */
+    void handOver() {
+        key.notices().execute(handOver);
+    }
+
+    /** What the holder has chained to {@link #lost} returns before another one can begin. */
+    private void reportAndRelease() {
+        if (!isOver.getAndSet(true)) {
+            lost.complete(this);
+            release();
+        }
+    }
+
     private void renewInTime() {
         long dueNanos = validUntilNanos - claim.durationNanos() + claim.durationNanos() / RENEWALS;
-        renewal = node.at(
-                dueNanos,
-                () -> extend(Completion.of(
-                        isHeld -> {
-                            if (isHeld) {
-                                renewInTime();
-                            }
-                        },
-                        failure -> node.loop().schedule(claim.durationNanos() / RETRIES, this::renewInTime))));
+        renewal = node.at(dueNanos, this::renewNow);
+    }
+
+    private void renewNow() {
+        if (isKeptAlive && !isOver.get()) {
+            extend(Completion.of(
+                    isHeld -> {
+                        if (isHeld) {
+                            renewInTime();
+                        }
+                    },
+                    failure -> node.loop().schedule(claim.durationNanos() / RETRIES, this::renewInTime)));
+        }
     }
 
     /** A refusal that shows this lease's claim comes from another renewal, whose version is then used. */
@@ -160,7 +195,7 @@ final class HeldLease extends Underway implements Lease {
         }
         long askedNanos = node.now();
         key.replace(
-                version,
+                last,
                 Optional.of(claim),
                 Completion.of(
                         stored -> {
@@ -169,7 +204,7 @@ final class HeldLease extends Underway implements Lease {
                                 done.onResult(false);
                                 return;
                             }
-                            version = Math.max(version, stored.version());
+                            last = stored;
                             if (stored.isWritten()) {
                                 validUntilNanos += Math.max(0, askedNanos + claim.durationNanos() - validUntilNanos);
                                 done.onResult(true);
@@ -182,12 +217,12 @@ final class HeldLease extends Underway implements Lease {
 
     private void remove(Completion<Boolean> done) {
         key.replace(
-                version,
+                last,
                 Optional.empty(),
                 Completion.of(
                         stored -> {
                             if (stored.isOf(claim)) {
-                                version = stored.version();
+                                last = stored;
                                 remove(done);
                             } else {
                                 done.onResult(stored.isWritten());
@@ -196,7 +231,8 @@ final class HeldLease extends Underway implements Lease {
                         done::onFailure));
     }
 
-    private long leftNanos() {
+    /** Any thread. */
+    long leftNanos() {
         long now = node.now();
         return Math.min(validUntilNanos - now, allowedUntilNanos - now);
     }
@@ -215,7 +251,7 @@ final class HeldLease extends Underway implements Lease {
     }
 
     /** Any thread. */
-    private void reportLoss() {
+    void reportLoss() {
         if (!isOver.getAndSet(true)) {
             lost.deliver(this);
         }
@@ -233,11 +269,17 @@ final class HeldLease extends Underway implements Lease {
         node.ended(this);
     }
 
+    /** These calls have a limit of their own, so that a flood of other operations cannot keep them from the loop. */
     private CompletionStage<Boolean> onLoop(Consumer<Completion<Boolean>> task) {
         StoreStage<Boolean> stage = key.newStage();
-        if (!node.loop().tryExecute(() -> task.accept(Completion.of(stage::deliver, stage::deliverFailure)))) {
-            stage.completeExceptionally(Failures.notQueued(node.loop(), 0));
+        if (!calls.tryAcquire()) {
+            stage.completeExceptionally(new OverloadedException(
+                    "Lease '" + key.name() + "' already has " + MOST_CALLS
+                            + " calls in flight. This one was not applied. Wait for them, or use keepAlive().",
+                    Receipt.none(0)));
+            return stage;
         }
+        key.leases().calls().submit(stage, task, calls::release);
         return stage;
     }
 }

@@ -1,29 +1,22 @@
 package io.annulus.replication.lease;
 
 import io.annulus.api.Candidacy;
-import io.annulus.api.Expected;
-import io.annulus.api.Keyspace;
 import io.annulus.api.Lease;
 import io.annulus.api.LeaseHolder;
 import io.annulus.api.Leases;
-import io.annulus.api.ReadOptions;
-import io.annulus.api.ReadResult;
 import io.annulus.api.Singleton;
-import io.annulus.api.bulk.Cursor;
+import io.annulus.replication.client.Access;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.spi.health.Callbacks;
-import java.nio.charset.StandardCharsets;
+import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.consensus.LeaseKeys;
 import java.time.Duration;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 
 /** The leases of one consumer's handle of a linearizable keyspace. Any thread. */
 public final class KeyspaceLeases implements Leases {
@@ -33,45 +26,42 @@ public final class KeyspaceLeases implements Leases {
     static final Duration MOST_DURATION = Duration.ofHours(12);
     private static final Duration MOST_WAIT = Duration.ofDays(1);
 
-    private final NodeContext node;
-    private final Keyspace keyspace;
-    private final Callbacks callbacks;
-    private final BooleanSupplier isClosed;
-    private final NodeLeases leases;
+    private static final Duration PAUSE = Duration.ofSeconds(1);
 
-    /** @param isClosed whether the handle is closed for good */
+    /** Short enough for a singleton to move within a second of its release. */
+    private static final Duration SINGLETON_PAUSE = Duration.ofMillis(250);
+
+    private final NodeContext node;
+    private final String keyspace;
+    private final Access access;
+    private final NodeLeases leases;
+    private final KeyRegisters registers;
+    private final Supplier<CompletionStage<List<LeaseHolder>>> listing;
+
     public KeyspaceLeases(
-            NodeContext node, Keyspace keyspace, Callbacks callbacks, BooleanSupplier isClosed, NodeLeases leases) {
-        this.leases = leases;
-        this.isClosed = isClosed;
+            NodeContext node,
+            String keyspace,
+            Access access,
+            NodeLeases leases,
+            KeyRegisters registers,
+            Supplier<CompletionStage<List<LeaseHolder>>> listing) {
         this.node = node;
         this.keyspace = keyspace;
-        this.callbacks = callbacks;
+        this.access = access;
+        this.leases = leases;
+        this.registers = registers;
+        this.listing = listing;
     }
 
     @Override
     public CompletionStage<Optional<Lease>> acquire(String name, String holder, Duration duration, Duration wait) {
-        if (name.isEmpty() || name.length() > MOST_CHARACTERS || holder.length() > MOST_CHARACTERS) {
-            throw new IllegalArgumentException(
-                    "The lease's name has " + name.length() + " characters and its holder " + holder.length()
-                            + ". Use 1 to " + MOST_CHARACTERS + " for the name, and at most as many for the holder.");
-        }
-        check("duration", duration, LEAST_DURATION, MOST_DURATION);
+        check(name, holder, duration);
         check("wait", wait, Duration.ZERO, MOST_WAIT);
-        LeaseKey key =
-                new LeaseKey(node, keyspace, callbacks, leases, (KEY_PREFIX + name).getBytes(StandardCharsets.UTF_8));
+        LeaseKey key = keyOf(name);
         long deadlineNanos = node.now() + wait.toNanos();
         StoreStage<Optional<Lease>> stage = key.newStage();
-        Runnable start = () -> new Acquisition(
-                        key,
-                        new Claim(
-                                Claim.NEW,
-                                duration.toMillis(),
-                                node.runtime().random().nextLong(),
-                                holder),
-                        deadlineNanos,
-                        stage)
-                .start();
+        Runnable start =
+                () -> new Acquisition(key, newClaim(holder, duration), deadlineNanos, PAUSE.toNanos(), stage).start();
         if (!node.loop().tryExecute(start)) {
             stage.completeExceptionally(Failures.notQueued(node.loop(), 0));
         }
@@ -80,52 +70,53 @@ public final class KeyspaceLeases implements Leases {
 
     @Override
     public Candidacy run(String name, String holder, Duration duration, Singleton singleton) {
-        SingletonRunner runner = new SingletonRunner(
-                node,
-                callbacks,
-                name,
-                Objects.requireNonNull(singleton, "singleton"),
-                () -> acquire(name, holder, duration, MOST_WAIT),
-                isClosed);
-        runner.compete();
+        check(name, holder, duration);
+        LeaseKey key = keyOf(name);
+        SingletonRunner runner =
+                new SingletonRunner(key, Objects.requireNonNull(singleton, "singleton"), stage -> new Acquisition(
+                                key,
+                                newClaim(holder, duration),
+                                node.now() + MOST_WAIT.toNanos(),
+                                SINGLETON_PAUSE.toNanos(),
+                                stage)
+                        .start());
+        node.loop().execute(runner::compete);
         return runner;
     }
 
     @Override
     public CompletionStage<List<LeaseHolder>> list() {
-        return namesFrom(Cursor.start().keysOnly(), new TreeSet<>())
-                .thenCompose(keys -> keyspace.getAll(
-                        keys.stream()
-                                .map(key -> key.getBytes(StandardCharsets.UTF_8))
-                                .toList(),
-                        ReadOptions.defaults()))
-                .thenApply(results -> results.stream()
-                        .flatMap(each -> holderOf(each.key(), each.orElseThrow()).stream())
-                        .toList());
+        return listing.get();
     }
 
-    private CompletionStage<Set<String>> namesFrom(Cursor cursor, Set<String> keys) {
-        return keyspace.iterate(cursor, ReadOptions.quorum()).thenCompose(page -> {
-            page.items().stream()
-                    .map(item -> new String(item.key(), StandardCharsets.UTF_8))
-                    .filter(key -> key.startsWith(KEY_PREFIX))
-                    .forEach(keys::add);
-            return page.next()
-                    .map(next -> namesFrom(next, keys))
-                    .orElseGet(() -> CompletableFuture.completedStage(keys));
-        });
-    }
-
-    private static Optional<LeaseHolder> holderOf(byte[] key, ReadResult result) {
-        long version = Expected.versionOf(result);
-        return result.value()
-                .flatMap(Claim::decode)
+    /** The holder that a shared or reserved key shows, if any. */
+    public static Optional<LeaseHolder> holderOf(byte[] key, KeyValue stored) {
+        return Claims.claimOf(stored)
                 .map(claim -> new LeaseHolder(
-                        new String(key, StandardCharsets.UTF_8).substring(KEY_PREFIX.length()),
+                        LeaseKeys.nameOf(key),
                         claim.holder(),
-                        claim.storedAs(version).token(),
+                        claim.storedAs(stored.version()).token(),
                         Duration.ofMillis(claim.durationMillis()),
-                        version));
+                        stored.version()));
+    }
+
+    private LeaseKey keyOf(String name) {
+        return new LeaseKey(
+                node, access, leases, keyspace, name, new LeaseRecord(node, registers, LeaseKeys.shared(name)));
+    }
+
+    /** Event loop only. */
+    private Claim newClaim(String holder, Duration duration) {
+        return new Claim(Claim.NEW, duration.toMillis(), node.runtime().random().nextLong(), holder);
+    }
+
+    private static void check(String name, String holder, Duration duration) {
+        if (name.isEmpty() || name.length() > MOST_CHARACTERS || holder.length() > MOST_CHARACTERS) {
+            throw new IllegalArgumentException(
+                    "The lease's name has " + name.length() + " characters and its holder " + holder.length()
+                            + ". Use 1 to " + MOST_CHARACTERS + " for the name, and at most as many for the holder.");
+        }
+        check("duration", duration, LEAST_DURATION, MOST_DURATION);
     }
 
     private static void check(String what, Duration time, Duration least, Duration most) {

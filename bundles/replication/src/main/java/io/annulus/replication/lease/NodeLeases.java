@@ -29,7 +29,7 @@ import java.util.concurrent.TimeUnit;
 /**
  * Keeps a lease to one holder when its key is lost. As a holder, the node registers in the ring, stays in contact with the voters, and gives its leases
  * up at a {@linkplain LeaseBreaks break}. As a contender, it waits after a break until no earlier holder can be left. Owned by the event loop, except
- * for {@link #places}.
+ * for {@link #places} and {@link #calls}.
  */
 public final class NodeLeases {
     /** The allowance of every lease on a node outside the ring. A backup may not know such a node, so every copied directory waits for this long. */
@@ -39,13 +39,16 @@ public final class NodeLeases {
             Obstacle.Kind.VOTERS,
             "A lease needs a majority of the ring's voters, and this node cannot reach them. Start them, or fix the network.");
 
-    private static final Obstacle COPIED = new Obstacle(
+    static final Obstacle COPIED = new Obstacle(
             Obstacle.Kind.HOLDER,
             "This node was started on a restored or copied data directory, which may not know every lease. It grants none for about"
                     + " 25 s, and after a restore only once a majority of the voters is up.");
 
     private static final int TICK_MILLIS = 1_000;
     private static final long CONTACT_NANOS = TimeUnit.SECONDS.toNanos(5);
+
+    /** A new lease needs a contact with the voters that is younger. */
+    static final long FRESH_NANOS = 2 * CONTACT_NANOS;
 
     /** A voter's reply lists all nodes, so holders with a long allowance ask less often. */
     private static final long MEMBER_CONTACT_NANOS = TimeUnit.SECONDS.toNanos(15);
@@ -61,6 +64,9 @@ public final class NodeLeases {
     private final BreakWait breakWait;
     private final CopiedDirectory copy;
     private final TokenReserve tokens;
+    private final ClockTokens clockTokens;
+    private final Observations observations = new Observations();
+    private final LeaseCalls calls;
     private final Set<HeldLease> held = new LinkedHashSet<>();
 
     /** By group of names, the allowances that acquisitions have asked for. */
@@ -69,6 +75,7 @@ public final class NodeLeases {
     private Optional<Contact> lastContact = Optional.empty();
     private Optional<Name> heldBack = Optional.empty();
     private long lastBreakEpoch;
+    private boolean isDraining;
     private Cancellable timer = () -> {};
 
     /** Written on the event loop, read by any thread. */
@@ -76,16 +83,19 @@ public final class NodeLeases {
 
     public NodeLeases(NodeContext node, RingService rings, StorageEngine storage) {
         this.node = node;
+        this.calls = new LeaseCalls(node);
         this.vote = new RingVote(node, rings);
         this.contact = new RingContact(node, this::onContact);
         this.breakWait = new BreakWait(node, contact);
         this.copy = new CopiedDirectory(node, storage, vote);
         this.tokens = new TokenReserve(node, storage.system(), vote);
+        this.clockTokens = new ClockTokens(node, rings, vote, contact, breakWait);
     }
 
     public void register(Routes routes) {
         routes.add(node.runtime().problems().add(() -> problems));
         routes.add(() -> timer.cancel());
+        calls.register(routes);
         tick();
     }
 
@@ -115,6 +125,48 @@ public final class NodeLeases {
         Claims.claimOf(value).ifPresent(claim -> tokens.saw(claim.token()));
     }
 
+    public ClockTokens clockTokens() {
+        return clockTokens;
+    }
+
+    /** Refuses new leases, has each holder end its work, and then releases its lease. */
+    public void drain() {
+        isDraining = true;
+        List.copyOf(held).forEach(HeldLease::handOver);
+    }
+
+    public boolean isDrained() {
+        return held.isEmpty() && calls.isIdle();
+    }
+
+    /** Reports the leases whose holders have not ended their work as lost, and leaves them to expire. */
+    public void abandonAll() {
+        List.copyOf(held).forEach(HeldLease::abandon);
+    }
+
+    public void undoDrain() {
+        isDraining = false;
+    }
+
+    public boolean isDraining() {
+        return isDraining;
+    }
+
+    LeaseCalls calls() {
+        return calls;
+    }
+
+    Observations observations() {
+        return observations;
+    }
+
+    /** Present while the keys of a lease can be neither read nor written. */
+    Optional<Obstacle> doubt(LeaseKey key) {
+        return new LostArcs(node.ring().agreed()).overlaps(key.keyspaceName(), key.token(), key.token())
+                ? Optional.of(new Obstacle(Obstacle.Kind.DOUBT, LostArcs.explanation(key.keyspaceName())))
+                : Optional.empty();
+    }
+
     /** One for each further lease that the node may hold or wait for. */
     Semaphore places() {
         return places;
@@ -127,9 +179,6 @@ public final class NodeLeases {
             return Optional.of(NO_VOTERS);
         }
         Name name = new Name(key.keyspaceName(), key.token());
-        if (new LostArcs(ring.get().agreed()).overlaps(name.keyspace(), name.token(), name.token())) {
-            return Optional.of(new Obstacle(Obstacle.Kind.DOUBT, LostArcs.explanation(name.keyspace())));
-        }
         Optional<Obstacle> earlier = earlierHolder(ring.get(), name);
         if (earlier.isPresent()) {
             heldBack = earlier.get().isBrief() ? heldBack : Optional.of(name);
@@ -151,6 +200,7 @@ public final class NodeLeases {
             return false;
         }
         held.add(lease);
+        observations.forget(lease.key());
         tokens.saw(lease.token());
         return true;
     }
@@ -196,7 +246,7 @@ public final class NodeLeases {
         if (!hasContactWithin(CONTACT_NANOS)) {
             contact.askVoters(ring);
         }
-        return hasContactWithin(2 * CONTACT_NANOS);
+        return hasContactWithin(FRESH_NANOS);
     }
 
     private boolean hasContactWithin(long nanos) {
@@ -231,7 +281,7 @@ public final class NodeLeases {
             return;
         }
         if (!new Holders(node.ring().agreed()).has(node.self())) {
-            List.copyOf(held).forEach(HeldLease::abandon);
+            abandonAll();
             return;
         }
         boolean isMember = isMember();

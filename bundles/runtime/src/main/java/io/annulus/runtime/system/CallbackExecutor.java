@@ -1,16 +1,20 @@
 package io.annulus.runtime.system;
 
 import io.annulus.api.admin.Problem;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Stage;
 import io.annulus.spi.health.Callbacks;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -26,12 +30,18 @@ final class CallbackExecutor implements AutoCloseable {
     private static final long STOP_LIMIT_MILLIS = 5_000;
     private static final long ABORT_LIMIT_MILLIS = 500;
 
+    /** Twice the watchdog's long period. */
+    private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
+
+    private record Alarm(LongSupplier leftNanos, Runnable task) {}
+
     private final int threadsPerLane;
     private final NodeLoop loop;
     private final Runnable onQueued;
     private final AtomicInteger started = new AtomicInteger();
     private final LongAdder done = new LongAdder();
-    private final Map<String, CallbackLane> lanes = new ConcurrentHashMap<>();
+    private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
+    private final Set<Alarm> alarms = ConcurrentHashMap.newKeySet();
 
     /** Set by close, read by whoever queues a task. */
     private volatile boolean closed;
@@ -45,7 +55,25 @@ final class CallbackExecutor implements AutoCloseable {
 
     /** The executor of one consumer; it holds nothing, so it needs no closing. */
     Callbacks of(String consumer) {
+        return of(consumer, name -> new CallbackLane(name, threadsPerLane, this::nextThreadName, done, loop));
+    }
+
+    private Callbacks of(String consumer, Function<String, Lane> newLane) {
         return new Callbacks() {
+            @Override
+            public Callbacks apart(String purpose) {
+                return of(
+                        "the " + purpose + " of " + consumer,
+                        name -> new ElasticLane(name, CallbackExecutor.this::nextThreadName, done, loop));
+            }
+
+            @Override
+            public Cancellable alarm(LongSupplier leftNanos, Runnable task) {
+                Alarm alarm = new Alarm(leftNanos, () -> execute(task));
+                alarms.add(alarm);
+                return () -> alarms.remove(alarm);
+            }
+
             @Override
             public void execute(Runnable task) {
                 // Inside compute, so that inspect cannot remove the lane in between.
@@ -54,7 +82,7 @@ final class CallbackExecutor implements AutoCloseable {
                         throw new RejectedExecutionException(
                                 "the node is closed and no longer runs callbacks of " + name);
                     }
-                    CallbackLane lane = known == null ? newLane(name) : known;
+                    Lane lane = known == null ? newLane.apply(name) : known;
                     lane.execute(task);
                     return lane;
                 });
@@ -63,29 +91,37 @@ final class CallbackExecutor implements AutoCloseable {
 
             @Override
             public Optional<String> refusal() {
-                CallbackLane lane = lanes.get(consumer);
+                Lane lane = lanes.get(consumer);
                 return lane == null ? Optional.empty() : lane.refusal();
             }
 
             @Override
             public boolean isStarved() {
-                CallbackLane lane = lanes.get(consumer);
+                Lane lane = lanes.get(consumer);
                 return closed || lane != null && lane.isStarved();
             }
         };
     }
 
-    private CallbackLane newLane(String consumer) {
-        return new CallbackLane(consumer, threadsPerLane, () -> "kv-callback-" + started.incrementAndGet(), done, loop);
+    private String nextThreadName() {
+        return "kv-callback-" + started.incrementAndGet();
     }
 
-    /** Sizes the lanes, removes idle ones, and returns whether any callback is queued or running. Runs on the watchdog's thread. */
+    /** Sizes the lanes, removes idle ones, and returns whether any callback is queued, running or nearly due. Runs on the watchdog's thread. */
     boolean inspect(long elapsedMillis) {
         lanes.forEach((consumer, lane) -> {
             lane.inspect(elapsedMillis);
             lanes.computeIfPresent(consumer, (name, known) -> known.isUnused() ? null : known);
         });
-        return lanes.values().stream().anyMatch(lane -> lane.waiting() > 0);
+        boolean isAlarmNear = false;
+        for (Alarm alarm : alarms) {
+            long leftNanos = alarm.leftNanos().getAsLong();
+            isAlarmNear |= leftNanos < NEAR_NANOS;
+            if (leftNanos <= 0 && alarms.remove(alarm) && !closed) {
+                alarm.task().run();
+            }
+        }
+        return isAlarmNear || lanes.values().stream().anyMatch(lane -> lane.waiting() > 0);
     }
 
     List<Problem> problems() {
@@ -94,7 +130,7 @@ final class CallbackExecutor implements AutoCloseable {
 
     /** The queues of all consumers. */
     Stage stage() {
-        long waiting = lanes.values().stream().mapToLong(CallbackLane::waiting).sum();
+        long waiting = lanes.values().stream().mapToLong(Lane::waiting).sum();
         return new Stage("callbacks", "results", waiting, 0, done.sum(), 0);
     }
 
@@ -109,7 +145,7 @@ final class CallbackExecutor implements AutoCloseable {
                 }));
         if (!awaitThreads(STOP_LIMIT_MILLIS)) {
             List<String> blocked = problems().stream().map(Problem::message).toList();
-            int dropped = lanes.values().stream().mapToInt(CallbackLane::abort).sum();
+            int dropped = lanes.values().stream().mapToInt(Lane::abort).sum();
             LOG.error(
                     "Callbacks did not finish within {} ms and are being interrupted. {} queued callbacks are"
                             + " dropped. Blocked callbacks: {}",
@@ -125,7 +161,7 @@ final class CallbackExecutor implements AutoCloseable {
         long deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(millis);
         while (true) {
             Optional<Thread> next = lanes.values().stream()
-                    .flatMap(CallbackLane::threads)
+                    .flatMap(Lane::threads)
                     .filter(thread -> thread != Thread.currentThread())
                     .findAny();
             if (next.isEmpty() || !Joins.until(next.get(), deadlineNanos)) {

@@ -3,6 +3,7 @@ package io.annulus.itests.general;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
+import io.annulus.spi.consensus.LeaseKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +89,9 @@ final class FeedReader implements Workload {
     private void take(Call call, Item item) {
         Key key = Key.of(space, item.key());
         stage.met.add(Ingredient.FEEDS);
+        if (LeaseKeys.isLease(item.key(), item.result().values().stream().findAny())) {
+            stage.violation("feed", "the feed returned the lease " + LeaseKeys.nameOf(item.key()));
+        }
         fed.put(key, stage.tick());
         if (stage.ledger.knows(key) && key.isPlain()) {
             stage.ledger.judge(call, "the feed", key, Call.texts(item.result().values()), fact -> false);

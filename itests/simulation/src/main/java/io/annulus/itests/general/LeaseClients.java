@@ -8,14 +8,22 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
  * Contenders for leases. A region never has two valid holders, and every token is greater than all that were granted before it was asked for,
- * whatever the operator has done in between.
+ * whatever the operator has done in between. At rest, tries that do not wait take over a lease that nobody renews.
  */
 final class LeaseClients implements Workload {
 
+    static final String NAME = "job";
+
+    /** Clients also write the key {@code lease/} with this name. */
+    static final String SHARED_NAME = "hot";
+
+    private static final int FIRST_TRIES = 4;
+    private static final Duration LAST_DURATION = Duration.ofMillis(400);
     private static final List<Duration> DURATIONS =
             Stream.of(400, 400, 2_000, 8_000, 40_000).map(Duration::ofMillis).toList();
 
@@ -29,10 +37,14 @@ final class LeaseClients implements Workload {
     private final Stage stage;
     private final List<Grant> grants = new ArrayList<>();
     private final Map<Region, Long> greatestTokens = new HashMap<>();
+    private final String name;
     private long nextNanos;
+    private int lastGrants;
+    private int lastTries;
 
     LeaseClients(Stage stage) {
         this.stage = stage;
+        this.name = stage.oneIn(2) ? NAME : SHARED_NAME;
     }
 
     long greatestToken(Region region) {
@@ -57,10 +69,26 @@ final class LeaseClients implements Workload {
                     Duration duration = stage.anyOf(DURATIONS);
                     Duration wait = Duration.ofMillis(stage.anyOf(List.of(0, 0, 1_000, 3_000)));
                     call.send(
-                            keyspace -> keyspace.leases().acquire("job", call.toString(), duration, wait),
+                            keyspace -> keyspace.leases().acquire(name, call.toString(), duration, wait),
                             granted -> granted.ifPresent(lease ->
                                     take(new Grant(call, call.node().node().loop(), lease), earlier)));
                 });
+    }
+
+    /** The first grant is never released, so the second one is a takeover. The first may be held back for an operator. */
+    @Override
+    public List<String> missing() {
+        Optional<Call> home = stage.oneOf(stage.regions.stream().filter(region -> region.isHome))
+                .flatMap(region -> Call.at(stage, region, Space.DECIDED))
+                .filter(any -> lastGrants < 2);
+        home.ifPresent(call -> call.send(
+                keyspace -> keyspace.leases().acquire("last", call.toString(), LAST_DURATION, Duration.ZERO),
+                granted -> granted.ifPresent(lease -> lastGrants++)));
+        return home
+                .filter(any -> lastGrants == 1 || lastTries++ < FIRST_TRIES)
+                .map(call -> "leases: no short try takes over a lease that has expired")
+                .stream()
+                .toList();
     }
 
     private void take(Grant grant, long earlier) {

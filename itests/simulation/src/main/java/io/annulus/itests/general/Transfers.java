@@ -1,8 +1,6 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.Leases;
 import io.annulus.api.Receipt;
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
@@ -83,11 +81,8 @@ final class Transfers {
         return finished.isPresent();
     }
 
-    private void keep(ExportJob.Start start, List<StoredRecord> all) {
+    private void keep(ExportJob.Start start, List<StoredRecord> records) {
         Call call = start.scan().first();
-        List<StoredRecord> records = all.stream()
-                .filter(record -> !Key.of(call.space(), record.key()).name().startsWith(Leases.KEY_PREFIX))
-                .toList();
         List<Fact> facts = stage.ledger
                 .facts(call)
                 .filter(fact -> fact.overlaps() && start.scan().overlaps())
@@ -118,11 +113,7 @@ final class Transfers {
                 leap.run();
             }
         }
-        // Below level 3 a token is a version, which means nothing in another ring.
-        if (export.space() == Space.DECIDED
-                && hasImported
-                && call.region().isAt(FeatureLevel.THIRD)
-                && !stage.haveClocksFailed()) {
+        if (export.space() == Space.DECIDED && hasImported && !stage.haveClocksFailed()) {
             leases.inherit(call.region(), export.token());
         }
         return hasImported;

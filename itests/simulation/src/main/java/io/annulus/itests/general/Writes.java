@@ -1,6 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.Leases;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
@@ -34,7 +35,9 @@ final class Writes {
     }
 
     Key hotKey(Space space) {
-        return new Key(space, "hot" + stage.random.nextInt(HOT_KEYS));
+        int number = stage.random.nextInt(HOT_KEYS);
+        boolean isBesideLease = number == 0 && space == Space.DECIDED && stage.plan.has(Ingredient.LEASES);
+        return new Key(space, isBesideLease ? Leases.KEY_PREFIX + LeaseClients.SHARED_NAME : "hot" + number);
     }
 
     Key coldKey(Space space) {
