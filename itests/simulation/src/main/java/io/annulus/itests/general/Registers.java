@@ -141,19 +141,26 @@ final class Registers implements Workload {
     private void contend(Call first, Register register) {
         Optional<Call> second = Call.at(stage, first.region(), Space.DECIDED)
                 .filter(call -> call.isCurrent() && call.generation() == first.generation());
+        boolean stalls = stage.plan.has(Ingredient.PROCESS_FAULTS) && stage.oneIn(8);
         for (int i = 0; i < QUEUED_UPDATES; i++) {
-            update(first, register, i == 0 ? Weather.mayInterrupt(first, first.anyWrite()) : first.anyWrite());
-            second.ifPresent(call -> update(call, register, call.anyWrite()));
+            Consumer<Call> inFunction = stalls && i == QUEUED_UPDATES - 1 ? Weather::outlastTurn : call -> {};
+            update(
+                    first,
+                    register,
+                    i == 0 ? Weather.mayInterrupt(first, first.anyWrite()) : first.anyWrite(),
+                    inFunction);
+            second.ifPresent(call -> update(call, register, call.anyWrite(), inFunction));
         }
     }
 
-    private void update(Call call, Register register, WriteOptions options) {
+    private void update(Call call, Register register, WriteOptions options, Consumer<Call> inFunction) {
         long value = ++lastValue;
         // It expects its own value, which is impossible, until its function is called.
         ConditionalHistory.Call entry = register.history.begin(value, value);
         long earlierVersion = register.history.latestVersion();
         Merge merge = values -> {
             register.history.expects(entry, valueOf(values.stream().findAny()));
+            inFunction.accept(call);
             return bytesOf(value);
         };
         call.send(

@@ -58,6 +58,13 @@ final class Weather {
         return options.withTimeoutMillis(INTERRUPTION_MILLIS);
     }
 
+    /** Proposers take turns, so their rounds overlap only if one stalls. This pauses a node for longer than its turn. */
+    static void outlastTurn(Call call) {
+        if (call.node().node().isRunning()) {
+            call.node().node().pause(Duration.ofMillis(call.stage().random.between(260, 340)));
+        }
+    }
+
     /** Begins a storm of some of the seed's faults, or at times ends the one that is running. */
     void change() {
         if (storm.isPresent() && stage.oneIn(4)) {

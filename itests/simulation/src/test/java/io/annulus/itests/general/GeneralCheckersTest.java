@@ -48,7 +48,7 @@ class GeneralCheckersTest {
                 };
             }
         };
-        assertFound("linearizable", () -> forgetful, Ingredient.LINEARIZABLE, Ingredient.NETWORK_FAULTS);
+        assertFound("linearizable", () -> forgetful, Ingredient.LINEARIZABLE, Ingredient.PROCESS_FAULTS);
     }
 
     @Test
