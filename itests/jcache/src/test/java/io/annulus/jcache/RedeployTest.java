@@ -15,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import javax.cache.Cache;
@@ -74,7 +75,7 @@ class RedeployTest {
 
     private static URLClassLoader compile(Path directory, String field) throws IOException {
         Path classes = Files.createDirectory(directory.resolve(field));
-        Path source = Files.writeString(classes.resolve("Values.java"), SOURCE.formatted(field));
+        Path source = Files.writeString(classes.resolve("Values.java"), String.format(Locale.ROOT, SOURCE, field));
         assertEquals(
                 0,
                 ToolProvider.getSystemJavaCompiler()
