@@ -188,11 +188,13 @@ class TransferFailureTest {
 
     @Test
     void anImportIsNotResumedWhereItsKeysAreMissing() throws Exception {
-        fill(2, "monday");
+        fill(4_100, "monday");
         export(Progress.NONE);
         assertThrows(CancellationException.class, () -> importIntoCopy(INTERRUPTS));
 
         assertRefused("another cluster", () -> Import.resume(orders, file, FileFormat.EXACT, noting));
+        map(copy).forEach((key, value) -> map(copy).remove(key));
+        assertRefused("were deleted", () -> Import.resume(copy, file, FileFormat.EXACT, noting));
         target.truncate("orders");
         assertRefused("was truncated", () -> Import.resume(copy, file, FileFormat.EXACT, noting));
     }

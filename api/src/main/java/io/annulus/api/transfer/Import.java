@@ -3,6 +3,8 @@ package io.annulus.api.transfer;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
@@ -45,6 +47,7 @@ public final class Import {
     private static final long ANY_AGE = Long.MAX_VALUE;
 
     private static final int BATCH_KEYS = 4_096;
+    private static final int SAMPLED_KEYS = 256;
     private static final long BATCH_BYTES = 8 << 20;
 
     /** The heap that a value takes besides its bytes. */
@@ -109,6 +112,7 @@ public final class Import {
                     "The import was interrupted for so long that it could now bring deleted keys back. Start it again.");
         }
         work.check();
+        work.checkStillThere(done);
         return work.write(done);
     }
 
@@ -166,6 +170,29 @@ public final class Import {
         }
         if (expired > 0) {
             notes.add("Left out " + expired + " expired values.");
+        }
+    }
+
+    /** A truncation key by key leaves no mark in the ring, but it leaves none of the imported keys either. */
+    private void checkStillThere(long done) throws IOException, InterruptedException {
+        int missing = 0;
+        try (InputStream in = RecordFile.open(file)) {
+            FileFormat.Source source = format.read(in, keyspace.records());
+            for (long read = 0; read < done && missing < SAMPLED_KEYS; read++) {
+                StoredRecord record = source.next().orElseThrow();
+                if (isImported(record)) {
+                    if (Retries.call(progress, () -> Blocking.await(keyspace.get(record.key(), ReadOptions.quorum())))
+                            instanceof ReadResult.Found) {
+                        return;
+                    }
+                    missing++;
+                }
+            }
+        }
+        if (missing > 0) {
+            throw new IllegalStateException(
+                    "Keyspace '" + keyspace.settings().name() + "' was truncated after the import began, or its first "
+                            + missing + " keys were deleted. Start it again.");
         }
     }
 
