@@ -3,6 +3,7 @@ package io.annulus.shell.osgi;
 import io.annulus.shell.Console;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.apache.felix.service.command.Job;
 import org.apache.felix.service.command.Process;
@@ -14,6 +15,9 @@ final class SessionConsole implements Console {
 
     private static final int OUTPUT = 1;
     private static final int MOST_START_MILLIS = 5_000;
+
+    /** Karaf's own way to write a file, which keeps the terminal as its output. */
+    private static final Pattern TAC_TO_FILE = Pattern.compile("\\|\\s*(shell:)?tac\\s[^|]*(-f|--file)[^|]*$");
 
     private final Session session;
 
@@ -31,7 +35,8 @@ final class SessionConsole implements Console {
             return false;
         }
         for (Job job = process.job(); job != null; job = job.parent()) {
-            if (!keepsOutput(job.processes().get(job.processes().size() - 1))) {
+            if (TAC_TO_FILE.matcher(job.command()).find()
+                    || !keepsOutput(job.processes().get(job.processes().size() - 1))) {
                 return false;
             }
         }

@@ -49,7 +49,7 @@ final class LineParser {
     private static final long EARLIEST_EXPIRY_MILLIS =
             Instant.parse("2001-01-01T00:00:00Z").toEpochMilli();
     private static final long LATEST_EXPIRY_MILLIS =
-            Instant.parse("2126-01-01T00:00:00Z").toEpochMilli();
+            Instant.parse("3000-01-01T00:00:00Z").toEpochMilli();
 
     private final TextLines text;
     private final Consumer<String> ignored;
@@ -144,7 +144,7 @@ final class LineParser {
         double millis = NUMBER.matcher(content).matches() ? Double.parseDouble(content) : -1;
         if (millis != 0 && (millis < EARLIEST_EXPIRY_MILLIS || millis >= LATEST_EXPIRY_MILLIS)) {
             throw new IllegalArgumentException(
-                    quoted(content) + " is not in milliseconds since 1970, or not in the years 2001 to 2125");
+                    quoted(content) + " is not in milliseconds since 1970, or not in the years 2001 to 2999");
         }
         return (long) millis;
     }
