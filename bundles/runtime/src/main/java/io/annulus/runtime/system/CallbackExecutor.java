@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -33,7 +34,7 @@ final class CallbackExecutor implements AutoCloseable {
     /** Twice the watchdog's long period. */
     private static final long NEAR_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    private record Alarm(LongSupplier leftNanos, Runnable task) {}
+    private record Alarm(LongSupplier leftNanos, Executor lane, Runnable task) {}
 
     private final int threadsPerLane;
     private final NodeLoop loop;
@@ -42,6 +43,9 @@ final class CallbackExecutor implements AutoCloseable {
     private final LongAdder done = new LongAdder();
     private final Map<String, Lane> lanes = new ConcurrentHashMap<>();
     private final Set<Alarm> alarms = ConcurrentHashMap.newKeySet();
+
+    /** Since the lanes of the alarms were last used; owned by the watchdog. */
+    private long unusedMillis;
 
     /** Set by close, read by whoever queues a task. */
     private volatile boolean closed;
@@ -69,7 +73,7 @@ final class CallbackExecutor implements AutoCloseable {
 
             @Override
             public Cancellable alarm(LongSupplier leftNanos, Runnable task) {
-                Alarm alarm = new Alarm(leftNanos, () -> execute(task));
+                Alarm alarm = new Alarm(leftNanos, this, task);
                 alarms.add(alarm);
                 return () -> alarms.remove(alarm);
             }
@@ -114,11 +118,17 @@ final class CallbackExecutor implements AutoCloseable {
             lanes.computeIfPresent(consumer, (name, known) -> known.isUnused() ? null : known);
         });
         boolean isAlarmNear = false;
+        unusedMillis += elapsedMillis;
+        boolean isUseDue = unusedMillis > TimeUnit.SECONDS.toMillis(Lane.IDLE_SECONDS) / 3;
+        unusedMillis = isUseDue ? 0 : unusedMillis;
         for (Alarm alarm : alarms) {
             long leftNanos = alarm.leftNanos().getAsLong();
             isAlarmNear |= leftNanos < NEAR_NANOS;
             if (leftNanos <= 0 && alarms.remove(alarm) && !closed) {
-                alarm.task().run();
+                alarm.lane().execute(alarm.task());
+            } else if (isUseDue && !closed) {
+                // Keeps a thread alive, because blocked listeners may have taken all that the process can start.
+                alarm.lane().execute(() -> {});
             }
         }
         return isAlarmNear || lanes.values().stream().anyMatch(lane -> lane.waiting() > 0);

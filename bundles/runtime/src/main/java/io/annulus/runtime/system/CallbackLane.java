@@ -74,7 +74,7 @@ final class CallbackLane extends Lane {
     /** A drain that has not started will see every task queued so far, so it counts as a wake-up. */
     private void wake(int threads) {
         for (int missing = threads - pool.getQueue().size(); missing > 0; missing--) {
-            pool.execute(() -> drain(() -> {}));
+            tryStart(() -> drain(() -> {}));
         }
     }
 

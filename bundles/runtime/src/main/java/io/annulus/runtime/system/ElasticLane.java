@@ -1,16 +1,12 @@
 package io.annulus.runtime.system;
 
 import java.util.Optional;
-import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Supplier;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * A lane on which no task waits for another. A thread that takes a task first wakes others for the rest of the queue. So quick tasks share a few
@@ -20,13 +16,8 @@ final class ElasticLane extends Lane {
     /** Above what a node's subscriptions or leases can block at a time, unless the threads of ended ones never return. */
     private static final int MOST_THREADS = 32_768;
 
-    private static final Logger LOG = LoggerFactory.getLogger(ElasticLane.class);
-
     /** Threads that were woken and have not looked at the queue yet. */
     private final AtomicInteger waking = new AtomicInteger();
-
-    /** Whether the last attempt to get a thread failed; any thread. */
-    private final AtomicBoolean isExhausted = new AtomicBoolean();
 
     ElasticLane(String consumer, Supplier<String> threadNames, LongAdder done, NodeLoop loop) {
         super(
@@ -78,18 +69,8 @@ final class ElasticLane extends Lane {
             return;
         }
         waking.incrementAndGet();
-        try {
-            pool.execute(this::work);
-            isExhausted.set(false);
-        } catch (RejectedExecutionException | OutOfMemoryError e) {
+        if (!tryStart(this::work)) {
             waking.decrementAndGet();
-            if (!isExhausted.getAndSet(true) && !pool.isShutdown()) {
-                LOG.error(
-                        "No further thread can be started for {}, of which {} are blocked. The others wait.",
-                        consumer,
-                        running.get(),
-                        e);
-            }
         }
     }
 

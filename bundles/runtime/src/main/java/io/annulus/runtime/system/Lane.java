@@ -8,7 +8,9 @@ import java.util.Optional;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -40,6 +42,9 @@ abstract class Lane {
 
     final AtomicInteger running = new AtomicInteger();
 
+    /** Whether the last attempt to get a thread failed. */
+    final AtomicBoolean isExhausted = new AtomicBoolean();
+
     private final Supplier<String> threadNames;
     private final LongAdder done;
     private final Queue<Runnable> tasks = new ConcurrentLinkedQueue<>();
@@ -69,6 +74,26 @@ abstract class Lane {
     abstract Optional<String> refusal();
 
     abstract boolean isStarved();
+
+    /** Returns false if the process can start no further thread. The watchdog tries again. */
+    boolean tryStart(Runnable work) {
+        try {
+            pool.execute(work);
+            isExhausted.set(false);
+            return true;
+        } catch (RejectedExecutionException | OutOfMemoryError e) {
+            workers.removeIf(worker ->
+                    worker.creator == Thread.currentThread().getId() && worker.getState() == Thread.State.NEW);
+            if (!isExhausted.getAndSet(true) && !pool.isShutdown()) {
+                LOG.error(
+                        "No further thread can be started for {}, of which {} are blocked. The others wait.",
+                        consumer,
+                        running.get(),
+                        e);
+            }
+            return false;
+        }
+    }
 
     private Thread newWorker(Runnable work) {
         Worker worker = new Worker(work, threadNames.get());
@@ -180,6 +205,7 @@ abstract class Lane {
         /** Odd during a callback; written by this thread, read by the watchdog. */
         private final AtomicLong steps = new AtomicLong();
 
+        private final long creator = Thread.currentThread().getId();
         private long seenSteps;
 
         /** How long the present callback has run; written by the watchdog, read by any thread. */
