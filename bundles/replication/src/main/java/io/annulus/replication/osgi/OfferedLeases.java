@@ -9,6 +9,9 @@ import java.time.Duration;
 import java.util.Dictionary;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
@@ -19,11 +22,13 @@ import org.osgi.framework.ServiceRegistration;
 final class OfferedLeases implements ServiceFactory<Leases> {
     private static final String DEFAULT_LEASE_MILLIS = "10000";
     private static final long RELEASE_SECONDS = 2;
+    private static final long STOP_SECONDS = 10;
 
     private final EventLoop loop;
     private final Whiteboard.Handles handles;
     private final String holder;
     private final Map<Leases, Keyspace> lent = new ConcurrentHashMap<>();
+    private final Set<Candidacy> candidacies = ConcurrentHashMap.newKeySet();
     private final Whiteboard<Singleton> singletons;
     private final ServiceRegistration<Leases> registration;
 
@@ -47,7 +52,14 @@ final class OfferedLeases implements ServiceFactory<Leases> {
                 this::compete);
     }
 
+    /** A singleton that does not stop holds up no other. Its lease expires once its handle is closed. */
     void close() {
+        CompletableFuture<?>[] withdrawals = candidacies.stream()
+                .filter(candidacies::remove)
+                .map(candidacy -> CompletableFuture.supplyAsync(candidacy::withdraw, OfferedLeases::onOwnThread)
+                        .thenAccept(this::awaitRelease))
+                .toArray(CompletableFuture<?>[]::new);
+        LoopCalls.awaitBriefly(loop, CompletableFuture.allOf(withdrawals), STOP_SECONDS, "Stopping the singletons");
         singletons.close();
         registration.unregister();
     }
@@ -73,7 +85,21 @@ final class OfferedLeases implements ServiceFactory<Leases> {
         Duration duration = Duration.ofMillis(
                 Long.parseLong(properties.getOrDefault(Singleton.LEASE_MILLIS, DEFAULT_LEASE_MILLIS)));
         Candidacy candidacy = handle.leases().run(name, holder, duration, singleton);
-        return () -> LoopCalls.awaitBriefly(
-                loop, candidacy.withdraw().toCompletableFuture(), RELEASE_SECONDS, "Releasing lease '" + name + "'");
+        candidacies.add(candidacy);
+        return () -> {
+            if (candidacies.remove(candidacy)) {
+                awaitRelease(candidacy.withdraw());
+            }
+        };
+    }
+
+    private void awaitRelease(CompletionStage<Boolean> released) {
+        LoopCalls.awaitBriefly(loop, released.toCompletableFuture(), RELEASE_SECONDS, "Releasing a singleton's lease");
+    }
+
+    private static void onOwnThread(Runnable task) {
+        Thread thread = new Thread(task, "kv-singleton-stop");
+        thread.setDaemon(true);
+        thread.start();
     }
 }
