@@ -145,6 +145,11 @@ final class Proposer extends Underway {
             placement = now.get();
             batch = new Batch(waiting, pace.expectedMillis(), ballots, keyspace.name());
             if (batch.isEmpty()) {
+                // No round would correct the estimate of the wait, and the key may be idle by now.
+                pace.gotTurn(0);
+                batch = new Batch(waiting, pace.expectedMillis(), ballots, keyspace.name());
+            }
+            if (batch.isEmpty()) {
                 state = State.PARKED;
             } else if (batch.writes()) {
                 prepare();
