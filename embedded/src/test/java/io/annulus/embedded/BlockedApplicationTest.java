@@ -1,6 +1,7 @@
 package io.annulus.embedded;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -92,6 +93,28 @@ class BlockedApplicationTest {
         assertEquals(Optional.empty(), loop.fault());
         release.complete(null);
         assertEquals("stop", calls.poll(30, TimeUnit.SECONDS));
+    }
+
+    @Test
+    void aDrainRenewsALeaseWhileItsHolderEndsItsWork() throws Exception {
+        Duration duration = Duration.ofSeconds(2);
+        Lease lease = keyspace.leases()
+                .acquire("job", "me", duration, LEASE)
+                .toCompletableFuture()
+                .join()
+                .orElseThrow();
+        lease.keepAlive();
+        lease.lost().thenRun(() -> {
+            calls.add("lost");
+            release.join();
+        });
+
+        node.annulus().drain(30_000);
+
+        assertEquals("lost", calls.poll(30, TimeUnit.SECONDS));
+        assertFalse(lease.isValid());
+        assertNull(calls.poll(duration.toMillis(), TimeUnit.MILLISECONDS));
+        assertTrue(lease.renew().toCompletableFuture().join());
     }
 
     private void startSlowSingleton(Duration duration) throws InterruptedException {

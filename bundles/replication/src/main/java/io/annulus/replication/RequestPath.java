@@ -159,15 +159,9 @@ final class RequestPath {
         BallotFloors floors = new BallotFloors(storage.system());
         leases = new NodeLeases(node, environment.rings(), storage);
         consensus = new Consensus(node, versioning, local, floors, retention, leases);
-        operations = new Operations(
-                node,
-                admission,
-                clientReads,
-                localReads,
-                clientWrites,
-                new Operations.Resolvers(
-                        outcomes, new StoredKeys(node, consensus, new AwayKeys(node, reads, versioning))),
-                writeIds);
+        StoredKeys stored = new StoredKeys(node, consensus, new AwayKeys(node, reads, versioning));
+        Operations.Resolvers resolvers = new Operations.Resolvers(outcomes, stored);
+        operations = new Operations(node, admission, clientReads, localReads, clientWrites, resolvers, writeIds);
 
         parts = newParts(retention);
         writers = new WriterStore(storage, runtime.random(), retention::keepMillis);

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.Expected;
 import io.annulus.api.Lease;
 import io.annulus.api.LeaseHolder;
 import io.annulus.api.ReadOptions;
@@ -70,6 +71,8 @@ class LeaseUpgradeTest {
             assertRefused(write(how), "kv:upgrade --commit");
         }
         assertRefused(keys(second).leases().acquire("flat", "me", LEASE, Duration.ZERO), "kv:upgrade --commit");
+        long version = cluster.await(keys(second).leases().list()).get(0).version();
+        assertRefused(keys(second).compareAndSet(KEY, Expected.version(version), VALUE), "kv:upgrade --commit");
         assertTrue(cluster.await(lease.renew()));
     }
 

@@ -162,6 +162,8 @@ final class Acceptor {
                 refuse(ReplicaStatus.IN_DOUBT);
             } else if (request.record().length > 0 && leases.refusesBallots()) {
                 refuse(ReplicaStatus.WRONG_EPOCH);
+            } else if (grantsLowToken()) {
+                refuse(ReplicaStatus.NOT_ADMITTED);
             } else if (grant != null && isAcceptOf(grant) && !refusesNewHolders()) {
                 local.append(keyspace, token, request.key(), request.record(), vote(true, NO_RECORD));
             } else {
@@ -179,6 +181,15 @@ final class Acceptor {
             return request.ringEpoch() > node.ring().epoch()
                     && node.ring().featureLevel() < FeatureLevel.THIRD
                     && LeaseKeys.isShared(request.key());
+        }
+
+        private boolean grantsLowToken() {
+            return LeaseKeys.isShared(request.key())
+                    && node.ring()
+                            .state()
+                            .ring()
+                            .filter(ring -> Claims.grantsLowToken(asked, ring))
+                            .isPresent();
         }
 
         private boolean refusesNewHolders() {

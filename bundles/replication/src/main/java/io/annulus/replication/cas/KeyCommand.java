@@ -14,6 +14,7 @@ import java.util.Optional;
  * @param writeId the client's id of the write; for a read, the id of a write to look for
  * @param hasSession whether a read has a session
  * @param function makes the new value of an update
+ * @param isOfLease whether it may replace a lease, which no user's write may
  */
 public record KeyCommand(
         byte[] key,
@@ -23,18 +24,19 @@ public record KeyCommand(
         long ttlMillis,
         Optional<WriteId> writeId,
         boolean hasSession,
-        Optional<KeyFunction> function) {
-
+        Optional<KeyFunction> function,
+        boolean isOfLease) {
     public KeyCommand withSession(boolean has) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has, function);
+        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has, function, isOfLease);
     }
 
     public KeyCommand withFunction(Optional<KeyFunction> other) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, hasSession, other);
+        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, hasSession, other, isOfLease);
     }
 
     public static KeyCommand read(byte[] key, Optional<WriteId> sought) {
-        return new KeyCommand(key, false, Optional.empty(), Optional.empty(), 0, sought, false, Optional.empty());
+        return new KeyCommand(
+                key, false, Optional.empty(), Optional.empty(), 0, sought, false, Optional.empty(), false);
     }
 
     public static KeyCommand update(byte[] key, KeyFunction function, long ttlMillis) {
@@ -46,7 +48,8 @@ public record KeyCommand(
                 ttlMillis,
                 Optional.empty(),
                 false,
-                Optional.of(function));
+                Optional.of(function),
+                false);
     }
 
     /** The memory that it holds. */

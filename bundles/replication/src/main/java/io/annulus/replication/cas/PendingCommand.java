@@ -4,6 +4,7 @@ import io.annulus.api.WriteId;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.RecentWrites;
@@ -59,10 +60,13 @@ final class PendingCommand extends Pending {
             seen = seen.filter(any -> applied.isPresent());
             return before;
         }
-        // Only a user writes without a condition, and that must not replace a lease.
-        if (command.expected()
-                .map(expected -> !expected.isMetBy(before.value(), before.version()))
-                .orElseGet(() -> LeaseKeys.isLease(command.key(), before.value()))) {
+        boolean isBarred = command.isOfLease()
+                ? Claims.isLateCopy(command.value(), before)
+                : LeaseKeys.isLease(command.key(), before.value());
+        if (isBarred
+                || command.expected()
+                        .filter(expected -> !expected.isMetBy(before.value(), before.version()))
+                        .isPresent()) {
             return before;
         }
         isProposed = true;

@@ -49,7 +49,8 @@ final class LeaseRegisters implements KeyRegisters {
                         0,
                         Optional.empty(),
                         false,
-                        Optional.empty()),
+                        Optional.empty(),
+                        true),
                 deadlines.get(),
                 done);
     }

@@ -127,7 +127,8 @@ final class LinearizableKeys {
                 value.isPresent() ? options.ttlMillis() : 0,
                 options.writeId(),
                 false,
-                Optional.empty());
+                Optional.empty(),
+                false);
     }
 
     private void check(ReadOptions options) {

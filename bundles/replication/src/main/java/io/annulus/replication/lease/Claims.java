@@ -1,6 +1,7 @@
 package io.annulus.replication.lease;
 
 import io.annulus.api.ring.Ring;
+import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LeaseKeys;
@@ -43,6 +44,28 @@ public final class Claims {
     public static boolean isNewHolder(KeyValue proposed, KeyValue stored) {
         Optional<Long> id = claimOf(proposed).map(Claim::id);
         return id.isPresent() && !id.equals(claimOf(stored).map(Claim::id));
+    }
+
+    /** Whether a write would bring back a lease that was moved to this key and released there. A key that was never written has version 1 at most. */
+    public static boolean isLateCopy(Optional<byte[]> written, KeyValue before) {
+        return before.value().isEmpty()
+                && before.version() > 1
+                && written.flatMap(Claim::decode)
+                        .filter(claim -> !claim.isNew())
+                        .isPresent();
+    }
+
+    /** Whether a proposal grants a token that is a version although the ring has left those behind, as an earlier release would. */
+    public static boolean grantsLowToken(AcceptorState proposal, Ring ring) {
+        return grantsVersionAsToken(proposal) && ClockTokens.areUsedBy(ring);
+    }
+
+    static boolean grantsVersionAsToken(AcceptorState proposal) {
+        return claimOf(proposal.value())
+                .map(claim -> claim.storedAs(proposal.value().version()).token())
+                .filter(token -> token >= proposal.accepted().number()
+                        && token <= proposal.value().version())
+                .isPresent();
     }
 
     /** Negative for a token that is a version. */

@@ -38,6 +38,9 @@ final class HeldLease extends Underway implements Lease {
     /** The end of its allowance. Written by the event loop, read by any thread. */
     private volatile long allowedUntilNanos;
 
+    /** The holder has been told to end its work, during which renewals go on. Any thread. */
+    private volatile boolean isHandedOver;
+
     /** The latest reply that showed this claim. */
     private Stored last;
 
@@ -79,7 +82,7 @@ final class HeldLease extends Underway implements Lease {
 
     /** Extends the allowance, unless the lease has lapsed. */
     void allowUntil(long nanos) {
-        if (isValid() && nanos - allowedUntilNanos > 0) {
+        if (isHeld() && nanos - allowedUntilNanos > 0) {
             allowedUntilNanos = nanos;
         }
     }
@@ -109,6 +112,10 @@ final class HeldLease extends Underway implements Lease {
 
     @Override
     public boolean isValid() {
+        return !isHandedOver && isHeld();
+    }
+
+    private boolean isHeld() {
         return !isOver.get() && leftNanos() > 0;
     }
 
@@ -163,7 +170,8 @@ final class HeldLease extends Underway implements Lease {
 
     /** What the holder has chained to {@link #lost} returns before another one can begin. */
     private void reportAndRelease() {
-        if (!isOver.getAndSet(true)) {
+        if (isValid()) {
+            isHandedOver = true;
             lost.complete(this);
             release();
         }
@@ -188,7 +196,7 @@ final class HeldLease extends Underway implements Lease {
 
     /** A refusal that shows this lease's claim comes from another renewal, whose version is then used. */
     private void extend(Completion<Boolean> done) {
-        if (!isValid()) {
+        if (!isHeld()) {
             lose();
             done.onResult(false);
             return;
@@ -199,7 +207,7 @@ final class HeldLease extends Underway implements Lease {
                 Optional.of(claim),
                 Completion.of(
                         stored -> {
-                            if (!stored.isOf(claim) || !isValid()) {
+                            if (!stored.isOf(claim) || !isHeld()) {
                                 lose();
                                 done.onResult(false);
                                 return;
@@ -238,7 +246,7 @@ final class HeldLease extends Underway implements Lease {
     }
 
     private void watchExpiry() {
-        if (isValid()) {
+        if (isHeld()) {
             expiry = node.loop().schedule(leftNanos(), this::watchExpiry);
         } else {
             lose();
