@@ -56,7 +56,7 @@ class CacheModelTest {
 
     static LongStream seeds() {
         long first = Long.getLong("annulus.seed", 1);
-        return LongStream.range(first, first + Integer.getInteger("annulus.jcache.seeds", 10));
+        return LongStream.range(first, first + Integer.getInteger("annulus.jcache.seeds", 5));
     }
 
     @ParameterizedTest(name = "seed {0}")

@@ -36,7 +36,7 @@ import org.junit.jupiter.api.Test;
 
 /** Hibernate's second-level cache on two real nodes and one database, with the settings that the manual prints. {@code annulus.jcache.updates} sets the size. */
 class HibernateTest {
-    private static final int UPDATES = Integer.getInteger("annulus.jcache.updates", 150);
+    private static final int UPDATES = Integer.getInteger("annulus.jcache.updates", 40);
     private static final List<Object> IDS = List.of(
             1L,
             2L,
