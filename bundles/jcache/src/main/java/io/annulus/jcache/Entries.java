@@ -196,6 +196,9 @@ final class Entries<K, V> {
         Optional<Stored> next = isChangedByCallback && !slot.writes() ? Optional.empty() : successorOf(slot, value);
         if (next.isPresent() && turn.write(next.get())) {
             if (slot.writes()) {
+                hold.ifPresent(Hold::storedWrite);
+            }
+            if (slot.writes() || value.isPresent()) {
                 names.afterChange(slot.getKey(), slot.stored.name());
             }
             return Optional.of(() -> announce(slot, next.get(), startNanos));

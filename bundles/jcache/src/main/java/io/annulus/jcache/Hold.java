@@ -35,7 +35,9 @@ final class Hold {
     private Stored content;
 
     private boolean hasCalledWriter;
-    private boolean isBehindDatabase;
+
+    /** Calls of the writer whose values are not stored yet. A listener may call it during a batch. */
+    private int unstoredWrites;
 
     /** Shared by the operation's thread and the timers. */
     private volatile boolean isOver;
@@ -81,17 +83,22 @@ final class Hold {
             throw lost();
         }
         hasCalledWriter = true;
-        isBehindDatabase = true;
+        unstoredWrites++;
     }
 
-    /** Whether the writer was called, and nothing was stored since. */
+    /** Whether the writer was called, and its value is not stored. */
     boolean isBehindDatabase() {
-        return isBehindDatabase;
+        return unstoredWrites > 0;
+    }
+
+    /** What the writer got last is stored. */
+    void storedWrite() {
+        unstoredWrites = 0;
     }
 
     /** The specification has a failed writer leave the entry as it is. */
     void writerFailed() {
-        isBehindDatabase = false;
+        unstoredWrites = Math.max(0, unstoredWrites - 1);
     }
 
     /** Stores a value and keeps the hold. False if the hold was lost. */
@@ -100,7 +107,6 @@ final class Hold {
             return false;
         }
         content = next;
-        isBehindDatabase = false;
         return true;
     }
 
@@ -150,7 +156,7 @@ final class Hold {
     }
 
     private Stored remainder() {
-        return isBehindDatabase ? content.emptied() : content;
+        return isBehindDatabase() ? content.emptied() : content;
     }
 
     private void end() {

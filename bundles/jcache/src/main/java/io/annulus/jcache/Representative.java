@@ -8,14 +8,18 @@ import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
 import java.math.BigDecimal;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.LocalDate;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Stream;
 
 /**
@@ -24,6 +28,21 @@ import java.util.stream.Stream;
  * representative. One thread.
  */
 final class Representative {
+    /** For fields that a constructor does not let be null. */
+    private static final List<Object> BLANKS = List.of(
+            0,
+            0L,
+            0.0,
+            false,
+            Instant.EPOCH,
+            LocalDate.EPOCH,
+            LocalDate.EPOCH.atStartOfDay(),
+            Duration.ZERO,
+            new UUID(0, 0),
+            List.of(),
+            Set.of(),
+            Map.of());
+
     private final Object original;
     private final Class<?> type;
     private final List<Field> fields;
@@ -71,7 +90,7 @@ final class Representative {
     /** After {@link #simplest}: whether that still has a field with its hash code. */
     boolean comparesOwnHash() throws IllegalAccessException {
         for (Field field : fields) {
-            if (isHash(field)
+            if ((isHash(field) || isHashOfOthers(field))
                     && isSerialized(field)
                     && !changes.containsKey(field)
                     && (!field.trySetAccessible() || field.getInt(original) == original.hashCode())) {
@@ -79,6 +98,22 @@ final class Representative {
             }
         }
         return false;
+    }
+
+    /** Whether a field of any name holds one of the two usual hash codes of all others. */
+    private boolean isHashOfOthers(Field field) throws IllegalAccessException {
+        if (field.getType() != int.class || !fields.stream().allMatch(Field::trySetAccessible)) {
+            return false;
+        }
+        List<Object> others = new ArrayList<>();
+        for (Field other : fields) {
+            if (other != field) {
+                others.add(other.get(original));
+            }
+        }
+        int stored = field.getInt(original);
+        return stored == others.hashCode()
+                || stored == others.stream().mapToInt(Objects::hashCode).reduce(0, (sum, next) -> 31 * sum + next);
     }
 
     /** An equal instance of the superclass that defines equality, if there is one. */
@@ -132,7 +167,11 @@ final class Representative {
         if (value instanceof BigDecimal number) {
             return Arrays.asList(null, number.stripTrailingZeros());
         }
-        return Collections.singletonList(Array.get(Array.newInstance(declared, 1), 0));
+        Stream<?> blanks = declared.isEnum()
+                ? Stream.of(declared.getEnumConstants())
+                : BLANKS.stream().filter(declared::isInstance);
+        return Stream.<Object>concat(Stream.of(Array.get(Array.newInstance(declared, 1), 0)), blanks.limit(1))
+                .toList();
     }
 
     private boolean staysEqual(Map<Field, Object> tried) {

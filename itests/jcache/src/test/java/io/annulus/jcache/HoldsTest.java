@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -18,8 +19,11 @@ import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.cache.Cache;
+import javax.cache.configuration.MutableCacheEntryListenerConfiguration;
+import javax.cache.event.CacheEntryCreatedListener;
 import javax.cache.expiry.Duration;
 import javax.cache.expiry.TouchedExpiryPolicy;
+import javax.cache.integration.CacheWriterException;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -134,6 +138,29 @@ class HoldsTest {
             return cache.get("k");
         }));
         assertEquals("inner", ring.cache(1).get("k"));
+    }
+
+    @Test
+    void aBatchStoresAnEntryThatAListenerHasFailedToWrite() {
+        ring.cache(0).put("k", "old");
+        Cache<String, String> cache = ring.cache(
+                0,
+                new Database(rows, (key, effect) -> {
+                            if (++calls > 2) {
+                                throw new CacheWriterException("refused");
+                            }
+                            effect.run();
+                        })
+                        .configuration());
+        CacheEntryCreatedListener<String, String> listener =
+                events -> assertThrows(CacheWriterException.class, () -> cache.put("k", "refused"));
+        cache.registerCacheEntryListener(
+                new MutableCacheEntryListenerConfiguration<>(() -> listener, null, false, true));
+
+        cache.putAll(new TreeMap<>(Map.of("a", "new", "k", "new")));
+
+        assertEquals(3, calls);
+        assertEquals("new", ring.cache(1).get("k"));
     }
 
     @Test

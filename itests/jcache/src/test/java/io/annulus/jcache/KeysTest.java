@@ -9,6 +9,7 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
+import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Date;
 import java.util.EnumSet;
@@ -17,6 +18,7 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
@@ -35,6 +37,34 @@ class KeysTest {
     record Pair(Object first, Object second) implements Serializable {}
 
     record Checksum(int hash) implements Serializable {}
+
+    record Visit(long id, Instant at) implements Serializable {
+        Visit {
+            Objects.requireNonNull(at);
+        }
+
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Visit visit && id == visit.id;
+        }
+
+        @Override
+        public int hashCode() {
+            return Long.hashCode(id);
+        }
+    }
+
+    record Coded(DayOfWeek day, int code) implements Serializable {
+        @Override
+        public boolean equals(Object other) {
+            return other instanceof Coded coded && day == coded.day && code == coded.code;
+        }
+
+        @Override
+        public int hashCode() {
+            return code;
+        }
+    }
 
     record Login(String name, String label) implements Serializable {
         @Override
@@ -98,6 +128,13 @@ class KeysTest {
     }
 
     @Test
+    void anIgnoredFieldThatMustNotBeNullIsLeftOut() {
+        ring.cache(0).put(new Visit(1, Instant.ofEpochSecond(1)), "found");
+
+        assertEquals("found", ring.cache(1).get(new Visit(1, Instant.ofEpochSecond(2))));
+    }
+
+    @Test
     void digestsAreStoredAndStayAsTheyAre() {
         assertEquals(
                 "479dfb4d71eba7c5556114f9142feb2182d5a347469103e305dc44eea6ce481a",
@@ -116,6 +153,8 @@ class KeysTest {
                         ofTenant,
                         "differs between JVMs",
                         new Shift(DayOfWeek.MONDAY, 1, true),
+                        "compares a hash code",
+                        new Coded(DayOfWeek.MONDAY, Objects.hash(DayOfWeek.MONDAY)),
                         "refers to itself",
                         cycle)
                 .forEach((reason, key) -> {

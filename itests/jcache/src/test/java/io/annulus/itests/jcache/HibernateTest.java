@@ -19,7 +19,9 @@ import java.time.DayOfWeek;
 import java.util.Calendar;
 import java.util.Date;
 import java.util.List;
+import java.util.Locale;
 import java.util.Random;
+import java.util.TimeZone;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLongArray;
@@ -55,7 +57,7 @@ class HibernateTest {
     static class Counted {
         long amount;
         Date created = new Date();
-        Calendar due = Calendar.getInstance();
+        Calendar due = Calendar.getInstance(TimeZone.getDefault(), Locale.ROOT);
     }
 
     @Entity(name = "Simple")
