@@ -69,6 +69,8 @@
     <annulus.test.opens>--add-opens=java.base/java.lang=ALL-UNNAMED</annulus.test.opens>
     <!-- More arguments for the JVM of the tests, for example a seed: -Dannulus.test.args=-Dannulus.seed=7 -->
     <annulus.test.args />
+    <!-- The collector and compiler with which a module's tests take least time. -->
+    <annulus.test.tuning />
     <!-- The commit of the last release: the rolling upgrade starts from it. -->
     <annulus.release>52352a38</annulus.release>
     <!-- True in modules that hold only tests: they get no artifacts. -->
@@ -436,7 +438,7 @@
           <version>3.5.3</version>
           <configuration>
             <jvm>${annulus.test.jvm}</jvm>
-            <argLine>${annulus.test.opens} ${annulus.test.args}</argLine>
+            <argLine>${annulus.test.opens} ${annulus.test.tuning} ${annulus.test.args}</argLine>
             <!-- By TCP: over pipes the JVM of the tests now and then waits half a minute for Maven's good-bye, and fails. -->
             <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
             <trimStackTrace>false</trimStackTrace>

@@ -14,6 +14,7 @@
   <description>A node of Annulus in any Java process, from one dependency</description>
 
   <properties>
+    <annulus.test.tuning>-XX:TieredStopAtLevel=1</annulus.test.tuning>
     <!-- Users need no flag either. -->
     <annulus.test.opens />
   </properties>
@@ -130,7 +131,7 @@
             </goals>
             <configuration>
               <jvm>${annulus.test.jvm}</jvm>
-              <argLine>${annulus.test.args}</argLine>
+              <argLine>${annulus.test.tuning} ${annulus.test.args}</argLine>
               <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />
               <useModulePath>false</useModulePath>
               <includes>

@@ -13,6 +13,7 @@
   <name>Annulus :: Integration tests :: simulation</name>
 
   <properties>
+    <annulus.test.tuning>-XX:+UseParallelGC -Xms1g</annulus.test.tuning>
     <annulus.unpublished>true</annulus.unpublished>
   </properties>
 
