@@ -88,17 +88,16 @@ class StorageCommandsTest {
     }
 
     @Test
-    void aLinkedRingBelowTheThirdLevelIsNotRestored() throws Exception {
+    void aLinkedRingBelowTheThirdLevelCanBeRestored() throws Exception {
         snapshot("create", "monday").run(node.node(), out);
         node.agreed = node.agreed.with("region", "east");
         RestoreCommand restore = new RestoreCommand();
         restore.name = "monday";
         restore.allNodes = true;
 
-        CommandException refusal = assertThrows(CommandException.class, () -> restore.run(node.node(), out));
+        restore.run(node.node(), out);
 
-        assertTrue(refusal.getMessage().contains("kv:upgrade --commit"), refusal.getMessage());
-        assertEquals("", node.storage.restored);
+        assertTrue(node.storage.restored.contains("monday"), node.storage.restored);
     }
 
     @Test
