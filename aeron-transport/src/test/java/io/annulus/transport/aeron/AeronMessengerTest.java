@@ -81,11 +81,11 @@ class AeronMessengerTest {
         }
         List<Integer> mixed = new ArrayList<>();
         for (int round = 0; round < 20; round++) {
-            for (int size : new int[] {1 << 20, 10, 140_000}) {
-                assertTrue(one.send(two.messenger.local(), write(size)));
-                mixed.add(size);
-            }
+            mixed.addAll(List.of(1 << 20, 10, 140_000));
         }
+        // In one turn of the loop, or a slow test thread would leave no queue to overtake.
+        assertTrue(one.loop.call(
+                () -> mixed.stream().allMatch(size -> one.messenger.send(two.messenger.local(), write(size)))));
         List<Integer> received = new ArrayList<>();
         while (received.size() < mixed.size()) {
             received.add(((WriteRequest) two.next().message()).record().length);
