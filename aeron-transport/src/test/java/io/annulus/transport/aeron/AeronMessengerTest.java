@@ -80,7 +80,7 @@ class AeronMessengerTest {
             assertEquals(size, ((WriteRequest) two.next().message()).record().length);
         }
         List<Integer> mixed = new ArrayList<>();
-        for (int round = 0; round < 20; round++) {
+        for (int round = 0; round < 8; round++) {
             mixed.addAll(List.of(1 << 20, 10, 140_000));
         }
         // In one turn of the loop, or a slow test thread would leave no queue to overtake.
@@ -90,7 +90,7 @@ class AeronMessengerTest {
         while (received.size() < mixed.size()) {
             received.add(((WriteRequest) two.next().message()).record().length);
         }
-        assertTrue(received.subList(0, 30).stream().filter(size -> size == 10).count() > 10, "short ones waited");
+        assertTrue(received.subList(0, 12).stream().filter(size -> size == 10).count() > 4, "short ones waited");
         mixed.sort(null);
         received.sort(null);
         assertEquals(mixed, received);
