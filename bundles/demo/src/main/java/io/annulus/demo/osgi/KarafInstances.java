@@ -159,9 +159,8 @@ final class KarafInstances implements Nodes {
 
     @Override
     public String run(int number, String command) throws DemoException {
-        Instance instance = instance(number);
-        String password = new NodeFiles(Path.of(instance.getLocation())).password();
-        return new NodeConsole(instance.getSshPort(), NodeFiles.USER, password, onTerminal).run(command);
+        NodeFiles files = new NodeFiles(Path.of(instance(number).getLocation()));
+        return new NodeConsole(files.consolePort(), NodeFiles.USER, files.password(), onTerminal).run(command);
     }
 
     @Override

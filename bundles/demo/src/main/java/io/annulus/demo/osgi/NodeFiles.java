@@ -9,6 +9,8 @@ import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
 import java.util.Properties;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What a node of the demo reads at its start: its place in the cluster, less memory than usual, and who may use its console. */
@@ -19,6 +21,7 @@ final class NodeFiles {
     private static final String HOST = "127.0.0.1";
     private static final String MAVEN = "org.ops4j.pax.url.mvn.cfg";
     private static final String USERS = "users.properties";
+    private static final Pattern PORT = Pattern.compile("(?m)^sshPort *= *([0-9]{1,5}) *\\R");
     private static final int RACKS = 3;
     private static final int PASSWORD_BYTES = 18;
 
@@ -69,6 +72,25 @@ final class NodeFiles {
 
     private void write(String file, String... lines) throws IOException {
         Files.write(etc.resolve(file), List.of(lines));
+    }
+
+    /**
+     * The port of the node's console. A starting Karaf rewrites this file in place, and {@code Instance.getSshPort}
+     * throws a {@link NullPointerException} meanwhile.
+     *
+     * @throws DemoException while the file does not name the port
+     */
+    int consolePort() throws DemoException {
+        Path file = etc.resolve("org.apache.karaf.shell.cfg");
+        try {
+            Matcher line = PORT.matcher(Files.readString(file));
+            if (!line.find()) {
+                throw new DemoException(file + " has no sshPort. If the node is starting, try again.");
+            }
+            return Integer.parseInt(line.group(1));
+        } catch (IOException e) {
+            throw new DemoException("Cannot read the node's console port: " + e.getMessage(), e);
+        }
     }
 
     /** The password of {@link #USER}. */
