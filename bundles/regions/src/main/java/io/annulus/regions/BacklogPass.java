@@ -7,7 +7,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Entry;
 import io.annulus.spi.region.Backlog;
 import io.annulus.spi.region.LinkedKeyspace;
-import io.annulus.spi.repair.RecordReads;
+import io.annulus.support.scan.RecordReads;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;

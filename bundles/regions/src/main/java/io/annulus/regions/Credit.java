@@ -1,6 +1,6 @@
 package io.annulus.regions;
 
-import io.annulus.spi.repair.Pacer;
+import io.annulus.support.scan.Pacer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;

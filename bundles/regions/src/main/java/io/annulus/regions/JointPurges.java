@@ -1,10 +1,10 @@
 package io.annulus.regions;
 
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -57,7 +57,7 @@ final class JointPurges {
             return;
         }
         List<String> obstacles = new ArrayList<>();
-        Countdown open = new Countdown(() -> receiver.accept(obstacles.stream().findFirst()));
+        Steps open = new Steps();
         for (Link link : senders) {
             Runnable ended = open.add();
             Consumer<Optional<String>> caughtUp = obstacle -> {
@@ -70,7 +70,7 @@ final class JointPurges {
                             active -> active.catchUps(name).reach(keepMillis / LAG_PARTS, caughtUp),
                             () -> caughtUp.accept(Optional.of("the link is not running")));
         }
-        open.start();
+        open.then(() -> receiver.accept(obstacles.stream().findFirst()));
     }
 
     /** A purge that leaves no trace would let a restored region bring the deleted values back. */

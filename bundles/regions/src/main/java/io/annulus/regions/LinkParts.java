@@ -1,7 +1,7 @@
 package io.annulus.regions;
 
 import io.annulus.spi.region.Links.Link;
-import io.annulus.spi.repair.Pacer;
+import io.annulus.support.scan.Pacer;
 import java.util.function.Consumer;
 
 /** What all links of a node share. Owned by the event loop. */

@@ -6,9 +6,9 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumSet;
@@ -63,7 +63,7 @@ final class Members {
             long timeoutMillis,
             Consumer<List<RegionReply>> receiver) {
         List<RegionReply> replies = new ArrayList<>(Collections.nCopies(members.size(), null));
-        Countdown open = new Countdown(() -> receiver.accept(replies));
+        Steps open = new Steps();
         for (int i = 0; i < members.size(); i++) {
             int index = i;
             Runnable ended = open.add();
@@ -72,7 +72,7 @@ final class Members {
                 ended.run();
             });
         }
-        open.start();
+        open.then(() -> receiver.accept(replies));
     }
 
     /** Calls the roll for one node. Needs feature level 3. */

@@ -3,10 +3,10 @@ package io.annulus.regions;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Versioning;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionRequest.Item;
 import io.annulus.spi.repair.StaleCheck;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -46,12 +46,11 @@ final class OldValues {
         List<Item> suspects = new ArrayList<>();
         items.forEach(item -> (check.hasSuspects(item.record()) ? suspects : result.safe()).add(item));
         Iterator<Item> left = suspects.iterator();
-        Countdown open =
-                new Countdown(() -> failure.ifPresentOrElse(completion::onFailure, () -> completion.onResult(result)));
+        Steps open = new Steps();
         for (int reader = 0; reader < Math.min(MOST_READS, suspects.size()); reader++) {
             readNext(left, open.add());
         }
-        open.start();
+        open.then(() -> failure.ifPresentOrElse(completion::onFailure, () -> completion.onResult(result)));
     }
 
     private void readNext(Iterator<Item> left, Runnable ended) {

@@ -9,9 +9,9 @@ import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Versioned;
 import io.annulus.api.version.Versioning;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionRequest.Item;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -46,7 +46,7 @@ final class Races {
                 && !settings.linearizable()
                 && environment.host().hasDiscardListeners();
         List<DiscardedWrite> losers = new ArrayList<>();
-        Countdown open = new Countdown(() -> receiver.accept(losers));
+        Steps open = new Steps();
         for (Item item : mayRace ? items : List.<Item>of()) {
             Runnable ended = open.add();
             keyspace.read(
@@ -60,7 +60,7 @@ final class Races {
                             },
                             failure -> ended.run()));
         }
-        open.start();
+        open.then(() -> receiver.accept(losers));
     }
 
     private Optional<byte[]> loser(Item item, Optional<byte[]> held, long sentMillis) {

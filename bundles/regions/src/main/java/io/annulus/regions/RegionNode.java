@@ -5,12 +5,12 @@ import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.Regions;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.OtherRegions;
-import io.annulus.spi.repair.Pacer;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.support.loop.Steps;
+import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -179,9 +179,7 @@ public final class RegionNode {
         @Override
         public void catchUp(List<String> regions, int timeoutMillis, Completion<Boolean> completion) {
             List<Throwable> failures = new ArrayList<>();
-            Countdown open = new Countdown(() -> failures.stream()
-                    .findFirst()
-                    .ifPresentOrElse(completion::onFailure, () -> completion.onResult(true)));
+            Steps open = new Steps();
             for (ActiveLink link : links.values()) {
                 if (regions.contains(link.channel().link().region())) {
                     Runnable ended = open.add();
@@ -191,7 +189,9 @@ public final class RegionNode {
                     }));
                 }
             }
-            open.start();
+            open.then(() -> failures.stream()
+                    .findFirst()
+                    .ifPresentOrElse(completion::onFailure, () -> completion.onResult(true)));
         }
     }
 }

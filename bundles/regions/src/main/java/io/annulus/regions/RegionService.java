@@ -8,11 +8,11 @@ import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.Regions;
 import io.annulus.api.runtime.Completion;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.RegionRequest.Item;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.support.loop.Steps;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -63,8 +63,7 @@ final class RegionService implements Regions {
     public CompletionStage<List<LinkStatus>> survey() {
         return onLoop(done -> {
             Map<String, LinkStatus> all = new TreeMap<>();
-            Countdown open = new Countdown(() -> done.onResult(
-                    all.values().stream().map(RegionService::published).toList()));
+            Steps open = new Steps();
             Links links = new Links(agreed());
             for (LinkStatus own : node.statuses()) {
                 links.to(own.link().region()).ifPresent(link -> {
@@ -75,7 +74,8 @@ final class RegionService implements Regions {
                     });
                 });
             }
-            open.start();
+            open.then(() -> done.onResult(
+                    all.values().stream().map(RegionService::published).toList()));
         });
     }
 

@@ -6,8 +6,8 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.Links.Link;
+import io.annulus.support.loop.Steps;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -67,12 +67,12 @@ final class Roll {
 
     /** Asks all members now, because gossip takes a moment. */
     void call(Runnable then) {
-        Countdown open = new Countdown(() -> {
+        Steps open = new Steps();
+        up().forEach(member -> ask(member, open.add()));
+        open.then(() -> {
             update();
             then.run();
         });
-        up().forEach(member -> ask(member, open.add()));
-        open.start();
     }
 
     private void ask(RingMember member, Runnable ended) {

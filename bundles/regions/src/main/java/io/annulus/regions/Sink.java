@@ -7,12 +7,12 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.api.version.RecordKind;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.spi.region.RegionRequest.Item;
 import io.annulus.spi.region.RegionRequest.Kind;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -121,10 +121,7 @@ final class Sink {
                 return;
             }
             boolean isUrgent = items.stream().anyMatch(item -> item.hash() == Transfer.FROM_BACKLOG);
-            Countdown open = new Countdown(() -> {
-                ended.run();
-                answer();
-            });
+            Steps open = new Steps();
             byOwner().forEach((owner, own) -> {
                 Runnable answered = open.add();
                 members.ask(
@@ -136,7 +133,10 @@ final class Sink {
                             answered.run();
                         });
             });
-            open.start();
+            open.then(() -> {
+                ended.run();
+                answer();
+            });
         }
 
         /** A key that moves has two sets of owners. */

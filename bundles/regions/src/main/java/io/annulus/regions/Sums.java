@@ -2,9 +2,9 @@ package io.annulus.regions;
 
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.region.LinkedKeyspace;
-import io.annulus.spi.repair.Pacer;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.support.scan.Pacer;
 import java.util.List;
 
 /** The hashes of the parts of a prefix in this node's Merkle tree. Event loop only. */

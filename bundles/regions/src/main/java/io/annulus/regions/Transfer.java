@@ -2,13 +2,13 @@ package io.annulus.regions;
 
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.spi.region.RegionRequest.Item;
 import io.annulus.spi.region.RegionRequest.Kind;
 import io.annulus.spi.repair.Page;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -106,8 +106,7 @@ final class Transfer {
         }
         List<Entry> decided = new ArrayList<>();
         List<Throwable> failures = new ArrayList<>();
-        Countdown open =
-                new Countdown(() -> failures.stream().findFirst().ifPresentOrElse(this::fail, () -> ship(decided)));
+        Steps open = new Steps();
         for (Entry entry : entries) {
             Runnable checked = open.add();
             keyspace.decided(
@@ -123,7 +122,7 @@ final class Transfer {
                                 checked.run();
                             }));
         }
-        open.start();
+        open.then(() -> failures.stream().findFirst().ifPresentOrElse(this::fail, () -> ship(decided)));
     }
 
     /** The parts of a record must be applied in order, so each has a request of its own. */

@@ -1,8 +1,8 @@
 package io.annulus.repair;
 
 import io.annulus.api.storage.Table;
-import io.annulus.spi.repair.Pacer;
-import io.annulus.spi.repair.PageReader;
+import io.annulus.support.scan.Pacer;
+import io.annulus.support.scan.PageReader;
 
 /**
  * What the passes of one undertaking share: whom they ask through, the pace at which records come in, and how much came. Owned by the

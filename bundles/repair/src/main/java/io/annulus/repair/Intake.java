@@ -5,7 +5,7 @@ import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
-import io.annulus.spi.repair.Pacer;
+import io.annulus.support.scan.Pacer;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;

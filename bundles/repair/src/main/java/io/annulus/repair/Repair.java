@@ -22,7 +22,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
 import io.annulus.spi.loop.Ticks;
-import io.annulus.spi.repair.Pacer;
+import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;

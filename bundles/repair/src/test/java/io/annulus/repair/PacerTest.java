@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
-import io.annulus.spi.repair.Pacer;
+import io.annulus.support.scan.Pacer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

@@ -21,7 +21,7 @@ import io.annulus.spi.journal.JournalOffer.Detail;
 import io.annulus.spi.journal.JournalOffer.Item;
 import io.annulus.spi.journal.JournalReply;
 import io.annulus.spi.repair.RecordHash;
-import io.annulus.spi.repair.RecordReads;
+import io.annulus.support.scan.RecordReads;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -15,8 +15,8 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.hint.HintStore;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.repair.StaleCheck;
+import io.annulus.support.loop.Steps;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -112,7 +112,7 @@ public final class OldRecords {
         }
 
         void start() {
-            Countdown replies = new Countdown(this::end);
+            Steps replies = new Steps();
             for (RingMember owner : placement.readers()) {
                 if (enough != ALL_OWNERS && node.isSelf(owner)) {
                     // The record is from this node's own table, so it would clear itself.
@@ -135,7 +135,7 @@ public final class OldRecords {
                             });
                 }
             }
-            replies.start();
+            replies.then(this::end);
         }
 
         private void take(RingMember owner, ReadReply reply) {

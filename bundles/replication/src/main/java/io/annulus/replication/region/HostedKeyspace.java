@@ -27,8 +27,8 @@ import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -167,13 +167,7 @@ public final class HostedKeyspace implements LinkedKeyspace {
             return;
         }
         List<Throwable> failures = new ArrayList<>();
-        Countdown open = new Countdown(() -> parts.local().beforeAcknowledging(() -> {
-            parts.local().acknowledge(ringEpoch);
-            if (node.ring().epoch() != acceptedEpoch && !takes(ringEpoch, records)) {
-                failures.add(ringChanged());
-            }
-            failures.stream().findFirst().ifPresentOrElse(completion::onFailure, () -> completion.onResult(true));
-        }));
+        Steps open = new Steps();
         for (Entry entry : records) {
             Runnable ended = open.add();
             parts.local()
@@ -187,7 +181,13 @@ public final class HostedKeyspace implements LinkedKeyspace {
                                 ended.run();
                             }));
         }
-        open.start();
+        open.then(() -> parts.local().beforeAcknowledging(() -> {
+            parts.local().acknowledge(ringEpoch);
+            if (node.ring().epoch() != acceptedEpoch && !takes(ringEpoch, records)) {
+                failures.add(ringChanged());
+            }
+            failures.stream().findFirst().ifPresentOrElse(completion::onFailure, () -> completion.onResult(true));
+        }));
     }
 
     /** Once a copy has become the home, a late record would be an accepted value that has bypassed the acceptor's promise. */

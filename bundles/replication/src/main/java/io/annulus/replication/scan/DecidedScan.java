@@ -15,8 +15,8 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.scan.PageScan.Scanned;
 import io.annulus.spi.consensus.AcceptorRecords;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.version.Outlines;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -86,17 +86,7 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
     private void readSome() {
         List<Optional<Scanned>> results = new ArrayList<>();
         List<Throwable> failures = new ArrayList<>();
-        Countdown open = new Countdown(() -> {
-            if (failures.isEmpty()) {
-                results.forEach(result -> result.ifPresent(decided::add));
-                next += results.size();
-                goOn();
-            } else if (next > 0) {
-                endEarly();
-            } else {
-                completion.onFailure(failures.get(0));
-            }
-        });
+        Steps open = new Steps();
         int reading = 0;
         for (int i = next; i < page.items().size() && reading < MOST_READING; i++) {
             Scanned item = page.items().get(i);
@@ -118,7 +108,17 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
                                 }));
             }
         }
-        open.start();
+        open.then(() -> {
+            if (failures.isEmpty()) {
+                results.forEach(result -> result.ifPresent(decided::add));
+                next += results.size();
+                goOn();
+            } else if (next > 0) {
+                endEarly();
+            } else {
+                completion.onFailure(failures.get(0));
+            }
+        });
     }
 
     private void read(byte[] key, Completion<KeyOutcome> done) {

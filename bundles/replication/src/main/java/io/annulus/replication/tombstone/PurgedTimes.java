@@ -13,11 +13,11 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.replica.PastPurges;
-import io.annulus.spi.loop.Countdown;
 import io.annulus.spi.region.PurgedReply;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.ring.Generation;
+import io.annulus.support.loop.Steps;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -193,10 +193,7 @@ public final class PurgedTimes implements PastPurges.Times {
     private void exchange(List<RingMember> members, IntConsumer receiver) {
         List<RingMember> replied = new ArrayList<>();
         List<PurgedTime> told = all();
-        Countdown open = new Countdown(() -> store(isStored -> {
-            members.stream().filter(member -> isStored && node.isSelf(member)).forEach(replied::add);
-            receiver.accept(replied.size());
-        }));
+        Steps open = new Steps();
         for (RingMember member : members) {
             if (!node.isSelf(member) && node.isReachable(member)) {
                 Runnable ended = open.add();
@@ -216,7 +213,10 @@ public final class PurgedTimes implements PastPurges.Times {
                         });
             }
         }
-        open.start();
+        open.then(() -> store(isStored -> {
+            members.stream().filter(member -> isStored && node.isSelf(member)).forEach(replied::add);
+            receiver.accept(replied.size());
+        }));
     }
 
     private void learn(List<PurgedTime> others) {

@@ -1,10 +1,12 @@
-package io.annulus.spi.repair;
+package io.annulus.support.scan;
 
 import io.annulus.api.message.CopyReply;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.Entry;
+import io.annulus.spi.repair.Page;
+import io.annulus.spi.repair.Span;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

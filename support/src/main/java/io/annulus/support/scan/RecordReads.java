@@ -1,10 +1,11 @@
-package io.annulus.spi.repair;
+package io.annulus.support.scan;
 
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Table;
+import io.annulus.support.loop.Steps;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,9 +29,7 @@ public final class RecordReads {
     private final List<byte[]> keys;
     private final Reader reader;
     private final Completion<Integer> ended;
-    private Optional<Throwable> failure = Optional.empty();
     private int begun;
-    private int open;
 
     private RecordReads(EventLoop loop, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
         this.loop = loop;
@@ -46,42 +45,30 @@ public final class RecordReads {
     }
 
     private void readSome() {
-        open++;
-        for (int i = 0; i < AT_ONCE && hasMore(); i++) {
+        Steps reads = new Steps();
+        for (int i = 0; i < AT_ONCE && reads.failure().isEmpty() && hasMore(); i++) {
             int index = begun++;
-            open++;
-            table.read(
-                    Token.of(keys.get(index)),
-                    keys.get(index),
-                    Completion.of(
-                            record -> {
-                                reader.accept(index, record);
-                                oneEnded();
-                            },
-                            cause -> {
-                                if (cause instanceof CorruptDataException) {
-                                    reader.accept(index, Optional.empty());
-                                } else {
-                                    failure = Optional.of(cause);
-                                }
-                                oneEnded();
-                            }));
+            Completion<Optional<byte[]>> read = reads.add(record -> reader.accept(index, record));
+            table.read(Token.of(keys.get(index)), keys.get(index), Completion.of(read::onResult, cause -> {
+                if (cause instanceof CorruptDataException) {
+                    read.onResult(Optional.empty());
+                } else {
+                    read.onFailure(cause);
+                }
+            }));
         }
-        oneEnded();
+        reads.then(this::goOn, ended::onFailure);
     }
 
-    private boolean hasMore() {
-        return begun < keys.size() && failure.isEmpty() && reader.wantsMore();
-    }
-
-    private void oneEnded() {
-        if (--open > 0) {
-            return;
-        }
+    private void goOn() {
         if (hasMore()) {
             loop.execute(this::readSome);
         } else {
-            failure.ifPresentOrElse(ended::onFailure, () -> ended.onResult(begun));
+            ended.onResult(begun);
         }
+    }
+
+    private boolean hasMore() {
+        return begun < keys.size() && reader.wantsMore();
     }
 }

@@ -1,4 +1,4 @@
-package io.annulus.spi.repair;
+package io.annulus.support.scan;
 
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
