@@ -6,9 +6,7 @@ import io.annulus.api.version.RecordJoin;
 import io.annulus.api.version.RecordKind;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Versioned;
-import io.annulus.api.version.Versioning;
-import io.annulus.spi.consensus.AcceptorRecords;
-import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -24,7 +22,7 @@ import java.util.function.UnaryOperator;
  * @param nowMillis the wall time; a value that has expired is no suspect
  * @param horizonMillis siblings written up to this wall time are suspect; {@link #NO_HORIZON} if none is
  */
-public record StaleCheck(Versioning versioning, long nowMillis, long horizonMillis) {
+public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMillis) {
     public static final long NO_HORIZON = Long.MIN_VALUE;
 
     /**
@@ -53,9 +51,7 @@ public record StaleCheck(Versioning versioning, long nowMillis, long horizonMill
             return new Verdict(Optional.of(joined), Optional.empty());
         }
         RecordView view = versioning.view(record);
-        if (view.kind() != RecordKind.CAUSAL
-                || isOld(view.timestamp())
-                || !(versioning instanceof ContextUpkeep upkeep)) {
+        if (view.kind() != RecordKind.CAUSAL || isOld(view.timestamp())) {
             return new Verdict(Optional.empty(), Optional.of(record));
         }
         List<Versioned> displaced =
@@ -65,7 +61,7 @@ public record StaleCheck(Versioning versioning, long nowMillis, long horizonMill
             return new Verdict(Optional.empty(), Optional.of(record));
         }
         byte[] rest = versioning.join(
-                upkeep.without(record, dotsOf(unknown)), versioning.witness(dotsOf(displaced), view.timestamp()));
+                versioning.without(record, dotsOf(unknown)), versioning.witness(dotsOf(displaced), view.timestamp()));
         return new Verdict(
                 Optional.of(owners.map(theirs -> versioning.join(rest, theirs)).orElse(rest)), Optional.of(record));
     }
@@ -80,7 +76,7 @@ public record StaleCheck(Versioning versioning, long nowMillis, long horizonMill
                 .toList();
         return held.isEmpty()
                 ? Optional.empty()
-                : Optional.of(latest -> versioning.join(((ContextUpkeep) versioning).without(latest, held), safe));
+                : Optional.of(latest -> versioning.join(versioning.without(latest, held), safe));
     }
 
     /** The owners' values that the join removes. */
@@ -111,12 +107,12 @@ public record StaleCheck(Versioning versioning, long nowMillis, long horizonMill
         if (versioning.view(record).kind() == RecordKind.CAUSAL) {
             return versioning.hasSeen(owners, value.dot());
         }
-        if (versioning.rank(record) == RecordJoin.NO_RANK && versioning instanceof AcceptorRecords acceptors) {
+        if (versioning.rank(record) == RecordJoin.NO_RANK) {
             // A promise, which any read can create after a purge, replaces no value.
-            return acceptors
+            return versioning
                             .decode(owners)
                             .accepted()
-                            .compareTo(acceptors.decode(record).accepted())
+                            .compareTo(versioning.decode(record).accepted())
                     >= 0;
         }
         // An earlier value shows that no later tombstone was purged. An earlier tombstone may itself come from a stale

@@ -1,4 +1,4 @@
-/** What keeps the causal contexts of live keys small; not for consumers. */
+/** The operations on records that only the store uses; not for consumers. */
 @Version("0.1.0")
 package io.annulus.spi.version;
 

@@ -2,7 +2,6 @@ package io.annulus.regions;
 
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.RegionReply;
@@ -98,10 +97,7 @@ final class Admission {
     }
 
     private long ballotEpochOf(Item item) {
-        return ((AcceptorRecords) environment.versioning())
-                .decode(item.record())
-                .promised()
-                .epoch();
+        return environment.versioning().decode(item.record()).promised().epoch();
     }
 
     /** Keys can be binary, and the text ends up in logs and on terminals. */

@@ -18,12 +18,12 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.SystemStore;
-import io.annulus.api.version.Versioning;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -36,7 +36,7 @@ public record RegionsEnvironment(
         Membership membership,
         RingService rings,
         SystemStore system,
-        Versioning versioning,
+        RecordFormat versioning,
         RegionHost host,
         LinkNetwork network,
         RegionsConfig config) {

@@ -11,9 +11,8 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Floor;
-import io.annulus.api.version.Versioning;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -104,10 +103,9 @@ final class WriteWait {
 
     /** Whether a record holds the write, or something that has replaced it. */
     private boolean holdsWrite(KeyspaceSettings settings, byte[] record) {
-        Versioning versioning = environment.versioning();
+        RecordFormat versioning = environment.versioning();
         if (settings.linearizable()) {
-            return ((AcceptorRecords) versioning).decode(record).value().version()
-                    >= write.dot().sequence();
+            return versioning.decode(record).value().version() >= write.dot().sequence();
         }
         long timestamp = write.context().timestamp();
         return settings.mode() == KeyspaceMode.LAST_WRITE_WINS && timestamp != 0

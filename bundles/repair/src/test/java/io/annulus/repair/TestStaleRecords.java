@@ -7,6 +7,9 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.Entry;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.repair.StaleRecords;
+import io.annulus.spi.version.RecordFormat;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
 import java.util.List;
 
 /** Either no record is old or all are, as {@link Movers#isAllOld} says, and no owner clears any. */
@@ -14,7 +17,18 @@ record TestStaleRecords(Movers movers, EventLoop loop) implements StaleRecords {
 
     @Override
     public StaleCheck check() {
-        return new StaleCheck(movers.versioning, 0, movers.isAllOld ? 0 : StaleCheck.NO_HORIZON);
+        // With all records old or none, the check calls only methods of Versioning.
+        RecordFormat format = (RecordFormat) Proxy.newProxyInstance(
+                RecordFormat.class.getClassLoader(),
+                new Class<?>[] {RecordFormat.class},
+                (proxy, method, arguments) -> {
+                    try {
+                        return method.invoke(movers.versioning, arguments);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                });
+        return new StaleCheck(format, 0, movers.isAllOld ? 0 : StaleCheck.NO_HORIZON);
     }
 
     @Override

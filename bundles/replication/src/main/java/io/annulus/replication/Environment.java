@@ -6,7 +6,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.DotSupply;
-import io.annulus.api.version.Versioning;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Objects;
 
 /**
@@ -27,7 +27,7 @@ public record Environment(
         Membership membership,
         RingService rings,
         StorageEngine storage,
-        Versioning versioning,
+        RecordFormat versioning,
         DotSupply dots,
         ReplicationConfig config) {
 

@@ -11,7 +11,6 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.Dot;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.admin.Drain;
 import io.annulus.replication.admin.StoreAnnulus;
 import io.annulus.replication.cas.Consensus;
@@ -65,6 +64,7 @@ import io.annulus.replication.write.RecordComposer;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.repair.MissedWrites;
 import io.annulus.spi.repair.StaleRecords;
+import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.function.BooleanSupplier;
@@ -115,7 +115,7 @@ final class RequestPath {
         this.environment = environment;
         NodeRuntime runtime = environment.runtime();
         StorageEngine storage = environment.storage();
-        Versioning versioning = environment.versioning();
+        RecordFormat versioning = environment.versioning();
         ReplicationConfig config = environment.config();
         LoadConfig load = config.load();
 
@@ -199,7 +199,7 @@ final class RequestPath {
     }
 
     private Forgetter.Records newPurgeRecords(BallotFloors floors) {
-        Versioning versioning = environment.versioning();
+        RecordFormat versioning = environment.versioning();
         return new Forgetter.Records(
                 environment.storage(),
                 versioning,

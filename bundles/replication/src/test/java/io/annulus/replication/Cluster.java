@@ -15,9 +15,15 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.version.Dot;
+import io.annulus.api.version.Stamp;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.versioning.RecordVersioning;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -36,6 +42,8 @@ final class Cluster {
     static final ReplicationConfig CONFIG =
             new ReplicationConfig(new LoadConfig(1000, 8 << 20, 50, 5), 10 << 20, 0, 1 << 20, 1 << 20);
 
+    static final RecordFormat FORMAT = new RecordVersioning();
+
     final SimulatedWorld world;
     final List<SimulatedNode> nodes;
     final KeyspaceSettings settings;
@@ -44,7 +52,11 @@ final class Cluster {
     /** Whether nobody tells another its ring. */
     boolean silent;
 
-    private final TestVersioning versioning = new TestVersioning();
+    /** The timestamps that last-write-wins writes were given. */
+    private final Map<Dot, Long> registers = new TreeMap<>();
+
+    private final RecordFormat versioning = (RecordFormat) Proxy.newProxyInstance(
+            RecordFormat.class.getClassLoader(), new Class<?>[] {RecordFormat.class}, this::observe);
     /** The ring that each node has on its disk. */
     private final Map<NodeId, TestRing> rings = new TreeMap<>();
 
@@ -133,9 +145,20 @@ final class Cluster {
         }
     }
 
+    private Object observe(Object proxy, Method method, Object[] arguments) throws Throwable {
+        if (method.getName().equals("register") && arguments[0] instanceof Stamp stamp) {
+            registers.put(stamp.dot(), stamp.timestamp());
+        }
+        try {
+            return method.invoke(FORMAT, arguments);
+        } catch (InvocationTargetException e) {
+            throw e.getCause();
+        }
+    }
+
     /** The timestamp of a last-write-wins write. */
     OptionalLong timestampOf(Dot dot) {
-        Long timestamp = versioning.registers.get(dot);
+        Long timestamp = registers.get(dot);
         return timestamp == null ? OptionalLong.empty() : OptionalLong.of(timestamp);
     }
 
@@ -193,14 +216,14 @@ final class Cluster {
     }
 
     /** What a node's disk holds of a key. */
-    Optional<TestRecord> held(Host host, byte[] key) {
+    Optional<byte[]> held(Host host, byte[] key) {
         byte[] record = host.node.disk().synced("ks", Token.of(key), key);
-        return record.length == 0 ? Optional.empty() : Optional.of(TestRecord.decode(record));
+        return record.length == 0 ? Optional.empty() : Optional.of(record);
     }
 
     List<String> heldValues(Host host, byte[] key) {
         return held(host, key)
-                .map(record -> record.live.values().stream()
+                .map(record -> FORMAT.view(record).siblings().stream()
                         .map(version -> text(version.value()))
                         .sorted()
                         .toList())

@@ -8,6 +8,7 @@ import io.annulus.api.Guarantee;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteResult;
 import io.annulus.api.version.Dot;
+import io.annulus.api.version.Floor;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -86,10 +87,10 @@ final class ClusterHistory {
         if (result.receipt().guarantee().compareTo(Guarantee.OVERLAP) < 0) {
             return;
         }
-        TestRecord context = TestRecord.ofContext(result.context().toBytes());
+        byte[] context = result.context().toBytes();
         for (Seen seen : settled.subList(0, mustSee)) {
             String what = name + ": " + result.receipt() + " missed " + seen + " and returned " + values;
-            assertTrue(context.hasSeen(seen.dot()), what);
+            assertTrue(Cluster.FORMAT.covers(Optional.empty(), context, new Floor(0, List.of(seen.dot()))), what);
             assertTrue(values.contains(seen.value()) || perhapsReplaced.contains(seen.value()), what);
         }
         if (result instanceof ReadResult.Found found && result.receipt().guarantee() == Guarantee.ATOMIC) {

@@ -212,9 +212,7 @@ final class ClusterSimulationTest {
     }
 
     private byte[] encoded(byte[] key, int owner) {
-        return cluster.held(cluster.owner(key, owner), key)
-                .map(TestRecord::encode)
-                .orElse(new byte[0]);
+        return cluster.held(cluster.owner(key, owner), key).orElse(new byte[0]);
     }
 
     private int random(int bound) {

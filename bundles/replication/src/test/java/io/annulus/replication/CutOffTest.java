@@ -12,6 +12,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -150,7 +151,7 @@ class CutOffTest {
     private void keepHint(byte[] key) {
         long timestamp = cutOff.node.clock().millis() << 16;
         byte[] record =
-                new TestVersioning().delta(new byte[0], new Stamp(new Dot(77, 1), timestamp, 0), Optional.of(key));
+                new RecordVersioning().delta(new byte[0], new Stamp(new Dot(77, 1), timestamp, 0), Optional.of(key));
         cutOff.node.run(() -> cutOff.path()
                 .hints
                 .keep(owner(key).node.settings().node(), "ks", key, record, Completion.of(done -> {}, failure -> {

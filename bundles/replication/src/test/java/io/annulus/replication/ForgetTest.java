@@ -18,6 +18,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -94,7 +95,7 @@ class ForgetTest {
     void anOwnerThatHoldsAnotherRecordHoldsThem() {
         delete();
         Host other = cluster.owner(KEY, 2);
-        byte[] more = new TestVersioning().witness(List.of(new Dot(77, 1)), 1);
+        byte[] more = new RecordVersioning().witness(List.of(new Dot(77, 1)), 1);
         other.node.run(() -> other.path()
                 .node
                 .keyspaces()
@@ -113,7 +114,7 @@ class ForgetTest {
         delete();
         Host holder = cluster.owner(KEY, 1);
         cluster.world.network().deliverOnly((from, message) -> !(message instanceof HintOffer));
-        byte[] record = new TestVersioning().witness(List.of(new Dot(77, 1)), 1);
+        byte[] record = new RecordVersioning().witness(List.of(new Dot(77, 1)), 1);
         holder.node.run(() -> holder.path()
                 .hints
                 .keep(cluster.owner(KEY, 2).node.settings().node(), "ks", bytes("other"), record, ended()));
@@ -146,7 +147,7 @@ class ForgetTest {
         Cluster four = new Cluster(1, 4, Cluster.settings(KeyspaceMode.CAUSAL), Cluster.CONFIG.with(SOON));
         Host former = four.owner(KEY, 3);
         byte[] old =
-                new TestVersioning().delta(new byte[0], new Stamp(new Dot(77, 1), 1, 0), Optional.of(bytes("old")));
+                new RecordVersioning().delta(new byte[0], new Stamp(new Dot(77, 1), 1, 0), Optional.of(bytes("old")));
         former.node.run(() -> former.path()
                 .node
                 .keyspaces()

@@ -34,6 +34,7 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.replication.load.LoadConfig;
+import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -47,13 +48,13 @@ final class GetTest {
 
     /** Brings a version to the given owners alone. */
     private static void put(Cluster cluster, long sequence, String value, int... owners) {
-        byte[] record = new TestVersioning()
+        byte[] record = new RecordVersioning()
                 .delta(new byte[0], new Stamp(new Dot(99, sequence), sequence, 0), Optional.of(bytes(value)));
         for (int owner : owners) {
             Host host = cluster.owner(KEY, owner);
             host.node.run(() -> host.node
                     .storage()
-                    .openTable(new TableSpec("ks", new TestVersioning()))
+                    .openTable(new TableSpec("ks", new RecordVersioning()))
                     .append(Token.of(KEY), KEY, record, Completion.of(durability -> {}, cause -> {
                         throw new AssertionError(cause);
                     })));

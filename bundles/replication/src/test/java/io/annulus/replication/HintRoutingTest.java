@@ -10,6 +10,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -98,7 +99,7 @@ final class HintRoutingTest {
     }
 
     private void keep(int host) {
-        byte[] record = new TestVersioning()
+        byte[] record = new RecordVersioning()
                 .delta(
                         new byte[0],
                         new Stamp(

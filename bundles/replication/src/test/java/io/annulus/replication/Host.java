@@ -4,6 +4,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ final class Host {
             TestRings rings,
             TestMembership membership,
             List<KeyspaceSettings> settings,
-            TestVersioning versioning,
+            RecordFormat versioning,
             ReplicationConfig config,
             LongSupplier counter) {
         this.node = node;

@@ -10,6 +10,8 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Retention;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -19,7 +21,7 @@ class KeyspaceTableTest {
 
     private static final long EXPIRY = 100;
 
-    private final TestVersioning versioning = new TestVersioning();
+    private final RecordFormat versioning = new RecordVersioning();
     private final Retention retention = KeyspaceSettings.of("things", KeyspaceMode.LAST_WRITE_WINS, 3)
             .table(versioning)
             .options()

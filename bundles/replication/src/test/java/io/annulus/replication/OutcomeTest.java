@@ -24,6 +24,8 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -177,7 +179,7 @@ final class OutcomeTest {
     void copyThatComesAfterTheFenceIsNotTaken() {
         cluster.await(first.keyspace().put(KEY, bytes("old")));
         Context seen = cluster.await(first.keyspace().get(KEY)).context();
-        byte[] late = new TestVersioning()
+        byte[] late = new RecordVersioning()
                 .named(seen.toBytes(), new Stamp(new Dot(id.origin(), id.sequence()), 1, 0), Optional.of(bytes("a")));
         assertEquals(WriteFate.NOT_APPLIED, outcome(stranger));
         for (Host host : List.of(first, second, third)) {
@@ -245,7 +247,7 @@ final class OutcomeTest {
     @Test
     void hintWithAFencedVersionBringsTheOthers() {
         assertEquals(WriteFate.NOT_APPLIED, outcome(stranger));
-        TestVersioning versioning = new TestVersioning();
+        RecordFormat versioning = new RecordVersioning();
         long now = stranger.node.clock().next();
         Stamp fenced = new Stamp(new Dot(id.origin(), id.sequence()), now, 0);
         byte[] record = versioning.join(
@@ -269,7 +271,7 @@ final class OutcomeTest {
         Dot dot = new Dot(id.origin(), id.sequence());
         bar(second, dot);
         cluster.adopt(cluster.ringOf(0).next());
-        byte[] record = new TestVersioning()
+        byte[] record = new RecordVersioning()
                 .named(new byte[0], new Stamp(dot, stranger.node.clock().next(), 0), Optional.of(bytes("a")));
         NodeId owner = second.node.settings().node();
         stranger.node.run(

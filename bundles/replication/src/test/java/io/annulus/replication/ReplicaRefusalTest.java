@@ -16,6 +16,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.simulator.DiskSettings;
+import io.annulus.versioning.RecordVersioning;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -144,7 +145,7 @@ final class ReplicaRefusalTest {
     }
 
     private static byte[] record(long timestamp) {
-        return new TestVersioning()
+        return new RecordVersioning()
                 .delta(new byte[0], new Stamp(new Dot(99, 1), timestamp, 0), Optional.of(bytes("a")));
     }
 

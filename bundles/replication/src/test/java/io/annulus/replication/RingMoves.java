@@ -11,6 +11,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -301,7 +302,7 @@ final class RingMoves {
 
     private static boolean holds(SimulatedNode node, KeyspaceSettings keyspace, byte[] key, byte[] record) {
         byte[] held = node.disk().synced(keyspace.name(), Token.of(key), key);
-        return held.length > 0 && Arrays.equals(new TestVersioning().join(held, record), held);
+        return held.length > 0 && Arrays.equals(new RecordVersioning().join(held, record), held);
     }
 
     private <T> T anyOf(List<T> list) {

@@ -39,7 +39,7 @@ record CausalRecord(long timestamp, CausalContext context, List<Cell> siblings) 
         return new CausalRecord(later, context.join(other.context), kept);
     }
 
-    /** See {@link io.annulus.spi.version.ContextUpkeep#without}. */
+    /** See {@link io.annulus.spi.version.RecordFormat#without}. */
     CausalRecord without(Collection<Dot> dots) {
         CausalContext rest = context;
         List<Cell> kept = new ArrayList<>();

@@ -7,12 +7,8 @@ import io.annulus.api.version.RecordKind;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
-import io.annulus.api.version.Versioning;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
-import io.annulus.spi.version.ContextUpkeep;
-import io.annulus.spi.version.Outlines;
-import io.annulus.spi.version.WriteTallies;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -21,7 +17,7 @@ import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Records of dotted version vector sets and of last-write-wins registers. Stateless; any thread. */
-public final class RecordVersioning implements Versioning, ContextUpkeep, Outlines, WriteTallies, AcceptorRecords {
+public final class RecordVersioning implements RecordFormat {
 
     /**
      * Most entries and dots in the context of a record that is written here. It is half of what a record may hold, so that

@@ -12,6 +12,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.regions.LinkNetwork;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.version.RecordFormat;
 
 /** Seams over others, at each part; the number of reserved dots is that of the lower ones. */
 record LayeredSeams(Seams lower, Seams upper) implements Seams {
@@ -44,6 +45,11 @@ record LayeredSeams(Seams lower, Seams upper) implements Seams {
     @Override
     public Versioning versioning(SimulatedNode node, Versioning real) {
         return upper.versioning(node, lower.versioning(node, real));
+    }
+
+    @Override
+    public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
+        return upper.recordFormat(node, lower.recordFormat(node, real));
     }
 
     @Override

@@ -12,6 +12,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.regions.LinkNetwork;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.version.RecordFormat;
 
 /**
  * Where something may be put between the parts of a simulated store: each method is given the real part at each start of a
@@ -50,6 +51,11 @@ public interface Seams {
     /** Makes and joins records. */
     default Versioning versioning(SimulatedNode node, Versioning real) {
         return real;
+    }
+
+    /** Every operation on records. By default, {@link #versioning} replaces those that it has. */
+    default RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
+        return SeamedFormat.of(versioning(node, real), real);
     }
 
     /** Fresh names of versions. */

@@ -140,7 +140,7 @@ public final class SimulatedAnnulus {
                 seams.membership(self, membership),
                 seams.rings(self, rings.service()),
                 storage,
-                seams.versioning(self, new RecordVersioning()),
+                seams.recordFormat(self, new RecordVersioning()),
                 seams.dots(self, dots),
                 files.replication().with(care.tombstones()));
         dots.start(Completion.of(

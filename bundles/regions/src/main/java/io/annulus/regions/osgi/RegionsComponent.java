@@ -6,12 +6,12 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
-import io.annulus.api.version.Versioning;
 import io.annulus.regions.RegionNode;
 import io.annulus.regions.RegionsConfig;
 import io.annulus.regions.RegionsEnvironment;
 import io.annulus.regions.tls.TlsNetwork;
 import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RegionsKeys;
 import io.annulus.support.config.system.KarafValues;
@@ -50,7 +50,7 @@ public final class RegionsComponent extends NodePart {
     private StorageEngine storage;
 
     @Reference
-    private Versioning versioning;
+    private RecordFormat versioning;
 
     @Reference
     private RegionHost host;

@@ -15,13 +15,13 @@ import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.LocalReplica;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.LostArcs;
+import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -53,14 +53,14 @@ final class Acceptor {
 
     private final NodeContext node;
     private final LocalReplica local;
-    private final AcceptorRecords records;
+    private final RecordFormat records;
     private final BallotFloors floors;
     private final NodeLeases leases;
     private final Map<Key, Deque<Step>> queues = new HashMap<>();
     private final Map<Key, Turns> turns = new HashMap<>();
     private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
-    Acceptor(NodeContext node, LocalReplica local, AcceptorRecords records, BallotFloors floors, NodeLeases leases) {
+    Acceptor(NodeContext node, LocalReplica local, RecordFormat records, BallotFloors floors, NodeLeases leases) {
         this.leases = leases;
         this.node = node;
         this.local = local;

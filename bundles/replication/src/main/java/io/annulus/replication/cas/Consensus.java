@@ -6,7 +6,6 @@ import io.annulus.api.UnavailableException;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
@@ -14,12 +13,12 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.LocalReplica;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -30,7 +29,7 @@ public final class Consensus {
     private record Key(String keyspace, ByteBuffer key) {}
 
     private final NodeContext node;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final LocalReplica local;
     private final BallotFloors floors;
     private final Retention retention;
@@ -40,7 +39,7 @@ public final class Consensus {
 
     public Consensus(
             NodeContext node,
-            Versioning versioning,
+            RecordFormat versioning,
             LocalReplica local,
             BallotFloors floors,
             Retention retention,
@@ -56,13 +55,11 @@ public final class Consensus {
 
     public void register(Routes routes) {
         leases.register(routes);
-        if (versioning instanceof AcceptorRecords records) {
-            routes.on(
-                    Verb.BALLOT_REQUEST,
-                    BallotRequest.class,
-                    new Acceptor(node, local, records, floors, leases)::onRequest);
-            routes.replies(Verb.BALLOT_REPLY, BallotReply.class, BallotReply::requestId);
-        }
+        routes.on(
+                Verb.BALLOT_REQUEST,
+                BallotRequest.class,
+                new Acceptor(node, local, versioning, floors, leases)::onRequest);
+        routes.replies(Verb.BALLOT_REPLY, BallotReply.class, BallotReply::requestId);
     }
 
     /** Starts a command whose time runs from now. */
@@ -101,12 +98,7 @@ public final class Consensus {
                 .computeIfAbsent(
                         key,
                         any -> new Proposer(
-                                node,
-                                (AcceptorRecords) versioning,
-                                ballots,
-                                keyspace,
-                                command.key(),
-                                () -> proposers.remove(key)))
+                                node, versioning, ballots, keyspace, command.key(), () -> proposers.remove(key)))
                 .add(
                         command.function().isPresent()
                                 ? new PendingFunction(node, command, deadline, completion)

@@ -9,13 +9,13 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.consensus.RecentWrites;
 import io.annulus.spi.consensus.Votes;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
@@ -57,7 +57,7 @@ final class Proposer extends Underway {
     }
 
     private final NodeContext node;
-    private final AcceptorRecords records;
+    private final RecordFormat records;
     private final Ballots ballots;
     private final KeyspaceState keyspace;
     private final byte[] key;
@@ -76,7 +76,7 @@ final class Proposer extends Underway {
     /** @param idle runs when no command is left */
     Proposer(
             NodeContext node,
-            AcceptorRecords records,
+            RecordFormat records,
             Ballots ballots,
             KeyspaceState keyspace,
             byte[] key,

@@ -6,7 +6,6 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Entry;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
@@ -16,7 +15,7 @@ import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.scan.FeedRequest;
 import io.annulus.spi.scan.PageReply;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -37,11 +36,11 @@ public final class FeedHandler {
 
     private final NodeContext node;
     private final LocalReplica local;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final ChangeLog log;
     private int reading;
 
-    public FeedHandler(NodeContext node, LocalReplica local, Versioning versioning, ChangeLog log) {
+    public FeedHandler(NodeContext node, LocalReplica local, RecordFormat versioning, ChangeLog log) {
         this.node = node;
         this.local = local;
         this.versioning = versioning;
@@ -138,7 +137,7 @@ public final class FeedHandler {
                     .isPresent();
             return answer.record()
                     .filter(record -> isOwner && answer.status() == ReplicaStatus.DONE && local.isSound(record))
-                    .map(((Outlines) versioning)::outline)
+                    .map(versioning::outline)
                     .orElse(new byte[0]);
         }
     }

@@ -7,7 +7,6 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
@@ -15,7 +14,7 @@ import io.annulus.replication.context.Underway;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.scan.OutlineRequest;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -36,11 +35,11 @@ public final class OutlineHandler {
 
     private final NodeContext node;
     private final LocalReplica local;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final Map<String, Waiters> waiters = new HashMap<>();
     private int waiting;
 
-    public OutlineHandler(NodeContext node, LocalReplica local, Versioning versioning) {
+    public OutlineHandler(NodeContext node, LocalReplica local, RecordFormat versioning) {
         this.node = node;
         this.local = local;
         this.versioning = versioning;
@@ -135,7 +134,7 @@ public final class OutlineHandler {
             Optional<byte[]> outline;
             try {
                 outline = stored.record()
-                        .map(((Outlines) versioning)::outline)
+                        .map(versioning::outline)
                         .map(record ->
                                 message.waitMillis() == 0 ? record : versioning.withoutExpired(record, nowMillis));
             } catch (CorruptRecordException e) {

@@ -7,7 +7,7 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.Dot;
-import io.annulus.api.version.Versioning;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -35,7 +35,7 @@ public final class Intake {
     /** Whoever would have a version fenced has ended after so long: an operation takes ten minutes at most. */
     private static final long LEFT_BEHIND_NANOS = TimeUnit.MINUTES.toNanos(11);
 
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final TimeSource time;
     private final Bars bars;
     private final Resolver resolver;
@@ -46,7 +46,7 @@ public final class Intake {
     /** Keys that may be forgotten in a moment, and whether they were written to meanwhile. */
     private final Map<RecordKey, Boolean> forgetting = new HashMap<>();
 
-    public Intake(Versioning versioning, SystemStore store, TimeSource time, Resolver resolver) {
+    public Intake(RecordFormat versioning, SystemStore store, TimeSource time, Resolver resolver) {
         this.versioning = versioning;
         this.time = time;
         this.bars = new Bars(store, time);

@@ -6,9 +6,8 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.api.version.Versioning;
 import io.annulus.spi.storage.Replacing;
-import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -32,7 +31,7 @@ final class Retirements {
 
     private record Filter(long markedMillis, long sinceNanos) {}
 
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final TimeSource time;
     private final Barrier appends;
 
@@ -43,7 +42,7 @@ final class Retirements {
     private final Map<RecordKey, Filter> filters = new LinkedHashMap<>();
 
     /** @param appends counts all appends that go through {@link #append} */
-    Retirements(Versioning versioning, TimeSource time, Barrier appends) {
+    Retirements(RecordFormat versioning, TimeSource time, Barrier appends) {
         this.versioning = versioning;
         this.time = time;
         this.appends = appends;
@@ -72,10 +71,10 @@ final class Retirements {
                 token,
                 key,
                 latest -> {
-                    if (markedMillis == 0 || upkeep().markedMillis(latest) != markedMillis) {
+                    if (markedMillis == 0 || versioning.markedMillis(latest) != markedMillis) {
                         return Optional.empty();
                     }
-                    byte[] retired = upkeep().retired(latest);
+                    byte[] retired = versioning.retired(latest);
                     RecordKey id = new RecordKey(table.name(), key);
                     filters.remove(id);
                     filters.put(id, new Filter(markedMillis, time.nanos()));
@@ -128,8 +127,8 @@ final class Retirements {
     private byte[] filtered(RecordKey id, byte[] record) {
         Filter filter = filters.get(id);
         try {
-            return filter != null && upkeep().markedMillis(record) == filter.markedMillis()
-                    ? upkeep().retired(record)
+            return filter != null && versioning.markedMillis(record) == filter.markedMillis()
+                    ? versioning.retired(record)
                     : record;
         } catch (CorruptRecordException e) {
             // The table refuses it and reports why.
@@ -143,9 +142,5 @@ final class Retirements {
                 && (time.nanos() - oldest.next().sinceNanos() > FILTER_NANOS || filters.size() > MOST_FILTERS)) {
             oldest.remove();
         }
-    }
-
-    private ContextUpkeep upkeep() {
-        return (ContextUpkeep) versioning;
     }
 }

@@ -6,7 +6,6 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Sender;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintIntake;
@@ -16,6 +15,7 @@ import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PurgeHorizon;
+import io.annulus.spi.version.RecordFormat;
 
 /** Replays this node's hints and throttles the hints that other nodes send. Owned by the event loop. */
 public final class HintedHandoff {
@@ -33,7 +33,7 @@ public final class HintedHandoff {
     public HintedHandoff(
             NodeContext node,
             Stores stores,
-            Versioning versioning,
+            RecordFormat versioning,
             LocalReplica local,
             DirectoryAge age,
             Reads reads,

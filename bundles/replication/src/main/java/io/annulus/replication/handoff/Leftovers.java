@@ -10,7 +10,6 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Versioned;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -20,7 +19,7 @@ import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +41,7 @@ public final class Leftovers implements StaleRecords {
 
     private final NodeContext node;
     private final StorageEngine storage;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final LocalReplica local;
     private final DirectoryAge age;
     private final OldRecords old;
@@ -51,7 +50,7 @@ public final class Leftovers implements StaleRecords {
     public Leftovers(
             NodeContext node,
             StorageEngine storage,
-            Versioning versioning,
+            RecordFormat versioning,
             LocalReplica local,
             DirectoryAge age,
             HintedHandoff handoff) {
@@ -194,9 +193,7 @@ public final class Leftovers implements StaleRecords {
                         .flatMap(placement -> placement.readers().stream())
                         .filter(reader -> !node.isSelf(reader) && node.isReachable(reader))
                         .findFirst();
-        if (owner.isEmpty()
-                || node.ring().featureLevel() < FeatureLevel.SECOND
-                || !(versioning instanceof Outlines outlines)) {
+        if (owner.isEmpty() || node.ring().featureLevel() < FeatureLevel.SECOND) {
             rest.accept(suspects);
             return;
         }
@@ -221,7 +218,7 @@ public final class Leftovers implements StaleRecords {
                     List<Entry> others = new ArrayList<>();
                     for (Entry entry : suspects) {
                         byte[] theirs = owned.get(ByteBuffer.wrap(entry.key()));
-                        (Arrays.equals(theirs, outlines.outline(entry.record())) ? safe : others).add(entry);
+                        (Arrays.equals(theirs, versioning.outline(entry.record())) ? safe : others).add(entry);
                     }
                     rest.accept(others);
                 });

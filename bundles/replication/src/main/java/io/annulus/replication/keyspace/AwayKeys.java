@@ -6,16 +6,15 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -25,9 +24,9 @@ import java.util.function.IntConsumer;
 public final class AwayKeys {
     private final NodeContext node;
     private final Reads reads;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
 
-    public AwayKeys(NodeContext node, Reads reads, Versioning versioning) {
+    public AwayKeys(NodeContext node, Reads reads, RecordFormat versioning) {
         this.node = node;
         this.reads = reads;
         this.versioning = versioning;
@@ -55,7 +54,7 @@ public final class AwayKeys {
                 Completion.of(
                         outcome -> {
                             KeyValue value = outcome.record()
-                                    .map(((AcceptorRecords) versioning)::decode)
+                                    .map(versioning::decode)
                                     .orElse(AcceptorState.NONE)
                                     .value();
                             done.onResult(new KeyOutcome(

@@ -18,7 +18,6 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Stamp;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -29,7 +28,7 @@ import io.annulus.replication.read.Reads;
 import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.PutOutcome;
 import io.annulus.replication.write.Writes;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -41,14 +40,19 @@ import java.util.function.Consumer;
 public final class ClientWrites {
 
     private final NodeContext node;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final Reads reads;
     private final Writes writes;
     private final WriteIds writeIds;
     private final Discards discards;
 
     public ClientWrites(
-            NodeContext node, Versioning versioning, Reads reads, Writes writes, WriteIds writeIds, Discards discards) {
+            NodeContext node,
+            RecordFormat versioning,
+            Reads reads,
+            Writes writes,
+            WriteIds writeIds,
+            Discards discards) {
         this.node = node;
         this.versioning = versioning;
         this.reads = reads;
@@ -154,7 +158,7 @@ public final class ClientWrites {
         }
 
         private void overwrite(Optional<byte[]> outline) {
-            byte[] seen = outline.map(((Outlines) versioning)::contextOf).orElse(new byte[0]);
+            byte[] seen = outline.map(versioning::contextOf).orElse(new byte[0]);
             request = request.withContext(
                     node.ring().featureLevel() >= FeatureLevel.SECOND ? PutCommand.overwriteContext(seen) : seen);
             followSession();

@@ -8,10 +8,9 @@ import io.annulus.api.Receipt;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.version.Floor;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.type.DeltaBudget;
 import io.annulus.replication.type.FoldConflicts;
-import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Comparator;
 import java.util.HexFormat;
 import java.util.List;
@@ -30,12 +29,10 @@ final class ImportedRecords {
      */
     static CompletionStage<Receipt> join(
             Keyspace store,
-            Versioning versioning,
+            RecordFormat versioning,
             StoredRecord record,
             Function<StoredRecord, CompletionStage<Receipt>> write) {
-        StoredRecord own = versioning instanceof ContextUpkeep upkeep
-                ? new StoredRecord(record.key(), upkeep.undated(record.record()), record.values())
-                : record;
+        StoredRecord own = new StoredRecord(record.key(), versioning.undated(record.record()), record.values());
         return conflictOf(store, versioning, record).thenCompose(conflict -> {
             if (conflict.isPresent()) {
                 throw new LimitExceededException(conflict.get(), Receipt.none(0));
@@ -45,7 +42,7 @@ final class ImportedRecords {
     }
 
     /** Why the join of a record with the stored one could miscount, if it could. */
-    static CompletionStage<Optional<String>> conflictOf(Keyspace store, Versioning versioning, StoredRecord record) {
+    static CompletionStage<Optional<String>> conflictOf(Keyspace store, RecordFormat versioning, StoredRecord record) {
         List<byte[]> values = bytesOf(record.values());
         if (!FoldConflicts.arePossible(record.key(), values)) {
             return CompletableFuture.completedStage(Optional.empty());
@@ -67,7 +64,7 @@ final class ImportedRecords {
     }
 
     /** Whether each side has a sibling that the other has not seen. */
-    private static boolean areConcurrent(Versioning versioning, byte[] record, ReadResult held) {
+    private static boolean areConcurrent(RecordFormat versioning, byte[] record, ReadResult held) {
         Floor imported = new Floor(
                 0,
                 versioning.view(record).siblings().stream()

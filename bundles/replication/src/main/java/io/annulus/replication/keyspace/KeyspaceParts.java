@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace;
 
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.client.Clients;
 import io.annulus.replication.context.NodeContext;
@@ -8,6 +7,7 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.write.Writes;
+import io.annulus.spi.version.RecordFormat;
 import java.util.concurrent.Semaphore;
 
 /**
@@ -19,7 +19,7 @@ public record KeyspaceParts(
         NodeContext node,
         Operations operations,
         Clients clients,
-        Versioning versioning,
+        RecordFormat versioning,
         Reads reads,
         Writes writes,
         Retention retention,

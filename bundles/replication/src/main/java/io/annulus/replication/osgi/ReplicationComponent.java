@@ -7,12 +7,12 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.DotSupply;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.Environment;
 import io.annulus.replication.Replication;
 import io.annulus.replication.ReplicationConfig;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.repair.StaleRecords;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.osgi.NodePart;
@@ -54,7 +54,7 @@ public final class ReplicationComponent extends NodePart {
     private StorageEngine storage;
 
     @Reference
-    private Versioning versioning;
+    private RecordFormat versioning;
 
     @Reference
     private DotSupply dots;

@@ -9,7 +9,6 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
@@ -21,7 +20,7 @@ import io.annulus.replication.load.HotKeys;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.load.ReplicaTimes;
 import io.annulus.replication.replica.LocalReplica;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.stream.Collectors;
 
@@ -30,7 +29,7 @@ public final class Reads {
 
     private final NodeContext node;
     private final LocalReplica local;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final Admission admission;
     private final ExtraReads budget;
     private final StartingMembers starting;
@@ -44,7 +43,7 @@ public final class Reads {
     public Reads(
             NodeContext node,
             LocalReplica local,
-            Versioning versioning,
+            RecordFormat versioning,
             Admission admission,
             Maintenance maintenance,
             LoadConfig config) {
@@ -94,11 +93,6 @@ public final class Reads {
     /** A link to the replicas of a key, for an operation that does its own counting. */
     public ReplicaLink link(KeyspaceState keyspace, Placement placement, GetCommand command) {
         return new ReplicaLink(node, local, times, versioning, keyspace, placement, command);
-    }
-
-    /** For a read that needs no values: it asks for outlines, unless the versioning service cannot make them. */
-    public GetCommand withoutNeedOfValues(GetCommand command) {
-        return versioning instanceof Outlines ? command.outlined() : command;
     }
 
     /** Counts a client's read toward the hedging budget, and returns whether its key is hot. */

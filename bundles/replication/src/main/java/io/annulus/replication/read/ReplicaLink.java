@@ -14,7 +14,6 @@ import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -22,7 +21,7 @@ import io.annulus.replication.load.ReplicaTimes;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.scan.OutlineRequest;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +36,7 @@ public final class ReplicaLink {
     private final NodeContext node;
     private final LocalReplica local;
     private final ReplicaTimes times;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final KeyspaceState keyspace;
     private final Placement placement;
     private final GetCommand command;
@@ -57,7 +56,7 @@ public final class ReplicaLink {
             NodeContext node,
             LocalReplica local,
             ReplicaTimes times,
-            Versioning versioning,
+            RecordFormat versioning,
             KeyspaceState keyspace,
             Placement placement,
             GetCommand command) {
@@ -229,7 +228,7 @@ public final class ReplicaLink {
             return Answer.failed(ReplicaStatus.CORRUPT);
         }
         byte[] record = command.outline()
-                ? ((Outlines) versioning).outline(answer.record().get())
+                ? versioning.outline(answer.record().get())
                 : answer.record().get();
         return new Answer(answer.status(), true, versioning.digest(record), Optional.of(record), answer.where());
     }

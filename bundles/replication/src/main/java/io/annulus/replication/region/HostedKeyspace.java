@@ -12,7 +12,6 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.context.KeyspaceState;
@@ -23,11 +22,11 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.scan.PageScan;
 import io.annulus.replication.tombstone.GuestPurge;
 import io.annulus.replication.tombstone.PurgedTimes;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
@@ -39,7 +38,7 @@ public final class HostedKeyspace implements LinkedKeyspace {
     /** The parts of the node that all keyspaces share. */
     public record Parts(
             NodeContext node,
-            Versioning versioning,
+            RecordFormat versioning,
             LocalReplica local,
             Reads reads,
             Consensus consensus,
@@ -206,7 +205,7 @@ public final class HostedKeyspace implements LinkedKeyspace {
 
     @Override
     public void decided(byte[] key, byte[] record, Completion<Optional<byte[]>> completion) {
-        AcceptorRecords records = (AcceptorRecords) parts.versioning();
+        RecordFormat records = parts.versioning();
         AcceptorState held = records.decode(record);
         Consumer<KeyValue> choose = decided -> completion.onResult(
                 held.accepted().equals(KeyBallot.NONE)

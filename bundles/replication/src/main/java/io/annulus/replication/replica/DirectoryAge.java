@@ -9,10 +9,10 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.SystemStore;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.spi.repair.StaleCheck;
+import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.function.Consumer;
@@ -43,7 +43,7 @@ public final class DirectoryAge {
 
     private final NodeContext node;
     private final SystemStore system;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final Retention retention;
     private final PastPurges past;
 
@@ -78,7 +78,7 @@ public final class DirectoryAge {
     private Cancellable timer = () -> {};
 
     public DirectoryAge(
-            NodeContext node, SystemStore system, Versioning versioning, Retention retention, PastPurges past) {
+            NodeContext node, SystemStore system, RecordFormat versioning, Retention retention, PastPurges past) {
         this.past = past;
         this.node = node;
         this.system = system;

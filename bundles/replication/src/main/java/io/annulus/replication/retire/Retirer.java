@@ -6,7 +6,6 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.read.GetCommand;
@@ -14,7 +13,7 @@ import io.annulus.replication.read.Reads;
 import io.annulus.replication.tombstone.LiveKeys;
 import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.Writes;
-import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.BooleanSupplier;
@@ -38,11 +37,11 @@ public final class Retirer implements LiveKeys {
     private static final int TIMEOUT_MILLIS = 2_000;
 
     private final NodeContext node;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final Reads reads;
     private final Writes writes;
 
-    public Retirer(NodeContext node, Versioning versioning, Reads reads, Writes writes) {
+    public Retirer(NodeContext node, RecordFormat versioning, Reads reads, Writes writes) {
         this.node = node;
         this.versioning = versioning;
         this.reads = reads;
@@ -53,16 +52,15 @@ public final class Retirer implements LiveKeys {
     public OptionalLong due(KeyspaceState keyspace, Entry entry, long oldMillis) {
         byte[] record = entry.record();
         if (keyspace.settings().mode() != KeyspaceMode.CAUSAL
-                || !(versioning instanceof ContextUpkeep)
                 || node.ring().featureLevel() < FeatureLevel.SECOND
                 || versioning.isTombstone(record)) {
             return OptionalLong.empty();
         }
-        long marked = upkeep().markedMillis(record);
+        long marked = versioning.markedMillis(record);
         if (marked != 0) {
             return marked <= oldMillis ? OptionalLong.of(marked) : OptionalLong.empty();
         }
-        boolean isGrown = upkeep().contextSize(record) > TOLERATED && upkeep().retirable(record) > TOLERATED;
+        boolean isGrown = versioning.contextSize(record) > TOLERATED && versioning.retirable(record) > TOLERATED;
         return isGrown ? OptionalLong.of(UNMARKED) : OptionalLong.empty();
     }
 
@@ -78,7 +76,7 @@ public final class Retirer implements LiveKeys {
                         outcome -> {
                             Optional<byte[]> record = outcome.record()
                                     .filter(found ->
-                                            !versioning.isTombstone(found) && upkeep().markedMillis(found) == tag);
+                                            !versioning.isTombstone(found) && versioning.markedMillis(found) == tag);
                             if (record.isEmpty()) {
                                 receiver.accept(false);
                             } else if (tag == UNMARKED) {
@@ -88,10 +86,6 @@ public final class Retirer implements LiveKeys {
                             }
                         },
                         cause -> receiver.accept(false)));
-    }
-
-    private ContextUpkeep upkeep() {
-        return (ContextUpkeep) versioning;
     }
 
     /** One step for one key. */
@@ -114,7 +108,7 @@ public final class Retirer implements LiveKeys {
         void mark(byte[] record) {
             toAllOwners(
                     record,
-                    () -> toAllOwners(upkeep().marked(record, node.clock().millis()), () -> receiver.accept(false)));
+                    () -> toAllOwners(versioning.marked(record, node.clock().millis()), () -> receiver.accept(false)));
         }
 
         void finish(byte[] record) {

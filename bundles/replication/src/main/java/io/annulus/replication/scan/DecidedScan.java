@@ -5,7 +5,6 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.cas.Deadline;
 import io.annulus.replication.cas.KeyCommand;
@@ -14,8 +13,7 @@ import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.scan.PageScan.Scanned;
-import io.annulus.spi.consensus.AcceptorRecords;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
@@ -31,7 +29,7 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
 
     private final NodeContext node;
     private final Consensus consensus;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final KeyspaceState keyspace;
     private final Cursor start;
     private final Deadline deadline;
@@ -45,7 +43,7 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
     public DecidedScan(
             NodeContext node,
             Consensus consensus,
-            Versioning versioning,
+            RecordFormat versioning,
             KeyspaceState keyspace,
             Cursor start,
             int timeoutMillis,
@@ -136,8 +134,8 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
     /** Empty if the key was never written. */
     private Optional<Scanned> recordOf(byte[] key, KeyOutcome outcome) {
         Optional<byte[]> record = Consensus.leastStateOf(outcome.seen())
-                .map(((AcceptorRecords) versioning)::encode)
-                .map(whole -> start.isKeysOnly() ? ((Outlines) versioning).outline(whole) : whole);
+                .map(versioning::encode)
+                .map(whole -> start.isKeysOnly() ? versioning.outline(whole) : whole);
         bytes += record.map(found -> found.length).orElse(0);
         return record.map(found -> new Scanned(key, found, outcome.receipt(), true));
     }

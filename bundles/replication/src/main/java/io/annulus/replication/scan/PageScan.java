@@ -13,7 +13,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Call;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
@@ -24,11 +23,11 @@ import io.annulus.replication.quorum.ReadQuorum;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -67,7 +66,7 @@ public final class PageScan extends Underway {
 
     private final NodeContext node;
     private final Reads reads;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final KeyspaceState keyspace;
     private final GetCommand level;
     private final Completion<Chunk<Scanned>> completion;
@@ -89,7 +88,7 @@ public final class PageScan extends Underway {
     public PageScan(
             NodeContext node,
             Reads reads,
-            Versioning versioning,
+            RecordFormat versioning,
             KeyspaceState keyspace,
             ReadOptions options,
             Completion<Chunk<Scanned>> completion) {
@@ -315,11 +314,10 @@ public final class PageScan extends Underway {
          * the absence of an expired value has to be decided first.
          */
         private Set<Entry> undecided() {
-            AcceptorRecords records = (AcceptorRecords) versioning;
             NavigableMap<Entry, List<AcceptorState>> states = new TreeMap<>(ORDER);
             pages.forEach(
                     page -> page.entries().forEach(entry -> states.computeIfAbsent(entry, any -> new ArrayList<>())
-                            .add(records.decode(entry.record()))));
+                            .add(versioning.decode(entry.record()))));
             boolean isMoving = placement.replicas().write().size() > 1;
             states.values()
                     .removeIf(all -> !isMoving

@@ -6,7 +6,6 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Entry;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
@@ -14,7 +13,7 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
-import io.annulus.spi.version.Outlines;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Optional;
@@ -29,10 +28,10 @@ public final class ScanHandler {
 
     private final NodeContext node;
     private final LocalReplica local;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private int reading;
 
-    public ScanHandler(NodeContext node, LocalReplica local, Versioning versioning) {
+    public ScanHandler(NodeContext node, LocalReplica local, RecordFormat versioning) {
         this.node = node;
         this.local = local;
         this.versioning = versioning;
@@ -109,8 +108,7 @@ public final class ScanHandler {
         List<Entry> sent = !request.outlines()
                 ? entries
                 : entries.stream()
-                        .map(entry ->
-                                new Entry(entry.token(), entry.key(), ((Outlines) versioning).outline(entry.record())))
+                        .map(entry -> new Entry(entry.token(), entry.key(), versioning.outline(entry.record())))
                         .toList();
         node.send(
                 to.endpoint(),

@@ -9,15 +9,13 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.replica.BallotFloors;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.identity.DirectoryCheck;
-import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -29,13 +27,13 @@ import java.util.stream.IntStream;
 final class ForgetHandler {
 
     private final NodeContext node;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final Intake intake;
     private final BallotFloors floors;
     private final DirectoryCheck directory;
 
     ForgetHandler(
-            NodeContext node, Versioning versioning, Intake intake, BallotFloors floors, DirectoryCheck directory) {
+            NodeContext node, RecordFormat versioning, Intake intake, BallotFloors floors, DirectoryCheck directory) {
         this.directory = directory;
         this.floors = floors;
         this.node = node;
@@ -116,7 +114,7 @@ final class ForgetHandler {
     /** Empty if the record is corrupt. */
     private OptionalLong promiseOf(Optional<byte[]> record) {
         try {
-            return OptionalLong.of(record.map(((AcceptorRecords) versioning)::decode)
+            return OptionalLong.of(record.map(versioning::decode)
                     .orElse(AcceptorState.NONE)
                     .promised()
                     .number());
@@ -178,9 +176,7 @@ final class ForgetHandler {
     /** For a live key the request carries the time of its marks in place of a digest. */
     private boolean hasMarks(Optional<byte[]> record, Tombstone asked) {
         try {
-            return record.isPresent()
-                    && versioning instanceof ContextUpkeep upkeep
-                    && upkeep.markedMillis(record.get()) == asked.digest();
+            return record.isPresent() && versioning.markedMillis(record.get()) == asked.digest();
         } catch (CorruptRecordException e) {
             return false;
         }
@@ -194,7 +190,7 @@ final class ForgetHandler {
                 record -> isHeld(record, asked) && isBelowFloor(keyspace, record),
                 Completion.of(
                         isGone -> {
-                            if (isGone || !(versioning instanceof ContextUpkeep)) {
+                            if (isGone) {
                                 done.onResult(isGone);
                             } else {
                                 intake.retire(keyspace.table(), token, asked.key(), asked.digest(), done);

@@ -11,7 +11,6 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StorageEngine;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
@@ -23,6 +22,7 @@ import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.identity.DirectoryCheck;
 import io.annulus.spi.repair.HintCheckReply;
 import io.annulus.spi.repair.HintCheckRequest;
+import io.annulus.spi.version.RecordFormat;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,7 +48,7 @@ public final class Forgetter {
     /** Where the records are, and what opens and changes them. */
     public record Records(
             StorageEngine storage,
-            Versioning versioning,
+            RecordFormat versioning,
             Intake intake,
             BallotFloors floors,
             LiveKeys live,

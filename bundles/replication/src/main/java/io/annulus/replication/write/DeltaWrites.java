@@ -6,11 +6,10 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.type.DeltaBudget;
-import io.annulus.spi.version.ContextUpkeep;
+import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.Optional;
 
@@ -28,8 +27,8 @@ final class DeltaWrites {
 
     /** @throws AnnulusException without effect, if the key needs the whole state or its record is corrupt */
     static RecordComposer.Composed compose(
-            Versioning versioning, KeyspaceState keyspace, PutCommand command, Stamp stamp, Optional<byte[]> latest) {
-        if (latest.isEmpty() || !(versioning instanceof ContextUpkeep upkeep)) {
+            RecordFormat versioning, KeyspaceState keyspace, PutCommand command, Stamp stamp, Optional<byte[]> latest) {
+        if (latest.isEmpty()) {
             throw refusal(command);
         }
         try {
@@ -40,17 +39,17 @@ final class DeltaWrites {
             DeltaBudget budget = DeltaBudget.of(values);
             if (!budget.allows(delta.length, keyspace.settings().maxValueBytes())
                     || !DeltaBudget.isAlike(values, delta)
-                    || upkeep.contextSize(latest.get()) >= MOST_CONTEXT_ENTRIES) {
+                    || versioning.contextSize(latest.get()) >= MOST_CONTEXT_ENTRIES) {
                 throw refusal(command);
             }
             byte[] whole = versioning.update(latest, NO_CONTEXT, stamp, command.value());
             RecordView view = versioning.view(whole);
             // Only a whole record moves this origin's dots into the vector, and other owners may write all whole
             // states.
-            boolean hasManyDots = upkeep.looseDots(latest.get(), stamp.dot().origin()) > budget.mostDeltas();
+            boolean hasManyDots = versioning.looseDots(latest.get(), stamp.dot().origin()) > budget.mostDeltas();
             byte[] record = hasManyDots ? whole : versioning.delta(NO_CONTEXT, stamp, command.value());
             return new RecordComposer.Composed(
-                    stamp, record, view.timestamp(), view.siblings().size(), upkeep.vectorOf(view.context()));
+                    stamp, record, view.timestamp(), view.siblings().size(), versioning.vectorOf(view.context()));
         } catch (IllegalArgumentException | CorruptRecordException e) {
             throw Failures.notApplied(e, Acks.nobodyAsked(command.acks()));
         }

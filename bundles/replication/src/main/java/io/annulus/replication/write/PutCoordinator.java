@@ -166,7 +166,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                 replicator.create(keyspace, placement, PutCommand.toAllOwners(command.token(), command.key(), millis));
         Completion<Receipt> copied = Completion.of(
                 receipt -> {
-                    fetched = Optional.of(composer.tallies().settled(record));
+                    fetched = Optional.of(composer.versioning().settled(record));
                     isCountInDoubt = false;
                     enterChain();
                 },
@@ -191,7 +191,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             if (keyspace.rules().isBounded()
                     && base.isPresent()
                     && (isCountInDoubt
-                            || composer.tallies().unsettled(base.get())
+                            || composer.versioning().unsettled(base.get())
                                     >= keyspace.rules().maxVersionsBehind())) {
                 settle(base.get());
                 return latest;
@@ -399,7 +399,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             return false;
         }
         if (keyspace.rules().isBounded()) {
-            composed = composed.with(composer.tallies().counted(composed.record(), tallyDot.get()));
+            composed = composed.with(composer.versioning().counted(composed.record(), tallyDot.get()));
         }
         state = State.REPLICATING;
         return write.start(composed.record(), left, append, this);

@@ -12,7 +12,6 @@ import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -20,8 +19,7 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Fence;
 import io.annulus.replication.type.DeltaBudget;
-import io.annulus.spi.version.Outlines;
-import io.annulus.spi.version.WriteTallies;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -70,12 +68,12 @@ public final class RecordComposer {
     public static final int MAX_SIBLING_RECORD_BYTES = KeyspaceSettings.MAX_VALUE_BYTES;
 
     private final NodeContext node;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final DotSupply dots;
     private final Retention retention;
     private final OwnershipPeriods periods;
 
-    public RecordComposer(NodeContext node, Versioning versioning, DotSupply dots, Retention retention) {
+    public RecordComposer(NodeContext node, RecordFormat versioning, DotSupply dots, Retention retention) {
         this.node = node;
         this.versioning = versioning;
         this.dots = dots;
@@ -152,13 +150,13 @@ public final class RecordComposer {
 
     private byte[] replaced(PutCommand command, Optional<byte[]> latest) {
         return command.isOverwrite() && latest.isPresent()
-                ? versioning.joinContexts(command.seen(), ((Outlines) versioning).contextOf(latest.get()))
+                ? versioning.joinContexts(command.seen(), versioning.contextOf(latest.get()))
                 : command.seen();
     }
 
     /** The counts of writes that some owner may lack, in a keyspace with a bound on them. */
-    WriteTallies tallies() {
-        return (WriteTallies) versioning;
+    RecordFormat versioning() {
+        return versioning;
     }
 
     /** The dot under which the next write is counted; empty while the next block of dots is being reserved. */

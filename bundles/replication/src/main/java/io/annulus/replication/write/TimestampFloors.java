@@ -127,8 +127,7 @@ final class TimestampFloors {
             this.link = reads.link(
                     put.keyspace(),
                     placement,
-                    reads.withoutNeedOfValues(
-                            new GetCommand(command.token(), command.key(), ReadOptions.all(), patienceMillis)));
+                    new GetCommand(command.token(), command.key(), ReadOptions.all(), patienceMillis).outlined());
         }
 
         void start() {

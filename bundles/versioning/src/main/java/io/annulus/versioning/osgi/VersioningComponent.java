@@ -1,6 +1,7 @@
 package io.annulus.versioning.osgi;
 
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.versioning.RecordVersioning;
 import org.osgi.annotation.bundle.Capability;
 import org.osgi.framework.BundleContext;
@@ -9,18 +10,22 @@ import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 
-/** Offers {@link Versioning}. */
+/** Offers one service as both {@link Versioning} and {@link RecordFormat}. */
 @Component(
         immediate = true,
         service = {})
-@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.version.Versioning\"")
+@Capability(
+        namespace = "osgi.service",
+        attribute =
+                "objectClass:List<String>=\"io.annulus.api.version.Versioning,io.annulus.spi.version.RecordFormat\"")
 public final class VersioningComponent {
 
-    private ServiceRegistration<Versioning> registration;
+    private ServiceRegistration<?> registration;
 
     @Activate
     void activate(BundleContext context) {
-        registration = context.registerService(Versioning.class, new RecordVersioning(), null);
+        String[] interfaces = {Versioning.class.getName(), RecordFormat.class.getName()};
+        registration = context.registerService(interfaces, new RecordVersioning(), null);
     }
 
     @Deactivate

@@ -8,11 +8,11 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
-import io.annulus.api.version.Versioning;
 import io.annulus.itests.simulation.ForwardingVersioning;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.versioning.RecordVersioning;
@@ -33,7 +33,7 @@ final class RepairFigures implements Measurement {
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final byte[] NO_CONTEXT = new byte[0];
 
-    private final Versioning versioning = new RecordVersioning();
+    private final RecordFormat versioning = new RecordVersioning();
     private final RepairTraffic traffic = new RepairTraffic();
     private long hashed;
     private StoreWorld store;
@@ -125,7 +125,7 @@ final class RepairFigures implements Measurement {
         }
 
         @Override
-        public Versioning versioning(SimulatedNode node, Versioning real) {
+        public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
             return new ForwardingVersioning(real) {
                 @Override
                 public long digest(byte[] record) {

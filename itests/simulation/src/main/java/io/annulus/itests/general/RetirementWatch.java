@@ -1,8 +1,8 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.version.Versioning;
 import io.annulus.itests.simulation.ForwardingVersioning;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import java.util.Set;
 
@@ -10,7 +10,7 @@ import java.util.Set;
 record RetirementWatch(Set<Ingredient> met) implements Seams {
 
     @Override
-    public Versioning versioning(SimulatedNode node, Versioning real) {
+    public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
         return new ForwardingVersioning(real) {
             @Override
             public byte[] marked(byte[] record, long nowMillis) {

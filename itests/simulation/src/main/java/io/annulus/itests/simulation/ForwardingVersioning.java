@@ -4,25 +4,20 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
-import io.annulus.api.version.Versioning;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
-import io.annulus.spi.version.ContextUpkeep;
-import io.annulus.spi.version.Outlines;
-import io.annulus.spi.version.WriteTallies;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 
 /** Versioning that passes everything on; who listens in, or plants a bug, overrides a method. */
-public abstract class ForwardingVersioning
-        implements Versioning, ContextUpkeep, Outlines, WriteTallies, AcceptorRecords {
+public abstract class ForwardingVersioning implements RecordFormat {
 
     /** What is called unless a method is overridden. */
-    protected final Versioning real;
+    protected final RecordFormat real;
 
     /** Passes on to this one. */
-    protected ForwardingVersioning(Versioning real) {
+    protected ForwardingVersioning(RecordFormat real) {
         this.real = real;
     }
 
@@ -123,81 +118,81 @@ public abstract class ForwardingVersioning
 
     @Override
     public final int contextSize(byte[] record) {
-        return ((ContextUpkeep) real).contextSize(record);
+        return real.contextSize(record);
     }
 
     @Override
     public final int retirable(byte[] record) {
-        return ((ContextUpkeep) real).retirable(record);
+        return real.retirable(record);
     }
 
     @Override
     public final long markedMillis(byte[] record) {
-        return ((ContextUpkeep) real).markedMillis(record);
+        return real.markedMillis(record);
     }
 
     @Override
     public byte[] marked(byte[] record, long nowMillis) {
-        return ((ContextUpkeep) real).marked(record, nowMillis);
+        return real.marked(record, nowMillis);
     }
 
     @Override
     public final byte[] retired(byte[] record) {
-        return ((ContextUpkeep) real).retired(record);
+        return real.retired(record);
     }
 
     @Override
     public final byte[] without(byte[] record, Collection<Dot> siblings) {
-        return ((ContextUpkeep) real).without(record, siblings);
+        return real.without(record, siblings);
     }
 
     @Override
     public final byte[] undated(byte[] record) {
-        return ((ContextUpkeep) real).undated(record);
+        return real.undated(record);
     }
 
     @Override
     public final int looseDots(byte[] record, long origin) {
-        return ((ContextUpkeep) real).looseDots(record, origin);
+        return real.looseDots(record, origin);
     }
 
     @Override
     public final byte[] vectorOf(byte[] context) {
-        return ((ContextUpkeep) real).vectorOf(context);
+        return real.vectorOf(context);
     }
 
     @Override
     public byte[] encode(AcceptorState state) {
-        return ((AcceptorRecords) real).encode(state);
+        return real.encode(state);
     }
 
     @Override
     public AcceptorState decode(byte[] record) {
-        return ((AcceptorRecords) real).decode(record);
+        return real.decode(record);
     }
 
     @Override
     public final byte[] outline(byte[] record) {
-        return ((Outlines) real).outline(record);
+        return real.outline(record);
     }
 
     @Override
     public final byte[] contextOf(byte[] record) {
-        return ((Outlines) real).contextOf(record);
+        return real.contextOf(record);
     }
 
     @Override
     public int unsettled(byte[] record) {
-        return ((WriteTallies) real).unsettled(record);
+        return real.unsettled(record);
     }
 
     @Override
     public final byte[] counted(byte[] record, Dot fresh) {
-        return ((WriteTallies) real).counted(record, fresh);
+        return real.counted(record, fresh);
     }
 
     @Override
     public final byte[] settled(byte[] record) {
-        return ((WriteTallies) real).settled(record);
+        return real.settled(record);
     }
 }

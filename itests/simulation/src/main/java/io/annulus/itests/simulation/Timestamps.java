@@ -2,8 +2,8 @@ package io.annulus.itests.simulation;
 
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
-import io.annulus.api.version.Versioning;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import java.util.Map;
 import java.util.Optional;
@@ -27,7 +27,7 @@ final class Timestamps {
     Seams listening() {
         return new Seams() {
             @Override
-            public Versioning versioning(SimulatedNode node, Versioning real) {
+            public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
                 return new HeardVersioning(real);
             }
         };
@@ -35,7 +35,7 @@ final class Timestamps {
 
     private final class HeardVersioning extends ForwardingVersioning {
 
-        HeardVersioning(Versioning real) {
+        HeardVersioning(RecordFormat real) {
             super(real);
         }
 

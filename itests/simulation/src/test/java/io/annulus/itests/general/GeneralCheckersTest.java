@@ -4,13 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.version.Versioning;
 import io.annulus.itests.mutants.ConsistencyBugs;
 import io.annulus.itests.simulation.ForwardingVersioning;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.region.RegionRequest;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import java.util.ArrayList;
 import java.util.List;
@@ -36,7 +36,7 @@ class GeneralCheckersTest {
     void acceptorsThatForgetTheirPromises() {
         Seams forgetful = new Seams() {
             @Override
-            public Versioning versioning(SimulatedNode node, Versioning real) {
+            public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
                 return new ForwardingVersioning(real) {
                     @Override
                     public AcceptorState decode(byte[] record) {

@@ -14,12 +14,12 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.itests.simulation.ForwardingVersioning;
 import io.annulus.simulator.SimulatedNode;
-import io.annulus.spi.consensus.AcceptorRecords;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.Votes;
 import io.annulus.spi.scan.PageReply;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.versioning.RecordVersioning;
 import java.util.EnumMap;
@@ -58,7 +58,7 @@ public final class ConsistencyBugs {
 
     /** A round that changes nothing, as for a refused condition, only reads in place of its second phase. */
     public static Seams refusalWithoutWriteBack() {
-        AcceptorRecords records = new RecordVersioning();
+        RecordFormat records = new RecordVersioning();
         return sent((node, message) -> {
             if (!(message instanceof BallotRequest request) || request.record().length == 0) {
                 return message;

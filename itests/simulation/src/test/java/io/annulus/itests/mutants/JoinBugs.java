@@ -2,8 +2,8 @@ package io.annulus.itests.mutants;
 
 import io.annulus.api.version.RecordKind;
 import io.annulus.api.version.RecordView;
-import io.annulus.api.version.Versioning;
 import io.annulus.itests.simulation.ForwardingVersioning;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import java.util.Arrays;
 
@@ -34,7 +34,7 @@ final class JoinBugs {
 
     private static final class NotIdempotent extends ForwardingVersioning {
 
-        NotIdempotent(Versioning real) {
+        NotIdempotent(RecordFormat real) {
             super(real);
         }
 
@@ -46,7 +46,7 @@ final class JoinBugs {
 
     private static final class KeepsOneSide extends ForwardingVersioning {
 
-        KeepsOneSide(Versioning real) {
+        KeepsOneSide(RecordFormat real) {
             super(real);
         }
 
@@ -59,7 +59,7 @@ final class JoinBugs {
 
     private static final class DropsContext extends ForwardingVersioning {
 
-        DropsContext(Versioning real) {
+        DropsContext(RecordFormat real) {
             super(real);
         }
 
@@ -73,7 +73,7 @@ final class JoinBugs {
 
     private static final class TombstoneYields extends ForwardingVersioning {
 
-        TombstoneYields(Versioning real) {
+        TombstoneYields(RecordFormat real) {
             super(real);
         }
 

@@ -8,9 +8,9 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.DotSupply;
 import io.annulus.api.version.Stamp;
-import io.annulus.api.version.Versioning;
 import io.annulus.itests.simulation.ForwardingVersioning;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import java.util.HashMap;
 import java.util.List;
@@ -23,12 +23,12 @@ import java.util.Optional;
  */
 final class ReusedDots implements DotSupply {
 
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final long origin;
     private long last;
     private boolean counted;
 
-    private ReusedDots(Versioning versioning, long origin, Table table) {
+    private ReusedDots(RecordFormat versioning, long origin, Table table) {
         this.versioning = versioning;
         this.origin = origin;
         table.scan(
@@ -43,10 +43,10 @@ final class ReusedDots implements DotSupply {
     static Seams seams(String keyspace) {
         Map<SimulatedNode, Long> origins = new HashMap<>();
         return new Seams() {
-            private Versioning versioning;
+            private RecordFormat versioning;
 
             @Override
-            public Versioning versioning(SimulatedNode node, Versioning real) {
+            public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
                 versioning = new Unguarded(real);
                 return versioning;
             }
@@ -82,7 +82,7 @@ final class ReusedDots implements DotSupply {
     /** Versioning that does not notice a dot which was seen before. */
     private static final class Unguarded extends ForwardingVersioning {
 
-        Unguarded(Versioning real) {
+        Unguarded(RecordFormat real) {
             super(real);
         }
 

@@ -2,8 +2,8 @@ package io.annulus.itests.mutants;
 
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
-import io.annulus.api.version.Versioning;
 import io.annulus.itests.simulation.ForwardingVersioning;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import java.util.Optional;
 
@@ -62,7 +62,7 @@ final class VersioningBugs {
 
     private static final class Unchecked extends ForwardingVersioning {
 
-        Unchecked(Versioning real) {
+        Unchecked(RecordFormat real) {
             super(real);
         }
 

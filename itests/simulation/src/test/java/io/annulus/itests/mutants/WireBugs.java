@@ -6,6 +6,7 @@ import io.annulus.api.message.WriteRequest;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.version.Versioning;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.versioning.RecordVersioning;
 import java.util.function.UnaryOperator;
@@ -42,8 +43,8 @@ final class WireBugs {
             }
 
             @Override
-            public Versioning versioning(SimulatedNode node, Versioning real) {
-                return unchecked.versioning(node, real);
+            public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
+                return unchecked.recordFormat(node, real);
             }
         };
     }

@@ -6,8 +6,8 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
-import io.annulus.api.version.Versioning;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
@@ -62,10 +62,10 @@ final class Wrapped {
         };
     }
 
-    static Seams versioning(UnaryOperator<Versioning> wrap) {
+    static Seams versioning(UnaryOperator<RecordFormat> wrap) {
         return new Seams() {
             @Override
-            public Versioning versioning(SimulatedNode node, Versioning real) {
+            public RecordFormat recordFormat(SimulatedNode node, RecordFormat real) {
                 return wrap.apply(real);
             }
         };

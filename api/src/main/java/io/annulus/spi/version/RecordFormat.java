@@ -1,15 +1,26 @@
 package io.annulus.spi.version;
 
 import io.annulus.api.version.Dot;
+import io.annulus.api.version.Versioning;
+import io.annulus.spi.consensus.AcceptorState;
 import java.util.Collection;
+import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Keeps the contexts of causal records small. Implemented by the versioning service. Pure functions; any thread.
+ * Every operation on records that the store's own bundles use. The versioning bundle registers one service as both this and
+ * {@link Versioning}. Pure functions; any thread.
  *
- * <p>Entries that cover only replaced versions are retired in two steps. First they are <em>marked</em>: the record keeps them, but
+ * <p>Context entries that cover only replaced versions are retired in two steps. First they are <em>marked</em>: the record keeps them, but
  * clients and sessions no longer get them. When no copy of those versions can exist any more, they are dropped.
  */
-public interface ContextUpkeep {
+@ProviderType
+public interface RecordFormat extends Versioning {
+    /** The record with every value empty. Outlines join with each other as their records do, and must never be stored. */
+    byte[] outline(byte[] record);
+
+    /** The context that a client would get for a causal record. */
+    byte[] contextOf(byte[] record);
+
     /** The number of entries and dots in a record's context; 0 for a last-write-wins record. Fast. */
     int contextSize(byte[] record);
 
@@ -39,4 +50,19 @@ public interface ContextUpkeep {
 
     /** A client's context without the dots outside its version vector. */
     byte[] vectorOf(byte[] context);
+
+    /** The number of writes in a causal record that are not known to be on every owner. */
+    int unsettled(byte[] record);
+
+    /** The record with one more unsettled write, by the node that has just issued the dot. */
+    byte[] counted(byte[] record, Dot fresh);
+
+    /** The record with no unsettled write. Every owner must hold the record first. */
+    byte[] settled(byte[] record);
+
+    /** The record of a key in a linearizable keyspace. */
+    byte[] encode(AcceptorState state);
+
+    /** @throws io.annulus.api.version.CorruptRecordException if the record is corrupt or of another kind */
+    AcceptorState decode(byte[] record);
 }
