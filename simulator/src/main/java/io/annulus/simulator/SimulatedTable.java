@@ -14,7 +14,6 @@ import io.annulus.api.version.Versioning;
 import io.annulus.simulator.SimulatedDisk.Slot;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.MerkleLeaves;
-import io.annulus.spi.storage.Replacing;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -24,7 +23,7 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** A table of a {@link SimulatedStorage}. Records are kept as they were handed over. */
-final class SimulatedTable implements Table, MerkleLeaves, Replacing {
+final class SimulatedTable implements Table, MerkleLeaves {
 
     private static final int MAX_SCAN = 1024;
     private static final byte[] BEFORE_ALL = new byte[0];
@@ -159,6 +158,11 @@ final class SimulatedTable implements Table, MerkleLeaves, Replacing {
                     completion.onResult(durability);
                 },
                 completion::onFailure);
+    }
+
+    @Override
+    public MerkleLeaves leaves() {
+        return this;
     }
 
     @Override

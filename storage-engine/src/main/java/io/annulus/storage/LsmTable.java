@@ -15,8 +15,6 @@ import io.annulus.api.version.RecordJoin;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
 import io.annulus.spi.storage.MerkleLeaves;
-import io.annulus.spi.storage.Replacing;
-import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
@@ -43,7 +41,7 @@ import java.util.function.Function;
  * One table. Its view is replaced by the log thread (a memtable is frozen) and by the store thread (runs are written out or
  * merged), and read by any thread.
  */
-final class LsmTable implements Table, MemoryReads, MerkleLeaves, Replacing {
+final class LsmTable implements Table, MemoryReads {
 
     private static final int MAX_SCAN = 1024;
 
@@ -237,18 +235,13 @@ final class LsmTable implements Table, MemoryReads, MerkleLeaves, Replacing {
     }
 
     @Override
-    public void keepLeaves(int bits) {
-        leaves.orElseThrow().keepLeaves(bits);
+    public Optional<MemoryReads> memoryReads() {
+        return Optional.of(this);
     }
 
     @Override
-    public void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion) {
-        leaves.orElseThrow().readParts(prefix, maxBytes, completion);
-    }
-
-    @Override
-    public void invalidateLeaves(TokenPrefix prefix) {
-        leaves.orElseThrow().invalidateLeaves(prefix);
+    public MerkleLeaves leaves() {
+        return leaves.orElseThrow();
     }
 
     /** Takes note of the ranges among these that are now hidden in this table's older SSTables; any thread. */

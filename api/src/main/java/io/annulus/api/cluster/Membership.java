@@ -2,6 +2,7 @@ package io.annulus.api.cluster;
 
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Reporting;
+import io.annulus.spi.membership.Presence;
 import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
@@ -53,4 +54,9 @@ public interface Membership extends Reporting {
 
     /** Calls a listener at each change until it is cancelled. */
     Cancellable listen(MembershipListener listener);
+
+    /** Lets a stopping node have itself marked down while it still receives messages, if this membership supports that. */
+    default Optional<Presence> presence() {
+        return Optional.empty();
+    }
 }

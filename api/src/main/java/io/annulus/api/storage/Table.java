@@ -3,6 +3,8 @@ package io.annulus.api.storage;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.spi.storage.MemoryReads;
+import io.annulus.spi.storage.MerkleLeaves;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -70,4 +72,19 @@ public interface Table {
      * other replica can bring back.
      */
     void remove(Token token, byte[] key, Completion<Durability> completion);
+
+    /** Removes a key and appends a record in one step, of which a crash leaves all or nothing. Fails like {@link #append}. */
+    default void replace(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+        completion.onFailure(new UnsupportedOperationException(getClass() + " cannot replace records."));
+    }
+
+    /** The leaves of its Merkle tree, which only the table of a keyspace has. */
+    default MerkleLeaves leaves() {
+        throw new UnsupportedOperationException(getClass() + " has no Merkle tree.");
+    }
+
+    /** Reads that bypass the event loop, if it offers them. */
+    default Optional<MemoryReads> memoryReads() {
+        return Optional.empty();
+    }
 }

@@ -4,7 +4,7 @@ import io.annulus.api.ring.Token;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Point reads that bypass the event loop. A {@link io.annulus.api.storage.Table} may implement this interface. Any number of threads may
+ * Point reads that bypass the event loop. A {@link io.annulus.api.storage.Table} may offer them. Any number of threads may
  * call it at the same time.
  */
 @ProviderType

@@ -6,7 +6,7 @@ import org.osgi.annotation.versioning.ProviderType;
 
 /**
  * The leaves of a table's Merkle tree, which the table keeps current. A leaf is a {@link TokenPrefix}, and the hash of any prefix is the
- * sum of the {@link io.annulus.spi.repair.RecordHash} of its records. The tables of keyspaces implement this interface. Event loop only.
+ * sum of the {@link io.annulus.spi.repair.RecordHash} of its records. The tables of keyspaces offer them. Event loop only.
  */
 @ProviderType
 public interface MerkleLeaves {

@@ -4,7 +4,7 @@ import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The entries of a data directory that the node does not use. A storage engine that has a directory implements it. Both
+ * The entries of a data directory that the node does not use. A storage engine that has a directory offers it as a service. Both
  * methods read the disk, so call them on any thread except the event loop.
  */
 @ProviderType

@@ -16,7 +16,6 @@ import io.annulus.runtime.system.CompiledApart;
 import io.annulus.runtime.system.RunningJvm;
 import io.annulus.runtime.system.SystemRuntime;
 import io.annulus.spi.storage.MemoryRead;
-import io.annulus.spi.storage.MemoryReads;
 import io.annulus.storage.disk.DiskStorage;
 import io.annulus.storage.disk.DiskStorageConfig;
 import io.annulus.storage.disk.StorageCode;
@@ -108,7 +107,7 @@ public final class BlockingStore implements AutoCloseable {
 
     /** As {@link #get}, but on the calling thread if memory can answer, as a local read at R = 1 does. */
     public Optional<byte[]> getLocally(byte[] key) {
-        MemoryRead read = ((MemoryReads) table).readFromMemory(Token.of(key), key);
+        MemoryRead read = table.memoryReads().orElseThrow().readFromMemory(Token.of(key), key);
         return read.isHit() ? read.record().flatMap(record -> StampedValues.value(record, 0, record.length)) : get(key);
     }
 

@@ -169,6 +169,11 @@ public final class GossipMembership implements Membership, Presence, AutoCloseab
     }
 
     @Override
+    public Optional<Presence> presence() {
+        return Optional.of(this);
+    }
+
+    @Override
     public void withdraw() {
         if (!closed && farewell.isEmpty()) {
             timer.cancel();

@@ -29,7 +29,7 @@ final class Sums {
             TokenPrefix prefix,
             Pacer pacer,
             Completion<List<Long>> completion) {
-        MerkleLeaves leaves = (MerkleLeaves) keyspace.table();
+        MerkleLeaves leaves = keyspace.table().leaves();
         leaves.keepLeaves(environment.leafBits());
         leaves.readParts(
                 prefix,

@@ -39,7 +39,7 @@ final class HashTrees {
     void follow(Ring ring) {
         for (Served keyspace : served.all()) {
             if (keyspace.settings().copies() > 1 && ring.owningMembers() > 1) {
-                leavesOf(keyspace).keepLeaves(ring.arcBits() + LEAF_BITS);
+                keyspace.table().leaves().keepLeaves(ring.arcBits() + LEAF_BITS);
             }
         }
     }
@@ -54,7 +54,7 @@ final class HashTrees {
 
     /** Reads the hashes of the parts of a prefix that this node {@linkplain #covers covers}. Fails if records cannot be read. */
     void read(Ring ring, Served keyspace, TokenPrefix prefix, Completion<List<Long>> completion) {
-        leavesOf(keyspace).keepLeaves(ring.arcBits() + LEAF_BITS);
+        keyspace.table().leaves().keepLeaves(ring.arcBits() + LEAF_BITS);
         Subtree subtree = new Subtree(keyspace, prefix);
         List<Completion<List<Long>>> waiting = reading.computeIfAbsent(subtree, same -> new ArrayList<>());
         waiting.add(completion);
@@ -76,7 +76,7 @@ final class HashTrees {
 
     /** Computes the leaves of a prefix again from its records. */
     void rebuild(Ring ring, Served keyspace, TokenPrefix prefix, Completion<List<Long>> completion) {
-        leavesOf(keyspace).invalidateLeaves(prefix);
+        keyspace.table().leaves().invalidateLeaves(prefix);
         read(ring, keyspace, prefix, completion);
     }
 
@@ -84,7 +84,9 @@ final class HashTrees {
         copier.pacer().await(() -> {
             long began = copier.environment().nanos();
             int bytes = copier.chargePage();
-            leavesOf(subtree.keyspace())
+            subtree.keyspace()
+                    .table()
+                    .leaves()
                     .readParts(
                             subtree.prefix(),
                             bytes,
@@ -102,9 +104,5 @@ final class HashTrees {
                                     failure -> reading.remove(subtree)
                                             .forEach(completion -> completion.onFailure(failure))));
         });
-    }
-
-    private static MerkleLeaves leavesOf(Served keyspace) {
-        return (MerkleLeaves) keyspace.table();
     }
 }

@@ -40,9 +40,9 @@ final class MemoryTables {
         };
         return Proxy.newProxyInstance(
                 getClass().getClassLoader(),
-                new Class<?>[] {Table.class, MemoryReads.class},
+                new Class<?>[] {Table.class},
                 (proxy, method, arguments) ->
-                        call(method.getDeclaringClass() == MemoryReads.class ? memory : real, method, arguments));
+                        method.getName().equals("memoryReads") ? Optional.of(memory) : call(real, method, arguments));
     }
 
     private static Object call(Object target, Method method, Object[] arguments) throws Throwable {

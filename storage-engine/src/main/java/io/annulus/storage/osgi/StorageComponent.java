@@ -4,6 +4,7 @@ import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.runtime.JvmAccess;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.spi.storage.StrayFiles;
 import io.annulus.storage.disk.DiskNames;
 import io.annulus.storage.disk.DiskStorage;
 import io.annulus.storage.disk.DiskStorageConfig;
@@ -29,6 +30,7 @@ import org.slf4j.LoggerFactory;
         service = {},
         configurationPid = "annulus.storage")
 @Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.api.storage.StorageEngine\"")
+@Capability(namespace = "osgi.service", attribute = "objectClass:List<String>=\"io.annulus.spi.storage.StrayFiles\"")
 public final class StorageComponent extends NodePart {
 
     private static final Logger LOG = LoggerFactory.getLogger(StorageComponent.class);
@@ -51,6 +53,7 @@ public final class StorageComponent extends NodePart {
     protected void open(Resources resources, Map<String, Object> properties) {
         DiskStorage storage = resources.add(openDirectory(KarafValues.read(StorageKeys.FILE, properties)));
         storage.expireBy(runtime.loop(), runtime.clock());
+        resources.offer(StrayFiles.class, storage);
         resources.offer(StorageEngine.class, storage);
     }
 

@@ -35,7 +35,7 @@ final class Departure {
     /** @param ended runs once, unless this is closed first */
     Departure(NodeContext node, Runnable ended) {
         this.node = node;
-        this.presence = node.membership() instanceof Presence known ? Optional.of(known) : Optional.empty();
+        this.presence = node.membership().presence();
         this.ended = ended;
     }
 

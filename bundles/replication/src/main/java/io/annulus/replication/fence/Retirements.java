@@ -6,7 +6,6 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.spi.storage.Replacing;
 import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -111,12 +110,8 @@ final class Retirements {
                 completion.onResult(false);
                 return;
             }
-            ((Replacing) table)
-                    .replace(
-                            token,
-                            key,
-                            changed.get(),
-                            Completion.of(done -> completion.onResult(true), completion::onFailure));
+            table.replace(
+                    token, key, changed.get(), Completion.of(done -> completion.onResult(true), completion::onFailure));
         };
         appends.after(() -> table.read(token, key, Completion.of(replace, cause -> {
             reading.remove(id);

@@ -92,7 +92,8 @@ public final class LocalReads {
 
     /** Grants a lease if a read like this one could use it. Event loop only. */
     void renew(KeyspaceState keyspace, ReadOptions options) {
-        if (!(keyspace.table() instanceof MemoryReads table)) {
+        Optional<MemoryReads> table = keyspace.table().memoryReads();
+        if (table.isEmpty()) {
             return;
         }
         RingState ring = node.ring().state();
@@ -112,7 +113,7 @@ public final class LocalReads {
                     keyspace.name(),
                     new Lease(
                             keyspace,
-                            table,
+                            table.get(),
                             receipts,
                             ring,
                             time.nanos(),

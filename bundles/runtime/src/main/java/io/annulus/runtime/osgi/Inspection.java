@@ -4,13 +4,10 @@ import io.annulus.spi.config.SettingsNotices;
 import io.annulus.spi.health.NotRunning;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
-import org.osgi.framework.InvalidSyntaxException;
-import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.runtime.ServiceComponentRuntime;
 import org.osgi.service.component.runtime.dto.ComponentConfigurationDTO;
 import org.osgi.service.component.runtime.dto.ComponentDescriptionDTO;
@@ -28,7 +25,11 @@ final class Inspection {
     private final List<String> waits = new ArrayList<>();
     private final List<ComponentDescriptionDTO> givenUp = new ArrayList<>();
 
-    Inspection(BundleContext context, ServiceComponentRuntime components) {
+    Inspection(
+            BundleContext context,
+            ServiceComponentRuntime components,
+            List<NotRunning> parts,
+            List<SettingsNotices> settings) {
         List<Bundle> ours = Stream.of(context.getBundles())
                 .filter(bundle -> String.valueOf(bundle.getSymbolicName()).startsWith("io.annulus."))
                 .filter(bundle -> bundle.getHeaders("").get("Service-Component") != null)
@@ -41,8 +42,8 @@ final class Inspection {
                 causes.add("Component " + component.name + " is disabled. Run scr:enable " + component.name + ".");
             }
         }
-        services(context, NotRunning.class).forEach(part -> causes.add(part.message()));
-        services(context, SettingsNotices.class).stream()
+        parts.forEach(part -> causes.add(part.message()));
+        settings.stream()
                 .filter(notices -> !notices.refusals().isEmpty())
                 .forEach(notices -> causes.add(notices.source() + " is not in effect. kv:doctor shows the cause."));
     }
@@ -101,18 +102,5 @@ final class Inspection {
                 .reduce((outer, inner) -> inner)
                 .map(line -> line.substring(prefix.length()))
                 .orElse(trace.lines().findFirst().orElse(""));
-    }
-
-    private static <T> List<T> services(BundleContext context, Class<T> type) {
-        List<T> found = new ArrayList<>();
-        try {
-            for (ServiceReference<T> reference : context.getServiceReferences(type, null)) {
-                Optional.ofNullable(context.getService(reference)).ifPresent(found::add);
-                context.ungetService(reference);
-            }
-        } catch (InvalidSyntaxException e) {
-            throw new IllegalStateException(e);
-        }
-        return found;
     }
 }

@@ -3,6 +3,8 @@ package io.annulus.runtime.osgi;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.spi.config.SettingsNotices;
+import io.annulus.spi.health.NotRunning;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -45,6 +47,12 @@ public final class Supervisor {
 
     @Reference
     private ServiceComponentRuntime components;
+
+    @Reference
+    private volatile List<NotRunning> parts = List.of();
+
+    @Reference
+    private volatile List<SettingsNotices> settings = List.of();
 
     private final Map<NodeRuntime, Cancellable> reporting = new ConcurrentHashMap<>();
     private final ServiceListener services = event -> checkIn(CHANGED_MILLIS);
@@ -112,7 +120,7 @@ public final class Supervisor {
             next = null;
         }
         try {
-            Inspection found = new Inspection(context, components);
+            Inspection found = new Inspection(context, components, parts, settings);
             problems = found.faults().stream()
                     .map(fault -> Problem.degraded(Problem.COMPONENT, fault))
                     .toList();

@@ -108,9 +108,7 @@ public final class DoctorCommand extends NodeAction {
                 node.now(StorageEngine.class)
                         .map(storage -> storage.figures().memory().indexes())
                         .orElse(0L),
-                node.now(StorageEngine.class)
-                        .filter(StrayFiles.class::isInstance)
-                        .map(StrayFiles.class::cast),
+                node.now(StrayFiles.class),
                 keys,
                 keyProblem,
                 new Startup(

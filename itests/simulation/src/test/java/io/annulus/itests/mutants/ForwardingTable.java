@@ -9,7 +9,6 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.spi.storage.MerkleLeaves;
-import io.annulus.spi.storage.Replacing;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.List;
 import java.util.Optional;
@@ -17,7 +16,7 @@ import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** A table that passes everything on; bugs override what they change. */
-abstract class ForwardingTable implements Table, MerkleLeaves, Replacing {
+abstract class ForwardingTable implements Table, MerkleLeaves {
 
     final Table real;
 
@@ -81,22 +80,27 @@ abstract class ForwardingTable implements Table, MerkleLeaves, Replacing {
     }
 
     @Override
+    public MerkleLeaves leaves() {
+        return this;
+    }
+
+    @Override
     public void keepLeaves(int bits) {
-        ((MerkleLeaves) real).keepLeaves(bits);
+        real.leaves().keepLeaves(bits);
     }
 
     @Override
     public void readParts(TokenPrefix prefix, int maxBytes, Completion<PartSums> completion) {
-        ((MerkleLeaves) real).readParts(prefix, maxBytes, completion);
+        real.leaves().readParts(prefix, maxBytes, completion);
     }
 
     @Override
     public void invalidateLeaves(TokenPrefix prefix) {
-        ((MerkleLeaves) real).invalidateLeaves(prefix);
+        real.leaves().invalidateLeaves(prefix);
     }
 
     @Override
     public void replace(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
-        ((Replacing) real).replace(token, key, record, completion);
+        real.replace(token, key, record, completion);
     }
 }

@@ -91,7 +91,7 @@ class StoredHashesTest {
     @Test
     void staleLeavesAreRebuiltFromTheRecords() {
         ScaleWorld store = filled();
-        store.node(0).run(() -> ((MerkleLeaves) table(store, 0)).invalidateLeaves(new TokenPrefix(0, 0)));
+        store.node(0).run(() -> table(store, 0).leaves().invalidateLeaves(new TokenPrefix(0, 0)));
 
         assertEquals(0, round(store).differing());
         long read = store.repairReads(0);
@@ -185,7 +185,8 @@ class StoredHashesTest {
 
     private List<Long> stored(ScaleWorld store, int node, TokenPrefix prefix) {
         CompletableFuture<MerkleLeaves.PartSums> sums = new CompletableFuture<>();
-        store.node(node).run(() -> ((MerkleLeaves) table(store, node))
+        store.node(node).run(() -> table(store, node)
+                .leaves()
                 .readParts(prefix, Integer.MAX_VALUE, Completion.of(sums::complete, sums::completeExceptionally)));
         return store.await(sums).sums();
     }
