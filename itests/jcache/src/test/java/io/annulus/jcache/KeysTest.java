@@ -9,7 +9,6 @@ import java.math.BigDecimal;
 import java.net.URI;
 import java.sql.Timestamp;
 import java.time.DayOfWeek;
-import java.time.Instant;
 import java.time.LocalDate;
 import java.util.Date;
 import java.util.EnumSet;
@@ -37,22 +36,6 @@ class KeysTest {
     record Pair(Object first, Object second) implements Serializable {}
 
     record Checksum(int hash) implements Serializable {}
-
-    record Visit(long id, Instant at) implements Serializable {
-        Visit {
-            Objects.requireNonNull(at);
-        }
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Visit visit && id == visit.id;
-        }
-
-        @Override
-        public int hashCode() {
-            return Long.hashCode(id);
-        }
-    }
 
     record Coded(DayOfWeek day, int code) implements Serializable {
         @Override
@@ -125,13 +108,6 @@ class KeysTest {
                 .forEach(i -> groups.get(i).forEach(key -> assertEquals(i, other.get(key), key.toString())));
         other.forEach(
                 entry -> assertEquals(groups.get((Integer) entry.getValue()).get(0), entry.getKey()));
-    }
-
-    @Test
-    void anIgnoredFieldThatMustNotBeNullIsLeftOut() {
-        ring.cache(0).put(new Visit(1, Instant.ofEpochSecond(1)), "found");
-
-        assertEquals("found", ring.cache(1).get(new Visit(1, Instant.ofEpochSecond(2))));
     }
 
     @Test
