@@ -34,8 +34,8 @@ import java.util.stream.Stream;
  * What a node in this process is made of. {@link #in} has a default for everything but the directory: a cluster of this node alone
  * on 127.0.0.1:7800, with the keyspace {@code default}, as the feature for Karaf has it. Immutable: each {@code with} gives another.
  * {@link #with(String, String)} and {@link #withFiles} reach every setting of the {@code .cfg} files. Of two calls that set the same
- * thing, the later wins. To copy a configuration with the constructor, pass {@link #keyspaces()} on unchanged: that list also carries
- * the settings by key, the merge functions and the listeners.
+ * thing, the later wins. To change a part of a configuration, use {@link #toBuilder}. The constructor keeps the settings by key, the
+ * merge functions and the listeners only if it gets {@link #keyspaces()} unchanged.
  *
  * @param node name, address, rack, weight, seeds and data directory
  * @param clusterKey file of the cluster's key, the same on all its nodes; without one only loopback addresses are bound
@@ -77,6 +77,16 @@ public record AnnulusConfig(
                 Optional.empty(),
                 List.of(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)),
                 NodeLimits.defaults());
+    }
+
+    /** A builder that begins with the defaults of {@link #in}. */
+    public static AnnulusConfigBuilder builder(Path dataDirectory) {
+        return in(dataDirectory).toBuilder();
+    }
+
+    /** A builder that begins with everything in this configuration. */
+    public AnnulusConfigBuilder toBuilder() {
+        return new AnnulusConfigBuilder(this);
     }
 
     /** Another name, unique in the cluster; without it the name is made of the first host and port. It cannot change once there is data. */
@@ -122,7 +132,7 @@ public record AnnulusConfig(
         return new AnnulusConfig(node, Optional.of(file), keyspaces, limits);
     }
 
-    /** Other keyspaces, instead of all there were. */
+    /** Other keyspaces, instead of all there were and of their settings by key. */
     public AnnulusConfig withKeyspaces(KeyspaceSettings... settings) {
         Extended.Extras extras = extras().with(extras().configuration().without(KeyspaceKeys.FILE));
         return new AnnulusConfig(node, clusterKey, new Extended(List.of(settings), extras), limits);

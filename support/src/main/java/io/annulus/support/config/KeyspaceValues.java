@@ -52,6 +52,11 @@ public final class KeyspaceValues {
 
     /** Values that give these settings. A majority quorum becomes {@code auto}, so that it follows a later change of N. */
     public static Values of(KeyspaceSettings settings) {
+        return of(settings, Values.defaults(KeyspaceKeys.FILE, settings.name()));
+    }
+
+    /** The same, with the keys that the settings cannot hold taken from {@code others}. */
+    public static Values of(KeyspaceSettings settings, Values others) {
         int majority = settings.copies() / 2 + 1;
         Map<Setting<?>, Object> all = new LinkedHashMap<>();
         all.put(KeyspaceKeys.MODE, settings.modeText());
@@ -68,7 +73,7 @@ public final class KeyspaceValues {
         all.put(KeyspaceKeys.COMPRESSION, settings.storage().compression());
         all.put(KeyspaceKeys.FILTER_BITS, settings.storage().filterBits());
         all.put(KeyspaceKeys.TUNING, settings.storage().tuning());
-        Values values = Values.defaults(KeyspaceKeys.FILE, settings.name());
+        Values values = others;
         for (Map.Entry<Setting<?>, Object> entry : all.entrySet()) {
             values = values.with(entry.getKey(), entry.getValue().toString().toLowerCase(Locale.ROOT));
         }
