@@ -64,8 +64,7 @@ public final class CreatedKeyspacesComponent {
         for (String name : replication.createdKeyspaces()) {
             handleOf(name)
                     .ifPresent(keyspace -> offered.computeIfAbsent(
-                            name,
-                            any -> new OfferedKeyspace(context, replication, rings, runtime.loop(), keyspace, true)));
+                            name, any -> new OfferedKeyspace(context, replication, rings, runtime, keyspace, true)));
         }
     }
 

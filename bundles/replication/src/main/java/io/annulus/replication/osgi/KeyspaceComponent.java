@@ -160,7 +160,7 @@ public final class KeyspaceComponent {
                 || !LoopCalls.await(
                         loop, replication.retuneKeyspace(offered.get().keyspace(), definition))) {
             withdraw();
-            offered = Optional.of(new OfferedKeyspace(context, replication, rings, loop, open(definition), false));
+            offered = Optional.of(new OfferedKeyspace(context, replication, rings, runtime, open(definition), false));
         }
     }
 

@@ -9,7 +9,7 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.Replication;
 import io.annulus.support.config.Texts;
 import java.nio.charset.StandardCharsets;
@@ -41,7 +41,7 @@ final class OfferedKeyspace {
     private final BundleContext context;
     private final Replication replication;
     private final RingService rings;
-    private final EventLoop loop;
+    private final NodeRuntime runtime;
 
     private final Keyspace keyspace;
     private final boolean isCreated;
@@ -70,13 +70,13 @@ final class OfferedKeyspace {
             BundleContext context,
             Replication replication,
             RingService rings,
-            EventLoop loop,
+            NodeRuntime runtime,
             Keyspace keyspace,
             boolean isCreated) {
         this.context = context;
         this.replication = replication;
         this.rings = rings;
-        this.loop = loop;
+        this.runtime = runtime;
         this.keyspace = keyspace;
         this.isCreated = isCreated;
         this.offering = offering(keyspace.settings().name());
@@ -192,7 +192,7 @@ final class OfferedKeyspace {
             if (keyspace.settings().linearizable()) {
                 leases = Optional.of(new OfferedLeases(
                         context,
-                        loop,
+                        runtime,
                         handles,
                         properties,
                         replication.annulus().status().self().node().name()));
@@ -244,7 +244,7 @@ final class OfferedKeyspace {
         @Override
         public void close(Bundle bundle, Keyspace handle) {
             LoopCalls.awaitBriefly(
-                    loop, replication.closeHandle(handle), 2, "Finishing the operations of bundle " + bundle);
+                    runtime.loop(), replication.closeHandle(handle), 2, "Finishing the operations of bundle " + bundle);
         }
     }
 

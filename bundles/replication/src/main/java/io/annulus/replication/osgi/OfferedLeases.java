@@ -5,14 +5,17 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.Leases;
 import io.annulus.api.Singleton;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.spi.health.Callbacks;
 import java.time.Duration;
 import java.util.Dictionary;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceFactory;
@@ -25,21 +28,23 @@ final class OfferedLeases implements ServiceFactory<Leases> {
     private static final long STOP_SECONDS = 10;
 
     private final EventLoop loop;
+    private final Callbacks stops;
     private final Whiteboard.Handles handles;
     private final String holder;
     private final Map<Leases, Keyspace> lent = new ConcurrentHashMap<>();
-    private final Set<Candidacy> candidacies = ConcurrentHashMap.newKeySet();
+    private final Map<Candidacy, String> leaseNames = new ConcurrentHashMap<>();
     private final Whiteboard<Singleton> singletons;
     private final ServiceRegistration<Leases> registration;
 
     /** @param properties those of the keyspace's service */
     OfferedLeases(
             BundleContext context,
-            EventLoop loop,
+            NodeRuntime runtime,
             Whiteboard.Handles handles,
             Dictionary<String, Object> properties,
             String holder) {
-        this.loop = loop;
+        this.loop = runtime.loop();
+        this.stops = runtime.callbacksOf(Callbacks.NODE).apart("singleton stops");
         this.handles = handles;
         this.holder = holder;
         this.registration = context.registerService(Leases.class, this, properties);
@@ -54,12 +59,17 @@ final class OfferedLeases implements ServiceFactory<Leases> {
 
     /** A singleton that does not stop holds up no other. Its lease expires once its handle is closed. */
     void close() {
-        CompletableFuture<?>[] withdrawals = candidacies.stream()
-                .filter(candidacies::remove)
-                .map(candidacy -> CompletableFuture.supplyAsync(candidacy::withdraw, OfferedLeases::onOwnThread)
-                        .thenAccept(this::awaitRelease))
-                .toArray(CompletableFuture<?>[]::new);
-        LoopCalls.awaitBriefly(loop, CompletableFuture.allOf(withdrawals), STOP_SECONDS, "Stopping the singletons");
+        Map<CompletableFuture<?>, String> withdrawals = new LinkedHashMap<>();
+        leaseNames.forEach((candidacy, name) -> {
+            if (leaseNames.remove(candidacy, name)) {
+                withdrawals.put(CompletableFuture.runAsync(() -> withdraw(candidacy, name), this::runApart), name);
+            }
+        });
+        long begin = System.nanoTime();
+        withdrawals.forEach((withdrawal, name) -> {
+            long left = Math.max(0, STOP_SECONDS - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin));
+            LoopCalls.awaitBriefly(loop, withdrawal, left, "Stopping singleton '" + name + "'");
+        });
         singletons.close();
         registration.unregister();
     }
@@ -85,21 +95,25 @@ final class OfferedLeases implements ServiceFactory<Leases> {
         Duration duration = Duration.ofMillis(
                 Long.parseLong(properties.getOrDefault(Singleton.LEASE_MILLIS, DEFAULT_LEASE_MILLIS)));
         Candidacy candidacy = handle.leases().run(name, holder, duration, singleton);
-        candidacies.add(candidacy);
+        leaseNames.put(candidacy, name);
         return () -> {
-            if (candidacies.remove(candidacy)) {
-                awaitRelease(candidacy.withdraw());
+            if (leaseNames.remove(candidacy, name)) {
+                withdraw(candidacy, name);
             }
         };
     }
 
-    private void awaitRelease(CompletionStage<Boolean> released) {
-        LoopCalls.awaitBriefly(loop, released.toCompletableFuture(), RELEASE_SECONDS, "Releasing a singleton's lease");
+    private void withdraw(Candidacy candidacy, String name) {
+        LoopCalls.awaitBriefly(
+                loop, candidacy.withdraw().toCompletableFuture(), RELEASE_SECONDS, "Releasing lease '" + name + "'");
     }
 
-    private static void onOwnThread(Runnable task) {
-        Thread thread = new Thread(task, "kv-singleton-stop");
-        thread.setDaemon(true);
-        thread.start();
+    /** A consumer's slow activation can delay the close until the runtime has no threads left. */
+    private void runApart(Runnable stop) {
+        try {
+            stops.execute(stop);
+        } catch (RejectedExecutionException closed) {
+            stop.run();
+        }
     }
 }

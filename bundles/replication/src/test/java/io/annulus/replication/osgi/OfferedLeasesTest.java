@@ -1,0 +1,107 @@
+package io.annulus.replication.osgi;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.annulus.api.Candidacy;
+import io.annulus.api.Keyspace;
+import io.annulus.api.Leases;
+import io.annulus.api.Singleton;
+import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.spi.health.Callbacks;
+import java.lang.reflect.Proxy;
+import java.util.Hashtable;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Phaser;
+import java.util.concurrent.RejectedExecutionException;
+import java.util.function.Function;
+import org.junit.jupiter.api.Test;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
+import org.osgi.framework.ServiceRegistration;
+
+class OfferedLeasesTest {
+    private static final List<String> NAMES = List.of("mail", "billing", "reports");
+
+    private final List<String> events = new CopyOnWriteArrayList<>();
+
+    @Test
+    void singletonsStopSideBySideAndBeforeTheirHandlesClose() {
+        Phaser allAreStopping = new Phaser(NAMES.size());
+
+        offer(task -> new Thread(task).start(), allAreStopping::arriveAndAwaitAdvance)
+                .close();
+
+        assertEachStoppedOnce();
+    }
+
+    @Test
+    void singletonsStopEvenIfTheRuntimeHasClosed() {
+        offer(
+                        task -> {
+                            throw new RejectedExecutionException("closed");
+                        },
+                        () -> {})
+                .close();
+
+        assertEachStoppedOnce();
+    }
+
+    private void assertEachStoppedOnce() {
+        assertEquals(Set.copyOf(NAMES), Set.copyOf(events.subList(0, NAMES.size())));
+        assertEquals(List.of("handle", "handle", "handle", "unregister"), events.subList(NAMES.size(), events.size()));
+    }
+
+    private OfferedLeases offer(Callbacks apart, Runnable stop) {
+        Leases leases = fake(Leases.class, Map.of("run", arguments -> (Candidacy) () -> {
+            stop.run();
+            events.add((String) arguments[0]);
+            return CompletableFuture.completedFuture(true);
+        }));
+        Whiteboard.Handles handles = fake(
+                Whiteboard.Handles.class,
+                Map.of(
+                        "open", any -> Optional.of(fake(Keyspace.class, Map.of("leases", none -> leases))),
+                        "close", any -> events.add("handle")));
+        NodeRuntime runtime = fake(
+                NodeRuntime.class,
+                Map.of(
+                        "loop", none -> fake(EventLoop.class, Map.of("fault", any -> Optional.empty())),
+                        "callbacksOf", any -> fake(Callbacks.class, Map.of("apart", purpose -> apart))));
+        BundleContext context = fake(
+                BundleContext.class,
+                Map.of(
+                        "registerService",
+                                any -> fake(
+                                        ServiceRegistration.class,
+                                        Map.of("unregister", none -> events.add("unregister"))),
+                        "getServiceReferences",
+                                any -> NAMES.stream()
+                                        .map(OfferedLeasesTest::singleton)
+                                        .toArray(ServiceReference<?>[]::new),
+                        "getService", any -> fake(Singleton.class, Map.of()),
+                        "ungetService", any -> true));
+        return new OfferedLeases(context, runtime, handles, new Hashtable<>(Map.of("kv.keyspace", "jobs")), "node");
+    }
+
+    private static ServiceReference<?> singleton(String name) {
+        Map<String, String> properties = Map.of("kv.keyspace", "jobs", Singleton.NAME, name);
+        return fake(ServiceReference.class, Map.of("getProperty", key -> properties.get(key[0])));
+    }
+
+    /** Other methods return null. */
+    private static <T> T fake(Class<T> type, Map<String, Function<Object[], Object>> methods) {
+        return type.cast(Proxy.newProxyInstance(
+                type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> switch (method.getName()) {
+                    case "hashCode" -> System.identityHashCode(self);
+                    case "equals" -> self == arguments[0];
+                    default ->
+                        methods.getOrDefault(method.getName(), any -> null).apply(arguments);
+                }));
+    }
+}
