@@ -1,9 +1,8 @@
 package io.annulus.repair;
 
-import io.annulus.api.cluster.MemberStatus;
-import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
+import io.annulus.support.peer.Peers;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -14,13 +13,13 @@ import java.util.TreeMap;
  */
 final class Absences {
 
-    private final Membership membership;
+    private final Peers peers;
     private final long patienceNanos;
     private final Map<NodeId, Long> downSinceNanos = new TreeMap<>();
     private long nowNanos;
 
-    Absences(Membership membership, long patienceNanos) {
-        this.membership = membership;
+    Absences(Peers peers, long patienceNanos) {
+        this.peers = peers;
         this.patienceNanos = patienceNanos;
     }
 
@@ -28,17 +27,12 @@ final class Absences {
     void look(List<RingMember> members, long nanos) {
         nowNanos = nanos;
         for (RingMember member : members) {
-            if (isUp(member)) {
+            if (peers.isReachable(member)) {
                 downSinceNanos.remove(member.node());
             } else {
                 downSinceNanos.putIfAbsent(member.node(), nanos);
             }
         }
-    }
-
-    /** Whether a member may answer. */
-    boolean isUp(RingMember member) {
-        return membership.statusOf(member.node()) != MemberStatus.DOWN;
     }
 
     boolean isGone(RingMember member) {

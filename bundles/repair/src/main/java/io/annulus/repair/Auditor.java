@@ -7,6 +7,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.loop.Ticks;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -31,7 +32,7 @@ final class Auditor {
     private Cancellable timer = () -> {};
     private long looks;
 
-    Auditor(Copier copier, Requests<SumsReply> requests, ServedKeyspaces served, KnownShares shares, HashTrees trees) {
+    Auditor(Copier copier, Calls<SumsReply> requests, ServedKeyspaces served, KnownShares shares, HashTrees trees) {
         this.environment = copier.environment();
         this.served = served;
         this.shares = shares;
@@ -93,7 +94,7 @@ final class Auditor {
                 .loop()
                 .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
         if (++looks % LOOKS_PER_HEALTH_CHECK == 0) {
-            means.health().check(environment.nanos());
+            means.health().check(environment.now());
         }
         int seconds = environment.config().compareSeconds();
         RingState state = environment.rings().state();
@@ -113,7 +114,7 @@ final class Auditor {
             return;
         }
         List<ArcPair> pairs = pairs(ring);
-        means.health().expect(pairs, environment.nanos());
+        means.health().expect(pairs, environment.now());
         if (!pairs.isEmpty()) {
             // All nodes begin at other arcs, and one that starts again and again comes to all of them.
             Collections.rotate(pairs, environment.runtime().random().nextInt(pairs.size()));

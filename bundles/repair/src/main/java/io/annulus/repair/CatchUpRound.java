@@ -28,7 +28,7 @@ final class CatchUpRound {
         this.pairs = pairs;
         this.means = means;
         // The keyspaces open first, because a round covers only those that are served.
-        this.notBeforeNanos = environment.nanos() + TimeUnit.SECONDS.toNanos(10);
+        this.notBeforeNanos = environment.now() + TimeUnit.SECONDS.toNanos(10);
     }
 
     /** Called once a second while there is a ring. */
@@ -48,7 +48,7 @@ final class CatchUpRound {
 
     private void begin(Ring ring) {
         OptionalLong pending = missed.pending();
-        if (pending.isPresent() && environment.nanos() - notBeforeNanos >= 0) {
+        if (pending.isPresent() && environment.now() - notBeforeNanos >= 0) {
             report = pending.getAsLong();
             round = Optional.of(new Round(means, ring, pairs.apply(ring), manner));
             round.get().start();
@@ -58,9 +58,9 @@ final class CatchUpRound {
     /** A report that stays pending, also because it cannot be cleared, causes another round. */
     private void end(Round ended) {
         round = Optional.empty();
-        notBeforeNanos = environment.nanos() + RETRY_NANOS;
+        notBeforeNanos = environment.now() + RETRY_NANOS;
         if (ended.isThorough(pairs.apply(ended.ring()))) {
-            missed.repaired(report, Completion.of(stored -> notBeforeNanos = environment.nanos(), failure -> {}));
+            missed.repaired(report, Completion.of(stored -> notBeforeNanos = environment.now(), failure -> {}));
         }
     }
 }

@@ -10,6 +10,8 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.region.HandedOver;
+import io.annulus.support.loop.Backoff;
+import io.annulus.support.peer.Calls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -26,8 +28,8 @@ final class Cleaner {
 
     private static final long LOOK_NANOS = 1_000_000_000;
 
-    /** The pause after an attempt that dropped nothing doubles so many times, to about four minutes. */
-    private static final int MOST_DOUBLINGS = 8;
+    /** The pause after an attempt that dropped nothing. */
+    private static final Backoff PAUSE = new Backoff(1_000, 256_000);
 
     /**
      * The last attempt for a keyspace.
@@ -37,7 +39,7 @@ final class Cleaner {
     private record Attempt(long epoch, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {}
 
     private final RepairEnvironment environment;
-    private final Requests<HandoverReply> requests;
+    private final Calls<HandoverReply> requests;
     private final ServedKeyspaces served;
     private final KnownShares shares;
 
@@ -47,11 +49,7 @@ final class Cleaner {
     private long dropped;
     private Cancellable timer = () -> {};
 
-    Cleaner(
-            RepairEnvironment environment,
-            Requests<HandoverReply> requests,
-            ServedKeyspaces served,
-            KnownShares shares) {
+    Cleaner(RepairEnvironment environment, Calls<HandoverReply> requests, ServedKeyspaces served, KnownShares shares) {
         this.environment = environment;
         this.requests = requests;
         this.served = served;
@@ -113,7 +111,7 @@ final class Cleaner {
 
     private boolean isDue(Served keyspace) {
         Attempt last = attempts.get(keyspace.name());
-        return last == null || !last.isFinal() && environment.nanos() - last.nextNanos() >= 0;
+        return last == null || !last.isFinal() && environment.now() - last.nextNanos() >= 0;
     }
 
     /**
@@ -140,7 +138,7 @@ final class Cleaner {
                 && cleanup.problem().isEmpty();
         Attempt before = attempts.get(cleanup.keyspace());
         int inVain = before == null || !cleanup.dropped().isEmpty() ? 0 : before.inVain() + 1;
-        long nextNanos = environment.nanos() + (LOOK_NANOS << Math.min(inVain, MOST_DOUBLINGS));
+        long nextNanos = environment.now() + PAUSE.nanos(inVain);
         attempts.put(
                 cleanup.keyspace(),
                 new Attempt(

@@ -8,6 +8,8 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.RangeDrop;
+import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -46,7 +48,7 @@ final class Cleanup {
     }
 
     private final RepairEnvironment environment;
-    private final Requests<HandoverReply> requests;
+    private final Calls<HandoverReply> requests;
     private final Ring ring;
     private final Served keyspace;
     private final Consumer<Cleanup> ended;
@@ -59,13 +61,12 @@ final class Cleanup {
     private List<KeyspaceRange> dropped = List.of();
     private final long beganNanos;
     private int found;
-    private int awaited;
     private String problem = "";
 
     /** @param ended is told of the end, unless it is closed before */
     Cleanup(
             RepairEnvironment environment,
-            Requests<HandoverReply> requests,
+            Calls<HandoverReply> requests,
             Ring ring,
             Served keyspace,
             Consumer<Cleanup> ended) {
@@ -74,7 +75,7 @@ final class Cleanup {
         this.ring = ring;
         this.keyspace = keyspace;
         this.ended = ended;
-        this.beganNanos = environment.nanos();
+        this.beganNanos = environment.now();
     }
 
     /** @param foreign the ranges that this node does not own */
@@ -150,27 +151,23 @@ final class Cleanup {
     private void handOverNext() {
         handovers.clear();
         todo.removeIf(arc -> !mayBeHandedOver(arc));
-        if (todo.isEmpty() || !confirmed.isEmpty() && environment.nanos() - beganNanos > BATCH_NANOS) {
+        if (todo.isEmpty() || !confirmed.isEmpty() && environment.now() - beganNanos > BATCH_NANOS) {
             commit();
             return;
         }
         KeyspaceRange arc = todo.remove();
+        Steps owners = new Steps();
         for (RingMember owner : ownersOf(arc)) {
-            handovers.add(new Handover(
-                    environment, requests, owner, arc, ring.epoch(), failure -> handedOver(arc, owner, failure)));
+            Completion<Optional<String>> ended = owners.add(failure -> failure.ifPresent(why -> waitFor(owner, why)));
+            handovers.add(new Handover(environment, requests, owner, arc, ring.epoch(), ended::onResult));
         }
-        awaited = handovers.size();
         handovers.forEach(Handover::start);
-    }
-
-    private void handedOver(KeyspaceRange arc, RingMember owner, Optional<String> failure) {
-        failure.ifPresent(why -> waitFor(owner, why));
-        if (--awaited == 0) {
+        owners.then(() -> {
             if (ownersOf(arc).stream().noneMatch(any -> failed.contains(any.node()))) {
                 confirmed.add(arc);
             }
             handOverNext();
-        }
+        });
     }
 
     private void commit() {
@@ -186,7 +183,7 @@ final class Cleanup {
 
     private boolean mayBeHandedOver(KeyspaceRange arc) {
         List<RingMember> owners = ownersOf(arc);
-        owners.stream().filter(owner -> !environment.isUp(owner)).forEach(owner -> waitFor(owner, "is down"));
+        owners.stream().filter(owner -> !environment.isReachable(owner)).forEach(owner -> waitFor(owner, "is down"));
         return owners.stream().noneMatch(owner -> failed.contains(owner.node()));
     }
 

@@ -9,6 +9,8 @@ import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -24,7 +26,7 @@ import java.util.function.Consumer;
 final class Comparison {
 
     /** The other owner may have to read the arc from its disk first. */
-    private static final long LIMIT_NANOS = 120_000_000_000L;
+    private static final int TIMEOUT_MILLIS = 120_000;
 
     /** How often a request is repeated to an owner that is still reading: six hours. */
     private static final int MOST_REPEATS = 180;
@@ -33,7 +35,8 @@ final class Comparison {
     private static final int NO_ARC = -1;
 
     private final Copier copier;
-    private final Requests<SumsReply> requests;
+    private final Calls<SumsReply> requests;
+    private final Steps groups = new Steps();
     private final HashTrees trees;
     private final Ring ring;
     private final ArcPair pair;
@@ -43,7 +46,6 @@ final class Comparison {
     private final BitSet differing = new BitSet();
     private final Deque<Span> spans = new ArrayDeque<>();
     private Optional<RangePass> pass = Optional.empty();
-    private int asked;
     private long beganNanos;
     private long records;
     private String problem = "";
@@ -79,8 +81,9 @@ final class Comparison {
     }
 
     void start() {
-        beganNanos = copier.environment().nanos();
+        beganNanos = copier.environment().now();
         ask(SumsRequest.WHOLE_ARC);
+        groups.then(this::compared);
     }
 
     void close() {
@@ -117,53 +120,53 @@ final class Comparison {
     }
 
     private void ask(int group) {
-        asked++;
+        Runnable answered = groups.add();
         trees.read(
                 ring,
                 keyspace,
                 prefix(pair.arcBits(), pair.arc(), group),
-                Completion.of(own -> send(group, own, 0), failure -> {
+                Completion.of(own -> send(group, own, 0, answered), failure -> {
                     problem = "this node cannot read its own records: " + failure.getMessage();
-                    answered();
+                    answered.run();
                 }));
     }
 
-    private void send(int group, List<Long> own, int repeats) {
+    private void send(int group, List<Long> own, int repeats, Runnable answered) {
         if (closed) {
             return;
         }
         requests.ask(
                 pair.other(),
+                TIMEOUT_MILLIS,
                 id -> new SumsRequest(id, keyspace.wireName(), pair.arcBits(), pair.arc(), group, sum(own)),
-                LIMIT_NANOS,
                 reply -> {
                     if (reply.isEmpty() && repeats < MOST_REPEATS) {
-                        repeatIfAlive(group, own, repeats + 1);
+                        repeatIfAlive(group, own, repeats + 1, answered);
                     } else {
-                        take(group, own, reply);
+                        take(group, own, reply, answered);
                     }
                 });
     }
 
     /** An owner that answers a probe is still reading, or has lost the request. A repeated request joins the running read. */
-    private void repeatIfAlive(int group, List<Long> own, int repeats) {
+    private void repeatIfAlive(int group, List<Long> own, int repeats, Runnable answered) {
         if (closed) {
             return;
         }
         requests.ask(
                 pair.other(),
+                Asking.TIMEOUT.firstMillis(),
                 id -> new SumsRequest(id, keyspace.wireName(), pair.arcBits(), NO_ARC, group, 0),
-                Backoff.limitNanos(0),
                 probe -> {
                     if (probe.isPresent()) {
-                        send(group, own, repeats);
+                        send(group, own, repeats, answered);
                     } else {
-                        take(group, own, probe);
+                        take(group, own, probe, answered);
                     }
                 });
     }
 
-    private void take(int group, List<Long> own, Optional<SumsReply> reply) {
+    private void take(int group, List<Long> own, Optional<SumsReply> reply, Runnable answered) {
         if (closed) {
             return;
         }
@@ -182,7 +185,7 @@ final class Comparison {
                 }
             }
         }
-        answered();
+        answered.run();
     }
 
     private void differs(int group, int part) {
@@ -193,8 +196,8 @@ final class Comparison {
         }
     }
 
-    private void answered() {
-        if (--asked > 0 || closed) {
+    private void compared() {
+        if (closed) {
             return;
         }
         for (int from = differing.nextSetBit(0); copies && from >= 0; from = differing.nextSetBit(from)) {

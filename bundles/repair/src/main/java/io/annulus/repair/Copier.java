@@ -87,7 +87,7 @@ final class Copier {
     /** @param hasCopied whether records came, or were read; otherwise the rest is short */
     void rest(long beganNanos, boolean hasCopied, Runnable next) {
         if (epoch == UPKEEP) {
-            long took = Math.max(0, environment.nanos() - beganNanos);
+            long took = Math.max(0, environment.now() - beganNanos);
             environment
                     .loop()
                     .schedule(Math.min(hasCopied ? LONGEST_REST_NANOS : SHORT_REST_NANOS, RESTS * took), next);

@@ -13,6 +13,8 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.spi.repair.KeyspaceRanges;
+import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -23,16 +25,16 @@ import java.util.function.Consumer;
 /** Tells other nodes where this one may lack acknowledged writes, and lists or accepts the doubts of all members. Event loop. */
 final class DoubtDesk {
 
-    private static final long LIMIT_NANOS = 3_000_000_000L;
+    private static final int TIMEOUT_MILLIS = 3_000;
 
     /** Most gaps that are named in one range; it is split at each of them. */
     private static final int MOST_GAPS = 64;
 
     private final RepairEnvironment environment;
-    private final Requests<DoubtReply> requests;
+    private final Calls<DoubtReply> requests;
     private final ServedKeyspaces served;
 
-    DoubtDesk(RepairEnvironment environment, Requests<DoubtReply> requests, ServedKeyspaces served) {
+    DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served) {
         this.environment = environment;
         this.requests = requests;
         this.served = served;
@@ -50,23 +52,15 @@ final class DoubtDesk {
                 .ring()
                 .orElseThrow(() -> new IllegalStateException("This node has no ring yet. Run kv:status to see why."));
         FeatureLevel.require(ring, FeatureLevel.SECOND, "Serving ranges in doubt");
-        List<RingMember> others = others(ring);
         Map<NodeId, Optional<DoubtReply>> replies = new TreeMap<>();
-        Runnable one = () -> {
-            if (replies.size() == others.size() + 1) {
-                completion.onResult(report(replies));
-            }
-        };
-        for (RingMember member : others) {
-            requests.ask(member, id -> new DoubtRequest(id, Optional.empty(), accept), LIMIT_NANOS, reply -> {
-                replies.put(member.node(), reply);
-                one.run();
-            });
+        Steps steps = new Steps();
+        for (RingMember member : others(ring)) {
+            Completion<Optional<DoubtReply>> asked = steps.add(reply -> replies.put(member.node(), reply));
+            requests.ask(member, TIMEOUT_MILLIS, id -> new DoubtRequest(id, Optional.empty(), accept), asked::onResult);
         }
-        answer(new DoubtRequest(0, Optional.empty(), accept), reply -> {
-            replies.put(environment.self(), Optional.of(reply));
-            one.run();
-        });
+        Completion<DoubtReply> own = steps.add(reply -> replies.put(environment.self(), Optional.of(reply)));
+        answer(new DoubtRequest(0, Optional.empty(), accept), own::onResult);
+        steps.then(() -> completion.onResult(report(replies)));
     }
 
     /** The members of the ring, and other running nodes, which may be joining it. */
@@ -77,7 +71,7 @@ final class DoubtDesk {
                     .map(MemberView::member)
                     .map(node ->
                             new RingMember(node.node(), node.endpoint(), node.storeId(), node.rack(), node.weight()))
-                    .filter(environment::isUp)
+                    .filter(environment::isReachable)
                     .forEach(node -> others.put(node.node(), node));
         }
         ring.members().forEach(member -> others.put(member.node(), member));

@@ -6,6 +6,7 @@ import io.annulus.api.message.HandoverRequest;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.support.peer.Calls;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -15,7 +16,7 @@ final class Handover {
     private static final int MOST_FAILURES = 5;
 
     private final RepairEnvironment environment;
-    private final Requests<HandoverReply> requests;
+    private final Calls<HandoverReply> requests;
     private final RingMember owner;
     private final KeyspaceRange arc;
     private final long epoch;
@@ -28,7 +29,7 @@ final class Handover {
     /** @param ended takes why it failed, or nothing when the owner has it all; never before {@link #start} returns */
     Handover(
             RepairEnvironment environment,
-            Requests<HandoverReply> requests,
+            Calls<HandoverReply> requests,
             RingMember owner,
             KeyspaceRange arc,
             long epoch,
@@ -44,7 +45,10 @@ final class Handover {
 
     void start() {
         requests.ask(
-                owner, requestId -> new HandoverRequest(requestId, id, epoch, arc), Backoff.limitNanos(0), this::take);
+                owner,
+                Asking.TIMEOUT.firstMillis(),
+                requestId -> new HandoverRequest(requestId, id, epoch, arc),
+                this::take);
     }
 
     void close() {
@@ -62,13 +66,10 @@ final class Handover {
             return;
         }
         failures = status.equals(Optional.of(ReplicaStatus.OVERLOADED)) ? 0 : failures + 1;
-        if (failures < MOST_FAILURES && environment.isUp(owner)) {
-            timer = environment
-                    .loop()
-                    .schedule(
-                            Backoff.pauseNanos(
-                                    failures + 1, environment.runtime().random()),
-                            this::start);
+        if (failures < MOST_FAILURES && environment.isReachable(owner)) {
+            long pause =
+                    Asking.PAUSE.jitteredNanos(failures, environment.runtime().random());
+            timer = environment.loop().schedule(pause, this::start);
         } else {
             ended.accept(Optional.of(status.map(Handover::explained).orElse("does not respond")));
         }

@@ -82,7 +82,7 @@ final class HashTrees {
 
     private void step(Subtree subtree) {
         copier.pacer().await(() -> {
-            long began = copier.environment().nanos();
+            long began = copier.environment().now();
             int bytes = copier.chargePage();
             subtree.keyspace()
                     .table()

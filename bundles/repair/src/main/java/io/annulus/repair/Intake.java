@@ -47,8 +47,7 @@ final class Intake {
         this.store = store;
         this.ring = ring;
         this.movement = movement.id();
-        this.absences =
-                new Absences(environment.membership(), environment.config().absentMillis() * 1_000_000L);
+        this.absences = new Absences(environment, environment.config().absentMillis() * 1_000_000L);
         Optional<Progress> kept = store.read(movement.id());
         this.copied = new TreeMap<>(kept.map(Progress::keyspaces).orElse(Map.of()));
         Pacer pacer = new Pacer(
@@ -102,9 +101,10 @@ final class Intake {
                 .map(RangePass::problem)
                 .filter(problem -> !problem.isEmpty())
                 .map(problem -> "This node cannot store the records it receives: " + problem);
-        Stream<String> underWay = passes.values().stream().flatMap(task -> task.problem(absences::isUp).stream());
+        Stream<String> underWay =
+                passes.values().stream().flatMap(task -> task.problem(environment::isReachable).stream());
         Stream<String> waiting =
-                keyspaces.values().stream().flatMap(keyspace -> keyspace.problem(absences::isUp).stream());
+                keyspaces.values().stream().flatMap(keyspace -> keyspace.problem(environment::isReachable).stream());
         return Stream.of(ofStore, underWay, waiting)
                 .flatMap(problems -> problems)
                 .findFirst()
@@ -123,7 +123,7 @@ final class Intake {
 
     private void look() {
         timer = environment.loop().schedule(LOOK_NANOS, this::look);
-        absences.look(ring.members(), environment.nanos());
+        absences.look(ring.members(), environment.now());
         refresh();
         for (KeyspaceIntake keyspace : keyspaces.values()) {
             if (keyspace.settle(absences::isGone)) {
@@ -195,11 +195,12 @@ final class Intake {
     }
 
     private boolean startOne() {
-        long now = environment.nanos();
+        long now = environment.now();
         for (KeyspaceIntake keyspace : keyspaces.values()) {
-            Optional<RangeTask> task = keyspace.take(now, absences::isUp);
+            Optional<RangeTask> task = keyspace.take(now, environment::isReachable);
             if (task.isPresent()) {
-                SourceCopy source = task.get().next(now, absences::isUp).orElseThrow();
+                SourceCopy source =
+                        task.get().next(now, environment::isReachable).orElseThrow();
                 RangePass pass =
                         new RangePass(copier, task.get().keyspace(), source, RangePass.Purpose.MOVE, this::ended);
                 passes.put(pass, task.get());

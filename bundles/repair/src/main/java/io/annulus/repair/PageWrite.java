@@ -5,6 +5,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
 import io.annulus.spi.ring.Generation;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -18,8 +19,6 @@ final class PageWrite {
     private final Table table;
     private final Generation generation;
     private final Runnable done;
-    private List<Entry> refused = List.of();
-    private int underway;
     private int failures;
     private String problem = "";
     private Cancellable timer = () -> {};
@@ -36,16 +35,18 @@ final class PageWrite {
     /** Records that were read before a truncation are left out. */
     void write(List<Entry> page) {
         List<Entry> entries = environment.isCurrent(table.name(), generation) ? page : List.of();
-        refused = new ArrayList<>();
-        underway = entries.size() + 1;
+        List<Entry> refused = new ArrayList<>();
+        Steps appends = new Steps();
         for (Entry entry : entries) {
-            table.append(entry.token(), entry.key(), entry.record(), Completion.of(durability -> ended(), failure -> {
-                refused.add(entry);
-                problem = failure.getMessage();
-                ended();
-            }));
+            Runnable ended = appends.add();
+            table.append(
+                    entry.token(), entry.key(), entry.record(), Completion.of(durability -> ended.run(), failure -> {
+                        refused.add(entry);
+                        problem = failure.getMessage();
+                        ended.run();
+                    }));
         }
-        ended();
+        appends.then(() -> ended(refused));
     }
 
     /** Why the store does not take them; empty when it does. */
@@ -58,8 +59,8 @@ final class PageWrite {
         timer.cancel();
     }
 
-    private void ended() {
-        if (--underway > 0 || closed) {
+    private void ended(List<Entry> refused) {
+        if (closed) {
             return;
         }
         if (refused.isEmpty()) {
@@ -67,9 +68,8 @@ final class PageWrite {
             done.run();
             return;
         }
-        List<Entry> again = refused;
-        failures++;
-        long pause = Backoff.pauseNanos(failures, environment.runtime().random());
-        timer = environment.loop().schedule(pause, () -> write(again));
+        long pause =
+                Asking.PAUSE.jitteredNanos(failures++, environment.runtime().random());
+        timer = environment.loop().schedule(pause, () -> write(refused));
     }
 }

@@ -27,7 +27,7 @@ final class ProgressStore {
     ProgressStore(RepairEnvironment environment) {
         this.environment = environment;
         this.system = environment.storage().system();
-        this.nextNanos = environment.nanos();
+        this.nextNanos = environment.now();
     }
 
     /** What was kept of a movement by this very directory. */
@@ -45,12 +45,12 @@ final class ProgressStore {
 
     /** Writes what has changed, when it is time. */
     void look(Supplier<Progress> progress) {
-        if (!changed || writing || environment.nanos() - nextNanos < 0) {
+        if (!changed || writing || environment.now() - nextNanos < 0) {
             return;
         }
         changed = false;
         mayHoldSome = true;
-        nextNanos = environment.nanos() + INTERVAL_NANOS;
+        nextNanos = environment.now() + INTERVAL_NANOS;
         write(progress.get().encode(), () -> changed = true);
     }
 

@@ -42,7 +42,7 @@ final class RangeHealing {
         this.keyspace = task.keyspace();
         this.task = task;
         this.healed = healed;
-        this.startNanos = environment.nanos()
+        this.startNanos = environment.now()
                 + (keyspace.settings().linearizable() ? TimeUnit.MILLISECONDS.toNanos(Votes.REPAIR_DELAY_MILLIS) : 0);
         this.end = new QuarantineEnd(
                 copier, keyspace.table(), keyspace.generation(), Span.of(task.range()), this::clear, lifted -> {
@@ -89,7 +89,7 @@ final class RangeHealing {
         return pass.map(RangePass::problem)
                 .filter(refusal -> !refusal.isEmpty())
                 .map(refusal -> "This node cannot store the records it receives: " + refusal)
-                .or(() -> task.problem(environment::isUp));
+                .or(() -> task.problem(environment::isReachable));
     }
 
     void close() {
@@ -103,16 +103,16 @@ final class RangeHealing {
      * what only they have is not lost, and comes with the next comparison.
      */
     void goOn() {
-        if (over || finishing || pass.isPresent() || environment.nanos() - startNanos < 0) {
+        if (over || finishing || pass.isPresent() || environment.now() - startNanos < 0) {
             return;
         }
-        if (task.settle(owner -> !environment.isUp(owner))) {
+        if (task.settle(owner -> !environment.isReachable(owner))) {
             finishing = true;
             end.start();
             return;
         }
         Optional<SourceCopy> source =
-                task.parts().size() > 1 ? Optional.empty() : task.next(environment.nanos(), environment::isUp);
+                task.parts().size() > 1 ? Optional.empty() : task.next(environment.now(), environment::isReachable);
         if (source.isPresent()) {
             pass = Optional.of(new RangePass(copier, keyspace, source.get(), RangePass.Purpose.HEAL, ended -> {
                 pass = Optional.empty();

@@ -82,7 +82,7 @@ final class RangePass {
     private void nextPage() {
         copier.pacer().await(() -> {
             if (!closed) {
-                beganNanos = environment.nanos();
+                beganNanos = environment.now();
                 readOwn(copier.chargePage());
             }
         });
@@ -135,11 +135,12 @@ final class RangePass {
             return;
         }
         Span span = own.covered();
-        long askedNanos = environment.nanos();
+        long askedNanos = environment.now();
         copier.asking()
                 .copies()
                 .ask(
                         source.member(),
+                        Asking.TIMEOUT.millis(source.silences()),
                         id -> new CopyRequest(
                                 id,
                                 copier.epoch(),
@@ -150,9 +151,8 @@ final class RangePass {
                                 span.lastKey(),
                                 told(held(own), hashes),
                                 maxBytes),
-                        Backoff.limitNanos(source.silences()),
                         reply -> {
-                            reply.ifPresent(any -> copier.answeredAfter(environment.nanos() - askedNanos));
+                            reply.ifPresent(any -> copier.answeredAfter(environment.now() - askedNanos));
                             take(own, hashes, maxBytes, reply);
                         });
     }
@@ -219,9 +219,9 @@ final class RangePass {
                     .doubts()
                     .ask(
                             source.member(),
+                            Asking.TIMEOUT.firstMillis(),
                             id -> new DoubtRequest(
                                     id, Optional.of(source.range().in(keyspace.name())), false),
-                            Backoff.limitNanos(0),
                             this::takeGaps);
         } else {
             endInVain();
@@ -250,8 +250,8 @@ final class RangePass {
     }
 
     private long afterPause(int failures) {
-        return environment.nanos()
-                + Backoff.pauseNanos(failures, environment.runtime().random());
+        return environment.now()
+                + Asking.PAUSE.jitteredNanos(failures - 1, environment.runtime().random());
     }
 
     private boolean isSound(CopyReply reply) {

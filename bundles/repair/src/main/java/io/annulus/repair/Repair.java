@@ -210,19 +210,19 @@ public final class Repair implements Repairs {
         if (message instanceof CopyRequest request) {
             source.onRequest(from, request);
         } else if (message instanceof CopyReply reply) {
-            asking.copies().onReply(from, reply.requestId(), reply);
+            asking.copies().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof SumsRequest request) {
             sums.onRequest(from, request);
         } else if (message instanceof SumsReply reply) {
-            asking.sums().onReply(from, reply.requestId(), reply);
+            asking.sums().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof DoubtRequest request) {
             doubts.onRequest(from, request);
         } else if (message instanceof DoubtReply reply) {
-            asking.doubts().onReply(from, reply.requestId(), reply);
+            asking.doubts().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof HandoverRequest request) {
             handovers.onRequest(from, request);
         } else if (message instanceof HandoverReply reply) {
-            asking.handovers().onReply(from, reply.requestId(), reply);
+            asking.handovers().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof MoveRequest request) {
             environment.messenger().send(from.endpoint(), newOwner.progress(request.movement()));
         }

@@ -3,16 +3,12 @@ package io.annulus.repair;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.KeyspaceRange;
-import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
-import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
@@ -22,6 +18,7 @@ import io.annulus.spi.repair.Doubts;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.support.peer.Peers;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -49,7 +46,8 @@ public record RepairEnvironment(
         Versioning versioning,
         Supplier<List<KeyspaceSettings>> keyspaces,
         StaleRecords stale,
-        RepairConfig config) {
+        RepairConfig config)
+        implements Peers {
 
     public RepairEnvironment {
         Objects.requireNonNull(runtime, "runtime");
@@ -63,15 +61,8 @@ public record RepairEnvironment(
         Objects.requireNonNull(config, "config");
     }
 
-    EventLoop loop() {
-        return runtime.loop();
-    }
-
-    long nanos() {
-        return runtime.time().nanos();
-    }
-
-    NodeId self() {
+    @Override
+    public NodeId self() {
         return storage.identity().node();
     }
 
@@ -110,19 +101,6 @@ public record RepairEnvironment(
         RingState state = rings.state();
         boolean isPlaced = state.standing() == Standing.OWNER || state.standing() == Standing.CLIENT;
         return state.ring().filter(ring -> isPlaced && ring.movement().isEmpty() && ring.owningMembers() > 0);
-    }
-
-    /** Whether a member is not marked down. */
-    boolean isUp(RingMember member) {
-        return membership.statusOf(member.node()) != MemberStatus.DOWN;
-    }
-
-    /** Where a member is reached now; a node may have come back at another address than the ring's. */
-    Endpoint endpointOf(RingMember member) {
-        return membership
-                .member(member.node())
-                .map(view -> view.member().endpoint())
-                .orElse(member.endpoint());
     }
 
     /** Whether a sound record must not be taken from a holder that is not admitted. */

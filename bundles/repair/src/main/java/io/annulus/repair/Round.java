@@ -7,6 +7,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -36,11 +37,7 @@ final class Round {
      * @param health takes the result of each comparison
      */
     record Means(
-            Requests<SumsReply> requests,
-            HashTrees trees,
-            ServedKeyspaces served,
-            Copier copier,
-            RepairHealth health) {}
+            Calls<SumsReply> requests, HashTrees trees, ServedKeyspaces served, Copier copier, RepairHealth health) {}
 
     /**
      * How a round goes about it.
@@ -78,7 +75,7 @@ final class Round {
         this.manner = manner;
         this.total = pairs.size();
         this.todo.addAll(pairs);
-        this.notBeforeNanos = environment.nanos();
+        this.notBeforeNanos = environment.now();
     }
 
     void start() {
@@ -155,18 +152,18 @@ final class Round {
         if (todo.isEmpty()) {
             todo.addAll(failed);
             failed.clear();
-            notBeforeNanos = environment.nanos() + PAUSE_NANOS;
+            notBeforeNanos = environment.now() + PAUSE_NANOS;
         }
         if (underway.size() + resting < manner.parallel()) {
             timer.cancel();
-            timer = environment.loop().schedule(notBeforeNanos - environment.nanos(), this::goOn);
+            timer = environment.loop().schedule(notBeforeNanos - environment.now(), this::goOn);
         }
     }
 
     private boolean isNextDue() {
         return !todo.isEmpty()
                 && underway.size() + resting < manner.parallel()
-                && environment.nanos() - notBeforeNanos >= 0;
+                && environment.now() - notBeforeNanos >= 0;
     }
 
     private void begin(ArcPair pair) {
@@ -175,7 +172,7 @@ final class Round {
                 || !means.trees().covers(ring, keyspace.get(), new TokenPrefix(pair.arcBits(), pair.arc()))) {
             // It is compared under the next ring, or never again.
             compared++;
-            means.health().compared(pair, environment.nanos());
+            means.health().compared(pair, environment.now());
         } else if (environment.membership().statusOf(pair.other().node()) == MemberStatus.DOWN) {
             problem = pair.other().node() + " is down";
             means.health().skipped(pair, problem);
@@ -194,7 +191,7 @@ final class Round {
             compared++;
             finished.add(comparison.pair().id());
             if (manner.copies() || comparison.differing() == 0) {
-                means.health().compared(comparison.pair(), environment.nanos());
+                means.health().compared(comparison.pair(), environment.now());
             }
         } else {
             problem = comparison.problem();
@@ -202,7 +199,7 @@ final class Round {
             if (comparison.isUnserved()) {
                 unserved.add(comparison.pair().id());
             }
-            means.health().failed(comparison.pair(), problem, environment.nanos());
+            means.health().failed(comparison.pair(), problem, environment.now());
         }
         resting++;
         means.copier().rest(comparison.beganNanos(), comparison.records() > 0, () -> {

@@ -51,7 +51,7 @@ final class Scrubber {
 
     private void look(int seconds) {
         timer = environment.loop().schedule(LOOK_NANOS, () -> look(seconds));
-        long now = environment.nanos();
+        long now = environment.now();
         boolean isDue = job.isEmpty() || job.get().state().isEnd() && now - begunNanos >= seconds * SECOND_NANOS;
         if (isDue) {
             begunNanos = now;

@@ -8,6 +8,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.MoveReply;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingMember;
+import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -71,7 +72,7 @@ final class Progress {
         if (!awaited.isEmpty() || replies.isEmpty()) {
             return Optional.of("waiting for a progress report from " + (awaited.isEmpty() ? "any member" : awaited));
         }
-        if (2 * replies.size() <= members.size()) {
+        if (!Majority.isReached(replies.size(), members.size())) {
             return Optional.of("waiting for a majority of the members to be up, so that all keyspaces are known");
         }
         try {

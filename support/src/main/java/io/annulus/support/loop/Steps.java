@@ -7,7 +7,7 @@ import java.util.function.Consumer;
 
 /**
  * Waits for concurrent steps, and keeps the first failure. Add the steps, then call {@code then}. Each step ends once, perhaps before the next is
- * added. Used once, on the event loop.
+ * added. A running step may add further ones. Used once, on the event loop.
  */
 public final class Steps {
 

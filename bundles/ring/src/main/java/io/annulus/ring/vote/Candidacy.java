@@ -13,6 +13,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
+import io.annulus.support.loop.Backoff;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedSet;
@@ -26,10 +27,8 @@ import java.util.stream.Collectors;
  */
 final class Candidacy {
 
-    private static final long PATIENCE_NANOS = 500_000_000;
-    private static final int MAX_PATIENCE_DOUBLINGS = 4;
-    private static final int BACKOFF_MICROS = 20_000;
-    private static final int MAX_BACKOFF_DOUBLINGS = 7;
+    private static final Backoff PATIENCE = new Backoff(500, 8_000);
+    private static final Backoff AFTER_REFUSAL = new Backoff(20, 2_560);
     private static final byte[] NO_RING = new byte[0];
 
     private final NodeRuntime runtime;
@@ -73,7 +72,7 @@ final class Candidacy {
     private void ask(byte[] ring) {
         RingVoteRequest request = new RingVoteRequest(proposal.epoch(), proposal.predecessor(), tally.ballot(), ring);
         electorate.electors().forEach(elector -> messenger.send(elector.endpoint(), request));
-        openNextAfter(PATIENCE_NANOS << Math.min(ballots - 1, MAX_PATIENCE_DOUBLINGS));
+        openNextAfter(PATIENCE.nanos(ballots - 1));
     }
 
     private void openNextAfter(long nanos) {
@@ -105,9 +104,7 @@ final class Candidacy {
                 ask(tally.ring());
             }
             case CHOSEN -> learn(proposal.epoch(), tally.ring());
-            case REFUSED ->
-                openNextAfter(1_000L
-                        * (1 + runtime.random().nextInt(BACKOFF_MICROS << Math.min(ballots, MAX_BACKOFF_DOUBLINGS))));
+            case REFUSED -> openNextAfter(1_000 + AFTER_REFUSAL.randomNanos(ballots, runtime.random()));
             case PROMISES -> throw new IllegalStateException("ballot " + tally.ballot() + " was started twice");
         }
     }

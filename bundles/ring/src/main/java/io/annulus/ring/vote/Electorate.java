@@ -4,6 +4,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Sender;
+import io.annulus.support.peer.Majority;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -48,7 +49,7 @@ public record Electorate(List<RingMember> electors) {
 
     /** How many votes decide: more than half of them. */
     public int majority() {
-        return electors.size() / 2 + 1;
+        return Majority.of(electors.size());
     }
 
     /**
