@@ -20,14 +20,15 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.message.CoordinateReply;
 import io.annulus.api.message.CoordinateRequest;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.storage.Durability;
-import io.annulus.replication.context.RequestTable;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.simulator.DiskSettings;
 import io.annulus.simulator.NetworkSettings;
+import io.annulus.support.peer.Calls;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -385,15 +386,15 @@ final class PutTest {
 
     @Test
     void answerOfAnotherNodeOrDoubledAnswersCountOnce() {
-        RequestTable table = new RequestTable(-1);
         Cluster cluster = Cluster.of(3, KeyspaceMode.CAUSAL);
+        Calls<Message> table = cluster.host(2).path().node.requests();
         List<Object> answers = new ArrayList<>();
         long id = table.register(cluster.host(1).node.settings().node(), answers::add);
         WriteReply reply = new WriteReply(id, ReplicaStatus.DONE, Durability.SYNCED);
-        table.answer(cluster.sender(0), id, reply);
+        table.answer(cluster.sender(0).node(), id, reply);
         assertEquals(List.of(), answers);
-        table.answer(cluster.sender(1), id, reply);
-        table.answer(cluster.sender(1), id, reply);
+        table.answer(cluster.sender(1).node(), id, reply);
+        table.answer(cluster.sender(1).node(), id, reply);
         assertEquals(1, answers.size());
         assertEquals(0, table.size());
     }

@@ -3,10 +3,13 @@ package io.annulus.support.peer;
 import io.annulus.api.message.Message;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
@@ -36,6 +39,9 @@ public final class Calls<R> {
     }
 
     private record Call<R>(Object peer, Consumer<R> receiver, Cancellable timeout) {}
+
+    /** The peer of a broadcast. */
+    private record Group(Set<Object> awaited) {}
 
     private static final Cancellable NO_TIMEOUT = () -> {};
 
@@ -93,6 +99,27 @@ public final class Calls<R> {
         }
     }
 
+    /**
+     * Sends one request to many peers, with one id and one timer.
+     *
+     * @param send sends the request with the given id, and returns the peers to which it was sent
+     * @param ended runs after the last reply, or at the timeout
+     */
+    public void broadcast(long timeoutMillis, LongFunction<Collection<?>> send, Consumer<R> receiver, Runnable ended) {
+        long id = newId();
+        Group group = new Group(new HashSet<>());
+        Consumer<R> each = receiver.andThen(reply -> {
+            if (!isAwaited(id)) {
+                ended.run();
+            }
+        });
+        open.put(id, new Call<>(group, each, expire(id, timeoutMillis, Miss.TIMED_OUT, miss -> ended.run())));
+        group.awaited().addAll(send.apply(id));
+        if (group.awaited().isEmpty() && forget(id)) {
+            ended.run();
+        }
+    }
+
     private long newId() {
         if (!isNumbered) {
             isNumbered = true;
@@ -111,10 +138,17 @@ public final class Calls<R> {
     /** Passes a reply to its receiver. Returns false if no call waits for it. */
     public boolean answer(Object from, long id, R reply) {
         Call<R> call = open.get(id);
-        if (call == null || !call.peer().equals(from)) {
+        if (call != null && call.peer().equals(from)) {
+            forget(id);
+        } else if (call != null
+                && call.peer() instanceof Group group
+                && group.awaited().remove(from)) {
+            if (group.awaited().isEmpty()) {
+                forget(id);
+            }
+        } else {
             return false;
         }
-        forget(id);
         call.receiver().accept(reply);
         return true;
     }

@@ -10,7 +10,8 @@ import io.annulus.api.message.ReportRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
-import java.util.EnumMap;
+import io.annulus.support.peer.Gather;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -86,18 +87,19 @@ final class ClusterReports {
      * @throws io.annulus.api.AnnulusException when the node is stopping, or too much is asked
      */
     void reach(int timeoutMillis, Consumer<Map<NodeId, Reach>> receiver) {
+        new Gather<Trial, Set<NodeId>>(List.of(Trial.values()), (trial, result) -> echo(trial, timeoutMillis, result))
+                .start(answered -> receiver.accept(judged(answered)));
+    }
+
+    private void echo(Trial trial, int timeoutMillis, Consumer<Set<NodeId>> receiver) {
         int full = node.messenger().datagramBytes();
-        Map<Trial, Set<NodeId>> answered = new EnumMap<>(Trial.class);
-        for (Trial trial : Trial.values()) {
-            int sent = trial == Trial.THERE ? full : 0;
-            int wanted = trial == Trial.BACK ? full : 0;
-            echoes.ask(timeoutMillis, Map.of(), id -> new EchoRequest(id, wanted, new byte[sent]), answers -> {
-                answered.put(trial, answers.keySet());
-                if (answered.size() == Trial.values().length) {
-                    receiver.accept(judged(answered));
-                }
-            });
-        }
+        byte[] sent = new byte[trial == Trial.THERE ? full : 0];
+        int wanted = trial == Trial.BACK ? full : 0;
+        echoes.ask(
+                timeoutMillis,
+                Map.of(),
+                id -> new EchoRequest(id, wanted, sent),
+                answers -> receiver.accept(answers.keySet()));
     }
 
     private static Map<NodeId, Reach> judged(Map<Trial, Set<NodeId>> answered) {

@@ -37,7 +37,7 @@ final class ClusterViews {
                 ViewRequest.class,
                 (from, request) -> node.send(from.endpoint(), new ViewReply(request.requestId(), opinion())));
         routes.on(Verb.VIEW_REPLY, ViewReply.class, (from, reply) -> {
-            if (!node.requests().answer(from, reply.requestId(), reply)) {
+            if (!node.requests().answer(from.node(), reply.requestId(), reply)) {
                 survey.answered(from.node(), reply.requestId(), reply.opinion());
             }
         });

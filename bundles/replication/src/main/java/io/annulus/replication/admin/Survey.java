@@ -7,13 +7,12 @@ import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Message;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -27,15 +26,10 @@ final class Survey<A> {
     /** Nobody asks more often than people type; beyond this, questions are refused. */
     private static final int MAX_QUESTIONS = 100;
 
-    /** One question to all. */
-    private record Question<A>(
-            Map<NodeId, A> answers, Set<NodeId> awaited, Consumer<Map<NodeId, A>> receiver, Cancellable deadline) {}
-
     private final NodeContext node;
     private final String subject;
-    private final Map<Long, Question<A>> questions = new TreeMap<>();
+    private final Calls<Map<NodeId, A>> questions;
     private boolean open;
-    private long next;
 
     /**
      * Asks nothing yet.
@@ -46,7 +40,7 @@ final class Survey<A> {
     Survey(NodeContext node, String subject, long first) {
         this.node = node;
         this.subject = subject;
-        this.next = first;
+        this.questions = new Calls<>(node, Calls.Unsent.AT_ONCE, first);
     }
 
     void open() {
@@ -56,7 +50,7 @@ final class Survey<A> {
     /** Ends the questions under way with the answers that have come. */
     void close() {
         open = false;
-        new ArrayList<>(questions.keySet()).forEach(this::finish);
+        questions.answerAll(Map.of());
     }
 
     /**
@@ -75,37 +69,24 @@ final class Survey<A> {
                             + " of all nodes are already in flight. Retry later.",
                     Receipt.none(0));
         }
-        long id = next++;
-        Cancellable deadline = node.loop().schedule(timeoutMillis * 1_000_000L, () -> finish(id));
-        Question<A> question = new Question<>(new TreeMap<>(own), new TreeSet<>(), receiver, deadline);
-        questions.put(id, question);
+        Map<NodeId, A> answers = new TreeMap<>(own);
+        questions.broadcast(
+                timeoutMillis, id -> send(words.apply(id)), answers::putAll, () -> receiver.accept(answers));
+    }
+
+    private List<NodeId> send(Message question) {
+        List<NodeId> asked = new ArrayList<>();
         for (MemberView view : node.membership().members()) {
             Member member = view.member();
-            if (!member.node().equals(node.self()) && node.send(member.endpoint(), words.apply(id))) {
-                question.awaited().add(member.node());
+            if (!member.node().equals(node.self()) && node.send(member.endpoint(), question)) {
+                asked.add(member.node());
             }
         }
-        finishIfAnswered(id, question);
+        return asked;
     }
 
     /** Takes an answer, unless nobody waits for it any more. */
     void answered(NodeId from, long id, A answer) {
-        Question<A> question = questions.get(id);
-        if (question != null && question.awaited().remove(from)) {
-            question.answers().put(from, answer);
-            finishIfAnswered(id, question);
-        }
-    }
-
-    private void finishIfAnswered(long id, Question<A> question) {
-        if (question.awaited().isEmpty()) {
-            finish(id);
-        }
-    }
-
-    private void finish(long id) {
-        Question<A> question = questions.remove(id);
-        question.deadline().cancel();
-        question.receiver().accept(question.answers());
+        questions.answer(from, id, Map.of(from, answer));
     }
 }

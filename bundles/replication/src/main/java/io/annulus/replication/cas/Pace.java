@@ -2,11 +2,12 @@ package io.annulus.replication.cas;
 
 import io.annulus.api.runtime.RandomSource;
 import io.annulus.spi.consensus.Votes;
+import io.annulus.support.loop.Backoff;
 
 /** The timeouts and pauses of one proposer, which follow from how its last rounds went. Owned by the event loop. */
 final class Pace {
-    private static final int FIRST_PHASE_MILLIS = 250;
-    private static final int MOST_PAUSE_MILLIS = 64;
+    private static final Backoff TIMEOUT = new Backoff(250, Votes.PHASE_MILLIS);
+    private static final Backoff PAUSE = new Backoff(1, 64);
 
     private int failures;
     private int queueings;
@@ -21,18 +22,14 @@ final class Pace {
 
     /** The timeout of a read or an accept. */
     long phaseMillis() {
-        return doubled(failures - queueings);
-    }
-
-    private static long doubled(int times) {
-        return Math.min(Votes.PHASE_MILLIS, (long) FIRST_PHASE_MILLIS << Math.min(times, Byte.SIZE));
+        return TIMEOUT.millis(failures - queueings);
     }
 
     /** The timeout of a prepare, which is also the length of the turn that it asks for. Lost accepts do not lengthen it. */
     long turnMillis(long slowestCallMillis) {
         return Math.min(
                 Votes.PHASE_MILLIS,
-                Math.max(doubled(prepareTimeouts), Math.max(expectedMillis(), 2 * slowestCallMillis)));
+                Math.max(TIMEOUT.millis(prepareTimeouts), Math.max(expectedMillis(), 2 * slowestCallMillis)));
     }
 
     /** A generous estimate for the next round. */
@@ -65,6 +62,6 @@ final class Pace {
 
     /** Counts a failed round. The pause is random, so that two nodes do not draw the same ballot again. */
     long pauseNanos(RandomSource random) {
-        return 1_000L * random.nextInt(1_000 * Math.min(MOST_PAUSE_MILLIS, 1 << Math.min(failures++, Byte.SIZE)));
+        return PAUSE.randomNanos(failures++, random);
     }
 }

@@ -13,6 +13,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -153,15 +154,6 @@ final class Phase {
     }
 
     private static boolean isMajority(Placement placement, Predicate<RingMember> counts) {
-        for (ReplicaSet set : placement.replicas().write()) {
-            int votes = 0;
-            for (RingMember owner : set.list().owners()) {
-                votes += counts.test(owner) ? 1 : 0;
-            }
-            if (votes < set.majority()) {
-                return false;
-            }
-        }
-        return true;
+        return Majority.inEach(placement.replicas().write(), counts);
     }
 }

@@ -7,7 +7,6 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Versioning;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.journal.LoggedKey;
@@ -168,7 +167,7 @@ final class Exchange {
         RingMember owner = target.owner();
         LongFunction<Message> offer =
                 id -> new JournalOffer(id, target.ringEpoch(), keyspace.wireName(), detail, target.backlog(), items);
-        Call.send(node, owner.node(), node.endpointOf(owner), TIMEOUT_MILLIS, offer, JournalReply.class, reply -> {
+        node.ask(owner, TIMEOUT_MILLIS, offer, JournalReply.class, reply -> {
             ReplicaStatus status = reply.filter(it -> it.wanted().stream().allMatch(index -> index < items.size()))
                     .map(JournalReply::status)
                     .orElse(ReplicaStatus.FAILED);

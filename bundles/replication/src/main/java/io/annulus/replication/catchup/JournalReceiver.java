@@ -21,6 +21,7 @@ import io.annulus.spi.journal.JournalOffer.Detail;
 import io.annulus.spi.journal.JournalOffer.Item;
 import io.annulus.spi.journal.JournalReply;
 import io.annulus.spi.repair.RecordHash;
+import io.annulus.support.loop.Steps;
 import io.annulus.support.scan.RecordReads;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,31 +133,25 @@ final class JournalReceiver {
         int bytes = offer.items().stream()
                 .mapToInt(item -> item.key().length + item.record().length)
                 .sum();
-        int[] open = {offer.items().size() + 1};
-        boolean[] isRefused = {false};
-        Runnable oneEnded = () -> {
-            if (--open[0] == 0) {
-                end(
-                        from,
-                        offer,
-                        isRefused[0] ? ReplicaStatus.OVERLOADED : ReplicaStatus.DONE,
-                        List.of(),
-                        intake.charge(bytes));
-            }
-        };
+        Steps appends = new Steps();
         for (Item item : offer.items()) {
+            Runnable ended = appends.add();
             local.appendCopy(
                     keyspace,
                     Token.of(item.key()),
                     item.key(),
                     item.record(),
-                    Completion.of(stored -> oneEnded.run(), cause -> {
+                    Completion.of(stored -> ended.run(), cause -> {
                         // A barred or corrupt record would be refused again, and is left to anti-entropy.
-                        isRefused[0] |= !(cause instanceof BarredException || cause instanceof CorruptDataException);
-                        oneEnded.run();
+                        if (!(cause instanceof BarredException || cause instanceof CorruptDataException)) {
+                            appends.fail(cause);
+                        }
+                        ended.run();
                     }));
         }
-        oneEnded.run();
+        appends.then(
+                () -> end(from, offer, ReplicaStatus.DONE, List.of(), intake.charge(bytes)),
+                refusal -> end(from, offer, ReplicaStatus.OVERLOADED, List.of(), intake.charge(bytes)));
     }
 
     private void end(Sender from, JournalOffer offer, ReplicaStatus status, List<Integer> wanted, long pauseNanos) {

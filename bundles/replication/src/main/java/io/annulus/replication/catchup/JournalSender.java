@@ -11,7 +11,6 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.catchup.Cursors.Lag;
 import io.annulus.replication.catchup.Exchange.Target;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -23,6 +22,7 @@ import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.journal.JournalOffer.Backlog;
 import io.annulus.spi.journal.JournalOffer.Detail;
 import io.annulus.spi.journal.JournalReply;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -211,25 +211,23 @@ final class JournalSender {
                                     partsOf(batch, owner -> !cursors.lagging.containsKey(owner));
                             // An owner whose own pass ends meanwhile must find this batch in it.
                             cursors.shared = Math.max(cursors.shared, batch.next());
-                            int[] open = {parts.size() + 1};
-                            Runnable oneEnded = () -> {
-                                if (--open[0] == 0) {
-                                    passShared();
-                                }
-                            };
-                            parts.forEach((owner, own) -> exchange(
-                                    new Target(owner, node.ring().epoch(), Backlog.NONE),
-                                    own,
-                                    Optional.empty(),
-                                    isDone -> {
-                                        if (!isDone) {
-                                            cursors.lagging.put(owner.node(), new Lag(from, node.now()));
-                                        }
-                                        oneEnded.run();
-                                    }));
-                            node.loop().execute(oneEnded);
+                            exchangeShared(from, parts);
                         },
                         failure -> isPassing = false));
+    }
+
+    private void exchangeShared(long from, Map<RingMember, Deque<Part>> parts) {
+        Steps exchanges = new Steps();
+        parts.forEach((owner, own) -> {
+            Runnable ended = exchanges.add();
+            exchange(new Target(owner, node.ring().epoch(), Backlog.NONE), own, Optional.empty(), isDone -> {
+                if (!isDone) {
+                    cursors.lagging.put(owner.node(), new Lag(from, node.now()));
+                }
+                ended.run();
+            });
+        });
+        node.loop().execute(() -> exchanges.then(this::passShared));
     }
 
     private void serveLagging() {
@@ -300,10 +298,8 @@ final class JournalSender {
         RingMember owner = target.owner();
         LongFunction<Message> offer =
                 id -> new JournalOffer(id, target.ringEpoch(), "", Detail.WRITES, target.backlog(), List.of());
-        Call.send(
-                node,
-                owner.node(),
-                node.endpointOf(owner),
+        node.ask(
+                owner,
                 Exchange.TIMEOUT_MILLIS,
                 offer,
                 JournalReply.class,

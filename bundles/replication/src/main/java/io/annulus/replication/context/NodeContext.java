@@ -5,7 +5,6 @@ import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
-import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Message;
@@ -14,7 +13,6 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
@@ -23,17 +21,22 @@ import io.annulus.replication.load.Pressure;
 import io.annulus.replication.load.RequestAges;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.region.OtherRegions;
+import io.annulus.support.peer.Calls;
+import io.annulus.support.peer.Majority;
+import io.annulus.support.peer.Peers;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * This node's time, ring and messaging, and the operations that are in flight on its event loop. Owned by the event
  * loop; {@link #now}, {@link #self} and the plain accessors may be called by any thread.
  */
-public final class NodeContext {
+public final class NodeContext implements Peers {
 
     private static final Set<Verb> ANSWERS = EnumSet.of(
             Verb.WRITE_REPLY,
@@ -48,7 +51,7 @@ public final class NodeContext {
     private final Membership membership;
     private final NodeId self;
     private final RingInUse ring;
-    private final RequestTable requests;
+    private final Calls<Message> requests;
     private final ServedKeyspaces keyspaces = new ServedKeyspaces();
     private final RequestAges ages = new RequestAges();
     private final Pressure pressure = new Pressure();
@@ -65,33 +68,22 @@ public final class NodeContext {
         this.membership = membership;
         this.self = self;
         this.ring = new RingInUse(rings);
-        this.requests = new RequestTable(runtime.random().nextLong());
+        this.requests =
+                new Calls<>(this, Calls.Unsent.AT_TIMEOUT, runtime.random().nextLong());
     }
 
+    @Override
     public NodeRuntime runtime() {
         return runtime;
-    }
-
-    public EventLoop loop() {
-        return runtime.loop();
     }
 
     public HybridClock clock() {
         return runtime.clock();
     }
 
-    /** Monotonic time in nanoseconds. */
-    public long now() {
-        return runtime.time().nanos();
-    }
-
     /** Runs a task at a monotonic time, or at the loop's next turn if that time has passed. */
     public Cancellable at(long nanos, Runnable task) {
         return runtime.loop().schedule(nanos - now(), task);
-    }
-
-    public Cancellable after(long millis, Runnable task) {
-        return runtime.loop().schedule(millis * 1_000_000L, task);
     }
 
     /** Runs a periodic check within a period, together with the node's other checks. */
@@ -116,27 +108,14 @@ public final class NodeContext {
         otherRegions = attached;
     }
 
+    @Override
     public Membership membership() {
         return membership;
     }
 
+    @Override
     public NodeId self() {
         return self;
-    }
-
-    public boolean isSelf(RingMember member) {
-        return member.node().equals(self);
-    }
-
-    /** Whether a member is this node or is not marked down. */
-    public boolean isReachable(RingMember member) {
-        return isSelf(member) || membership.statusOf(member.node()) != MemberStatus.DOWN;
-    }
-
-    /** The current address of a member, which may differ from the one in the ring after a restart. */
-    public Endpoint endpointOf(RingMember member) {
-        Optional<MemberView> view = membership.member(member.node());
-        return view.isPresent() ? view.get().member().endpoint() : member.endpoint();
     }
 
     /** A new set of the nodes whose hints are waited for: the members of the ring, and all other nodes that are not down. */
@@ -155,7 +134,8 @@ public final class NodeContext {
      */
     public Receipt sure(Receipt receipt) {
         boolean isClaim = receipt.guarantee().compareTo(Guarantee.BOUNDED) >= 0;
-        boolean isMinority = receipt.guarantee() != Guarantee.ATOMIC && 2 * receipt.received() <= receipt.copies();
+        boolean isMinority =
+                receipt.guarantee() != Guarantee.ATOMIC && !Majority.isReached(receipt.received(), receipt.copies());
         if (isClaim && (isCutOff() || isMinority && hasVoterLaterRing())) {
             return receipt.promisingNothing();
         }
@@ -196,14 +176,15 @@ public final class NodeContext {
         for (RingMember member : members) {
             reached += isReachable(member) ? 1 : 0;
         }
-        return 2 * reached >= members.size();
+        return Majority.isBlocked(reached, members.size());
     }
 
+    @Override
     public Messenger messenger() {
         return messenger;
     }
 
-    public RequestTable requests() {
+    public Calls<Message> requests() {
         return requests;
     }
 
@@ -218,9 +199,35 @@ public final class NodeContext {
         return answersSent;
     }
 
-    /** Sends a message to the current address of a member. Returns false if it was certainly not sent. */
-    public boolean send(RingMember to, Message message) {
-        return messenger.send(endpointOf(to), message);
+    /**
+     * Sends the request that is made from an id, and does not repeat it.
+     *
+     * @param receiver takes the reply, or nothing at the timeout; it is called once, and never before this method returns
+     */
+    public <R extends Message> void ask(
+            RingMember to,
+            long timeoutMillis,
+            LongFunction<Message> request,
+            Class<R> type,
+            Consumer<Optional<R>> receiver) {
+        ask(to.node(), endpointOf(to), timeoutMillis, request, type, receiver);
+    }
+
+    /** The same for a node that need not be a member. */
+    public <R extends Message> void ask(
+            NodeId to,
+            Endpoint endpoint,
+            long timeoutMillis,
+            LongFunction<Message> request,
+            Class<R> type,
+            Consumer<Optional<R>> receiver) {
+        requests.ask(
+                to,
+                timeoutMillis,
+                id -> send(endpoint, request.apply(id)),
+                reply -> receiver.accept(
+                        Optional.of(reply).filter(type::isInstance).map(type::cast)),
+                miss -> receiver.accept(Optional.empty()));
     }
 
     /** The time left for a received request. At 0 or less its sender has given up, and it must be dropped. */

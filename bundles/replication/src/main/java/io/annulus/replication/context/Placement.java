@@ -13,6 +13,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
+import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -140,16 +141,7 @@ public record Placement(Replicas replicas, boolean isNarrowed) {
 
     /** Whether some nodes are a majority of the owners in each set that takes writes. */
     public boolean isMajority(Set<NodeId> nodes) {
-        for (ReplicaSet set : replicas.write()) {
-            int held = 0;
-            for (RingMember owner : set.list().owners()) {
-                held += nodes.contains(owner.node()) ? 1 : 0;
-            }
-            if (held < set.majority()) {
-                return false;
-            }
-        }
-        return true;
+        return Majority.inEach(replicas.write(), owner -> nodes.contains(owner.node()));
     }
 
     /**

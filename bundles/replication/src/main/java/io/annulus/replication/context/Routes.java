@@ -30,9 +30,9 @@ public final class Routes {
                 node.messenger().listen(EnumSet.of(verb), (from, message) -> handler.accept(from, type.cast(message))));
     }
 
-    /** Delivers the replies of a verb to the receivers in the {@link RequestTable}. Late replies are dropped. */
+    /** Delivers the replies of a verb to the receivers in {@link NodeContext#requests}. Late replies are dropped. */
     public <M extends Message> void replies(Verb verb, Class<M> type, ToLongFunction<M> requestId) {
-        on(verb, type, (from, reply) -> node.requests().answer(from, requestId.applyAsLong(reply), reply));
+        on(verb, type, (from, reply) -> node.requests().answer(from.node(), requestId.applyAsLong(reply), reply));
     }
 
     /** Adds another subscription that ends together with the handlers. */

@@ -4,11 +4,11 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.spi.ring.DefinitionsReply;
 import io.annulus.spi.ring.DefinitionsRequest;
+import io.annulus.support.loop.Steps;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -57,7 +57,6 @@ final class Poll extends Underway {
     private final Map<NodeId, Endpoint> missing = new TreeMap<>();
     private final Map<NodeId, DefinitionsReply> answers = new TreeMap<>();
     private final long endNanos;
-    private int awaited;
     private boolean isEnded;
 
     private Poll(NodeContext node, String keyspace, Predicate<DefinitionsReply> accepts, Consumer<Answers> receiver) {
@@ -98,29 +97,29 @@ final class Poll extends Underway {
             abandon();
             return;
         }
-        awaited = nodes.size();
-        for (NodeId other : nodes) {
-            Call.send(
-                    node,
-                    other,
-                    missing.get(other),
-                    REPLY_MILLIS,
-                    id -> new DefinitionsRequest(id, node.ring().epoch(), keyspace),
-                    DefinitionsReply.class,
-                    reply -> {
-                        reply.filter(accepts).ifPresent(accepted -> {
-                            answers.put(other, accepted);
-                            missing.remove(other);
-                        });
-                        endOne();
-                    });
-        }
+        Steps.each(nodes, this::ask, this::endRound);
     }
 
-    private void endOne() {
+    private void ask(NodeId other, Runnable ended) {
+        node.ask(
+                other,
+                missing.get(other),
+                REPLY_MILLIS,
+                id -> new DefinitionsRequest(id, node.ring().epoch(), keyspace),
+                DefinitionsReply.class,
+                reply -> {
+                    reply.filter(accepts).ifPresent(accepted -> {
+                        answers.put(other, accepted);
+                        missing.remove(other);
+                    });
+                    ended.run();
+                });
+    }
+
+    private void endRound() {
         if (missing.isEmpty()) {
             abandon();
-        } else if (--awaited == 0) {
+        } else {
             node.after(PAUSE_MILLIS, this::ask);
         }
     }

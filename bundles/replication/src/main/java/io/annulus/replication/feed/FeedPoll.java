@@ -13,7 +13,6 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Versioning;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
@@ -21,6 +20,7 @@ import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.ring.EpochFloor;
 import io.annulus.spi.scan.FeedRequest;
 import io.annulus.spi.scan.PageReply;
+import io.annulus.support.loop.Steps;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -61,9 +61,9 @@ public final class FeedPoll extends Underway {
     private final Set<String> withoutFeed = new TreeSet<>();
 
     private long epoch;
-    private int awaited;
     private int replies;
     private boolean hasMore;
+    private boolean isEnded;
 
     public FeedPoll(
             NodeContext node,
@@ -89,7 +89,6 @@ public final class FeedPoll extends Underway {
         } else if (isOfThisCluster()) {
             int waitMillis = Math.min(leftMillis / 2, REPLY_MILLIS);
             node.begin(this);
-            awaited = 1;
             node.after(waitMillis, () -> pollUnlessBehind(leftMillis - waitMillis));
         } else {
             throw laterCursor();
@@ -98,7 +97,7 @@ public final class FeedPoll extends Underway {
 
     /** A ring that no running node has shown during the wait was undone by a restore, and this node would wait for it for ever. */
     private void pollUnlessBehind(int leftMillis) {
-        if (awaited == 0) {
+        if (isEnded) {
             return;
         }
         epoch = node.ring().epoch();
@@ -107,8 +106,7 @@ public final class FeedPoll extends Underway {
                         .anyMatch(view -> view.status() != MemberStatus.DOWN
                                 && view.member().ringEpoch() > epoch);
         if (isBehind) {
-            awaited = 0;
-            node.ended(this);
+            end();
             completion.onFailure(laterCursor());
         } else {
             poll(leftMillis);
@@ -141,16 +139,13 @@ public final class FeedPoll extends Underway {
                 .members()
                 .forEach(member -> members.put(member.node().name(), node.endpointOf(member)));
         members.keySet().forEach(name -> positions.putIfAbsent(name, UNKNOWN));
-        awaited = positions.size() + 1;
-        List.copyOf(positions.keySet()).forEach(name -> ask(name, Math.min(leftMillis, REPLY_MILLIS)));
-        oneEnded();
+        int millis = Math.min(leftMillis, REPLY_MILLIS);
+        Steps.each(List.copyOf(positions.keySet()), (name, ended) -> ask(name, millis, ended), this::finish);
     }
 
     @Override
     public void abandon() {
-        if (awaited > 0) {
-            awaited = 0;
-            node.ended(this);
+        if (end()) {
             completion.onFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
         }
     }
@@ -166,7 +161,7 @@ public final class FeedPoll extends Underway {
                 || Math.max(ring.settledEpoch(), EpochFloor.of(ring.agreed())) > cursor.ringEpoch();
     }
 
-    private void ask(String name, int millis) {
+    private void ask(String name, int millis, Runnable ended) {
         NodeId id = new NodeId(name);
         Optional<Endpoint> endpoint = Optional.ofNullable(members.get(name))
                 .or(() -> node.membership().member(id).map(view -> view.member().endpoint()));
@@ -175,12 +170,11 @@ public final class FeedPoll extends Underway {
                 positions.remove(name);
                 gaps.add(name + " has left the ring and is down.");
             }
-            oneEnded();
+            ended.run();
             return;
         }
         long from = isNow() ? -1 : positions.get(name).offset();
-        Call.send(
-                node,
+        node.ask(
                 id,
                 endpoint.get(),
                 millis,
@@ -188,7 +182,7 @@ public final class FeedPoll extends Underway {
                 PageReply.class,
                 reply -> {
                     reply.ifPresent(page -> take(name, page));
-                    oneEnded();
+                    ended.run();
                 });
     }
 
@@ -226,11 +220,18 @@ public final class FeedPoll extends Underway {
         return outline.length == 0 || keyspace.settings().linearizable() ? Floor.NONE : versioning.floor(outline);
     }
 
-    private void oneEnded() {
-        if (--awaited != 0) {
+    /** Returns false if the poll had already ended. */
+    private boolean end() {
+        boolean wasRunning = !isEnded;
+        isEnded = true;
+        node.ended(this);
+        return wasRunning;
+    }
+
+    private void finish() {
+        if (!end()) {
             return;
         }
-        node.ended(this);
         if (replies == 0 || isNow() && !withoutFeed.isEmpty()) {
             completion.onFailure(new UnavailableException(
                     withoutFeed.isEmpty()

@@ -11,7 +11,6 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.version.Versioning;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.read.ReadResults;
@@ -122,10 +121,8 @@ public final class KeyWatch extends Listening {
     private void ask(KeyspaceState keyspace, RingMember owner, long epoch) {
         Optional<Long> known = Optional.ofNullable(digests.get(owner.node()));
         TimeLeft left = TimeLeft.until(node.now() + TimeUnit.MILLISECONDS.toNanos(REPLY_MILLIS), node.now());
-        Call.send(
-                node,
-                owner.node(),
-                node.endpointOf(owner),
+        node.ask(
+                owner,
                 REPLY_MILLIS,
                 id -> new OutlineRequest(
                         id,

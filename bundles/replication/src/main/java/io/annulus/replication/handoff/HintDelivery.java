@@ -32,10 +32,12 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.ring.Generation;
+import io.annulus.support.peer.Gather;
 import java.util.Arrays;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /**
@@ -253,7 +255,7 @@ final class HintDelivery implements HintTransport {
         if (owns && node.membership().statusOf(owner) == MemberStatus.DOWN) {
             receiver.accept(false);
         } else if (placement.isPresent() && (placement.get().isMoving() || !owns || isOnAnotherDisk(owner))) {
-            new Spread(state.get(), key, record, receiver).start(placement.get().writers());
+            spread(state.get(), key, record, placement.get().writers(), receiver);
         } else if (placement.isPresent() || !isMoving()) {
             node.membership()
                     .member(owner)
@@ -346,48 +348,22 @@ final class HintDelivery implements HintTransport {
                 endpoint, id -> new WriteRequest(id, node.ring().epoch(), keyspace, Optional.empty(), key, record));
     }
 
-    /** One hint on its way to several owners; it is done when all hold it, or have a hint of their own with this node. */
-    private final class Spread {
-
-        private final KeyspaceState keyspace;
-        private final byte[] key;
-        private final byte[] record;
-        private final Consumer<Boolean> receiver;
-        private int open;
-        private boolean all = true;
-
-        Spread(KeyspaceState keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
-            this.keyspace = keyspace;
-            this.key = key;
-            this.record = record;
-            this.receiver = receiver;
-        }
-
-        void start(List<RingMember> owners) {
-            open = owners.size() + 1;
-            for (RingMember owner : owners) {
-                if (node.isSelf(owner)) {
-                    local.appendInTime(keyspace, Token.of(key), key, record, ended());
-                } else if (node.isReachable(owner)) {
-                    Endpoint endpoint = node.endpointOf(owner);
-                    send(owner.node(), endpoint, keyspace.wireName(), key, record, this::oneEnded);
-                } else {
-                    hints.keep(owner.node(), keyspace.wireName(), key, record, ended());
-                }
+    /** Sends one hint to several owners. The receiver gets whether each holds it, or has a hint of its own on this node. */
+    private void spread(
+            KeyspaceState keyspace, byte[] key, byte[] record, List<RingMember> owners, Consumer<Boolean> receiver) {
+        BiConsumer<RingMember, Consumer<Boolean>> bring = (owner, isHeld) -> {
+            if (node.isSelf(owner)) {
+                local.appendInTime(keyspace, Token.of(key), key, record, succeeded(isHeld));
+            } else if (node.isReachable(owner)) {
+                send(owner.node(), node.endpointOf(owner), keyspace.wireName(), key, record, isHeld);
+            } else {
+                hints.keep(owner.node(), keyspace.wireName(), key, record, succeeded(isHeld));
             }
-            oneEnded(true);
-        }
+        };
+        new Gather<>(owners, bring).start(held -> receiver.accept(!held.containsValue(false)));
+    }
 
-        private <T> Completion<T> ended() {
-            return Completion.of(result -> oneEnded(true), cause -> oneEnded(false));
-        }
-
-        private void oneEnded(boolean held) {
-            all &= held;
-            open--;
-            if (open == 0) {
-                receiver.accept(all);
-            }
-        }
+    private static <T> Completion<T> succeeded(Consumer<Boolean> receiver) {
+        return Completion.of(result -> receiver.accept(true), cause -> receiver.accept(false));
     }
 }

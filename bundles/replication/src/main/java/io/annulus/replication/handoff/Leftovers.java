@@ -10,7 +10,6 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Versioned;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.replica.DirectoryAge;
@@ -197,10 +196,8 @@ public final class Leftovers implements StaleRecords {
             rest.accept(suspects);
             return;
         }
-        Call.send(
-                node,
-                owner.get().node(),
-                node.endpointOf(owner.get()),
+        node.ask(
+                owner.get(),
                 SCAN_MILLIS,
                 id -> new ScanRequest(
                         id,

@@ -10,7 +10,6 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Versioning;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -121,10 +120,8 @@ public final class OldRecords {
                 missing.add(owner.node());
                 if (node.isReachable(owner)) {
                     Runnable ended = replies.add();
-                    Call.send(
-                            node,
-                            owner.node(),
-                            node.endpointOf(owner),
+                    node.ask(
+                            owner,
                             READ_MILLIS,
                             id -> new ReadRequest(
                                     id, placement.epoch(), old.keyspace().wireName(), false, old.key()),

@@ -6,6 +6,9 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Entry;
+import io.annulus.support.loop.Steps;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 
@@ -20,6 +23,8 @@ final class HintSweep {
     /** What is refused is answered sooner. */
     private static final long SILENCE_NANOS = 1_000_000_000;
 
+    private record Unsent(Entry entry, Completion<Boolean> ended) {}
+
     private final EventLoop loop;
     private final TimeSource time;
     private final HintPace pace = new HintPace();
@@ -27,14 +32,13 @@ final class HintSweep {
     private final HintStore store;
     private final HintTransport transport;
     private final Runnable onReplayed;
+    private final Deque<Unsent> unsent = new ArrayDeque<>();
     private Optional<Entry> after = Optional.empty();
     private List<Entry> taken = List.of();
     private int limit;
     private long beganNanos;
     private boolean sending;
-    private int sent;
     private int underWay;
-    private int open;
     private int failedNow;
     private boolean failed;
     private boolean busy;
@@ -101,10 +105,10 @@ final class HintSweep {
     private void deliver(List<Entry> entries) {
         taken = entries;
         failedNow = 0;
-        sent = 0;
-        open = entries.size() + 1;
+        Steps hints = new Steps();
+        entries.forEach(entry -> unsent.add(new Unsent(entry, hints.add(well -> failedNow += well ? 0 : 1))));
         sendMore();
-        oneEnded(true);
+        hints.then(this::endBatch);
     }
 
     /** What is not sent any more, since this is closed, stays on disk. */
@@ -113,9 +117,10 @@ final class HintSweep {
             return;
         }
         sending = true;
-        while (sent < taken.size() && underWay < pace.atOnce() && !closed) {
+        while (!unsent.isEmpty() && underWay < pace.atOnce() && !closed) {
             underWay++;
-            deliver(taken.get(sent++));
+            Unsent next = unsent.remove();
+            deliver(next.entry(), next.ended());
         }
         sending = false;
     }
@@ -139,15 +144,15 @@ final class HintSweep {
 
     /** The owner is down, or does not answer: it would be waited for once for each hint. */
     private void leaveTheRest() {
-        int rest = taken.size() - sent;
-        sent += rest;
-        failedNow += rest;
-        open -= rest;
+        while (!unsent.isEmpty()) {
+            unsent.remove().ended().onResult(false);
+        }
     }
 
-    private void deliver(Entry entry) {
+    private void deliver(Entry entry, Completion<Boolean> ended) {
         long sentNanos = time.nanos();
-        Completion<Durability> removed = Completion.of(durability -> oneEnded(true), cause -> oneEnded(false));
+        Completion<Durability> removed =
+                Completion.of(durability -> ended.onResult(true), cause -> ended.onResult(false));
         Optional<HintKey> readable = HintKey.read(entry);
         if (readable.isEmpty()) {
             sentOne(sentNanos, false);
@@ -161,17 +166,12 @@ final class HintSweep {
                 onReplayed.run();
                 store.delivered(hint, entry, removed);
             } else {
-                oneEnded(false);
+                ended.onResult(false);
             }
         });
     }
 
-    private void oneEnded(boolean well) {
-        failedNow += well ? 0 : 1;
-        open--;
-        if (open > 0) {
-            return;
-        }
+    private void endBatch() {
         boolean none = taken.isEmpty() && after.isEmpty();
         store.replayEnded(owner, none);
         failed |= failedNow > 0;

@@ -10,6 +10,7 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
+import io.annulus.support.loop.Steps;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Optional;
@@ -68,36 +69,36 @@ final class MissedOwners {
                 .map(RingMember::node)
                 .filter(other -> !other.equals(custody.owner()))
                 .toList();
-        StandIn standIn = new StandIn(others.size(), done);
-        keep(custody.owner(), Completion.of(standIn::kept, standIn::failed));
-        standIn.begun = !standIn.failed;
-        for (NodeId other : others) {
-            if (!standIn.failed) {
-                Completion<Durability> kept = Completion.of(durability -> standIn.oneEnded(), standIn::failed);
-                keep(other, kept);
-            }
-        }
+        new StandIn(done).start(custody.owner(), others);
     }
 
     /** A record on its way to the disk for several owners. */
     private final class StandIn {
 
         private final Completion<Durability> done;
-        private int open;
         private Optional<Durability> kept = Optional.empty();
         private boolean failed;
 
         /** Whether some owner may get the record: then nothing is a refusal, which would mean that none does. */
         private boolean begun;
 
-        StandIn(int others, Completion<Durability> done) {
-            this.open = others + 1;
+        StandIn(Completion<Durability> done) {
             this.done = done;
         }
 
-        void kept(Durability durability) {
-            kept = Optional.of(durability);
-            oneEnded();
+        void start(NodeId first, List<NodeId> others) {
+            Steps appends = new Steps();
+            keepFor(first, appends.add(durability -> kept = Optional.of(durability)));
+            begun = !failed;
+            for (int i = 0; i < others.size() && !failed; i++) {
+                keepFor(others.get(i), appends.add(durability -> {}));
+            }
+            appends.then(() -> done.onResult(kept.orElseThrow()));
+        }
+
+        /** A failure is reported without waiting for the other hints, and leaves its step open. */
+        private void keepFor(NodeId owner, Completion<Durability> step) {
+            keep(owner, Completion.of(step::onResult, this::failed));
         }
 
         /** What fails at once is taken for a refusal. */
@@ -112,13 +113,6 @@ final class MissedOwners {
                 node.loop().execute(() -> done.onFailure(inPart));
             } else {
                 done.onFailure(cause);
-            }
-        }
-
-        void oneEnded() {
-            open--;
-            if (open == 0 && !failed) {
-                done.onResult(kept.orElseThrow());
             }
         }
     }

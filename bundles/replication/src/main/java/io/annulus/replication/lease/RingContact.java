@@ -7,15 +7,18 @@ import io.annulus.api.message.ViewRequest;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.support.peer.Gather;
+import io.annulus.support.peer.Majority;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * Asks other nodes which ring they use. It asks them directly, because gossip does not say how old its news is. Owned by the event loop.
@@ -47,9 +50,32 @@ final class RingContact {
 
     /** Tries to make a contact, unless a try is running. */
     void askVoters(Ring ring) {
-        if (!isAskingVoters) {
-            isAskingVoters = true;
-            new Round(ring).start();
+        if (isAskingVoters) {
+            return;
+        }
+        isAskingVoters = true;
+        Contact contact = new Contact(ring.epoch(), node.now());
+        List<RingMember> voters = ring.voters();
+        Predicate<Map<RingMember, Boolean>> isWon =
+                votes -> Majority.isReached(Collections.frequency(votes.values(), true), voters.size());
+        new Gather<RingMember, Boolean>(voters, (voter, vote) -> askVoter(voter, ring, vote))
+                .until(isWon.or(
+                        votes -> Majority.isBlocked(Collections.frequency(votes.values(), false), voters.size())))
+                .start(votes -> {
+                    if (isWon.test(votes)) {
+                        isAskingVoters = false;
+                        listener.accept(contact);
+                    } else {
+                        node.after(PAUSE_MILLIS, () -> isAskingVoters = false);
+                    }
+                });
+    }
+
+    private void askVoter(RingMember voter, Ring ring, Consumer<Boolean> vote) {
+        if (node.isSelf(voter)) {
+            vote.accept(mayVote(node.ring().state().standing()));
+        } else {
+            ask(voter.node(), ring, vote);
         }
     }
 
@@ -71,8 +97,7 @@ final class RingContact {
         node.membership()
                 .member(other)
                 .ifPresentOrElse(
-                        view -> Call.send(
-                                node,
+                        view -> node.ask(
                                 other,
                                 view.member().endpoint(),
                                 REPLY_MILLIS,
@@ -94,42 +119,5 @@ final class RingContact {
     /** An amnesiac may have forgotten a later ring. */
     private static boolean mayVote(Standing standing) {
         return standing != Standing.AMNESIAC && standing != Standing.CONFLICT;
-    }
-
-    private final class Round {
-        private final Ring ring;
-        private final List<RingMember> voters;
-        private final long askedNanos = node.now();
-        private int agreeing;
-        private int others;
-        private boolean isOver;
-
-        Round(Ring ring) {
-            this.ring = ring;
-            this.voters = ring.voters();
-        }
-
-        void start() {
-            for (RingMember voter : voters) {
-                if (node.isSelf(voter)) {
-                    count(mayVote(node.ring().state().standing()));
-                } else {
-                    ask(voter.node(), ring, this::count);
-                }
-            }
-        }
-
-        private void count(boolean agrees) {
-            agreeing += agrees ? 1 : 0;
-            others += agrees ? 0 : 1;
-            if (!isOver && 2 * agreeing > voters.size()) {
-                isOver = true;
-                isAskingVoters = false;
-                listener.accept(new Contact(ring.epoch(), askedNanos));
-            } else if (!isOver && 2 * others >= voters.size()) {
-                isOver = true;
-                node.after(PAUSE_MILLIS, () -> isAskingVoters = false);
-            }
-        }
     }
 }

@@ -22,7 +22,7 @@ import io.annulus.replication.read.ReplicaLink;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.Writes;
-import java.util.List;
+import io.annulus.support.loop.Steps;
 
 /**
  * Resolves the outcome of a version by asking all owners of its key. Owned by the event loop.
@@ -67,7 +67,6 @@ final class OutcomeCoordinator extends Underway {
     private final long startNanos;
     private Placement placement;
     private ReplicaLink link;
-    private int missing;
     private boolean settling;
     private boolean ended;
     private Cancellable deadline = () -> {};
@@ -135,15 +134,14 @@ final class OutcomeCoordinator extends Underway {
             placement = now;
             ReplicaLink asked = reads.link(keyspace, placement, command);
             link = asked;
-            List<RingMember> owners = placement.writers();
-            missing = owners.size();
-            for (RingMember owner : owners) {
-                asked.read(owner, false, answer -> onAnswer(owner, answer));
-            }
+            Steps.each(
+                    placement.writers(),
+                    (owner, lacksIt) -> asked.read(owner, false, answer -> onAnswer(owner, answer, lacksIt)),
+                    this::allLackIt);
         });
     }
 
-    private void onAnswer(RingMember owner, Answer answer) {
+    private void onAnswer(RingMember owner, Answer answer, Runnable lacksIt) {
         if (answer.isDone() && answer.record().isPresent()) {
             byte[] record = answer.record().get();
             if (isCausal() && Fence.isAround(versioning, record, dot)) {
@@ -155,8 +153,8 @@ final class OutcomeCoordinator extends Underway {
                 return;
             }
         }
-        if (counts(owner, answer.status()) && --missing == 0) {
-            allLackIt();
+        if (counts(owner, answer.status())) {
+            lacksIt.run();
         }
     }
 
@@ -172,19 +170,17 @@ final class OutcomeCoordinator extends Underway {
             end(WriteFate.UNKNOWN);
             return;
         }
-        List<RingMember> owners = placement.writers();
-        missing = owners.size();
-        for (RingMember owner : owners) {
-            link.bar(owner, dot, this::onBarred);
-        }
+        Steps.each(placement.writers(), this::bar, () -> settle(fence(), WriteFate.NOT_APPLIED));
     }
 
-    private void onBarred(boolean barred) {
-        if (!barred) {
-            lookAgain();
-        } else if (--missing == 0) {
-            settle(fence(), WriteFate.NOT_APPLIED);
-        }
+    private void bar(RingMember owner, Runnable barred) {
+        link.bar(owner, dot, isBarred -> {
+            if (isBarred) {
+                barred.run();
+            } else {
+                lookAgain();
+            }
+        });
     }
 
     private void lookAgain() {

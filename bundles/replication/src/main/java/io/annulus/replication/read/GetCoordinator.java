@@ -12,6 +12,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.load.Admission;
+import io.annulus.support.loop.Backoff;
 import java.util.Optional;
 
 /**
@@ -35,8 +36,7 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
         ENDED,
     }
 
-    private static final long LEAST_PAUSE_MILLIS = 10;
-    private static final long MOST_PAUSE_MILLIS = 320;
+    private static final Backoff PAUSE = new Backoff(10, 320);
 
     private final NodeContext node;
     private final Admission admission;
@@ -47,7 +47,7 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
     private State state = State.ASKING;
     private ReadAttempt attempt;
     private long epochSeen;
-    private long pauseMillis;
+    private int pauses;
 
     /** The error to report if the deadline expires while the read is paused. */
     private Throwable behindSession;
@@ -141,9 +141,8 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
     public void onBehindSession(Throwable cause) {
         state = State.PAUSED;
         behindSession = cause;
-        pauseMillis = Math.min(Math.max(2 * pauseMillis, LEAST_PAUSE_MILLIS), MOST_PAUSE_MILLIS);
         pause = node.after(
-                pauseMillis,
+                PAUSE.millis(pauses++),
                 () -> ask(node.ring().placeAgain(keyspace, command.token()).orElse(attempt.placement())));
     }
 
@@ -152,7 +151,7 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
         pause.cancel();
         state = State.ASKING;
         attempt = attempts.create(keyspace, placement, command, this);
-        attempt.start(pauseMillis == 0 && !command.outline());
+        attempt.start(pauses == 0 && !command.outline());
     }
 
     private void end() {

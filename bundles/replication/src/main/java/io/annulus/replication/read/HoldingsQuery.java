@@ -13,6 +13,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.replica.Answer;
+import io.annulus.support.loop.Steps;
 import java.util.List;
 
 /** Asks each owner of a key what it holds, believed down or not, and merges nothing. Owned by the event loop. */
@@ -26,7 +27,6 @@ final class HoldingsQuery extends Underway {
     private final ReplicaLink link;
     private final ReplicaHolding[] holdings;
     private long askedNanos;
-    private int open;
     private boolean done;
     private Cancellable deadline = () -> {};
 
@@ -44,16 +44,17 @@ final class HoldingsQuery extends Underway {
     void start() {
         node.begin(this);
         deadline = node.after(command.timeoutMillis(), this::finish);
-        open = owners.size() + 1;
+        Steps answers = new Steps();
         askedNanos = node.now();
         for (int i = 0; i < owners.size(); i++) {
             int replica = i;
             holdings[i] = holding(i, State.SILENT, List.of(), 0, Answer.failed(ReplicaStatus.FAILED));
-            if (!link.readExplained(owners.get(i), answer -> onAnswer(replica, answer))) {
-                open--;
+            Runnable ended = answers.add();
+            if (!link.readExplained(owners.get(i), answer -> onAnswer(replica, answer, ended))) {
+                ended.run();
             }
         }
-        oneEnded();
+        answers.then(this::finish);
     }
 
     @Override
@@ -61,7 +62,7 @@ final class HoldingsQuery extends Underway {
         finish();
     }
 
-    private void onAnswer(int replica, Answer answer) {
+    private void onAnswer(int replica, Answer answer, Runnable ended) {
         if (done) {
             return;
         }
@@ -76,7 +77,7 @@ final class HoldingsQuery extends Underway {
             State state = siblings.isEmpty() ? State.TOMBSTONE : State.VALUE;
             holdings[replica] = holding(replica, state, siblings, micros, answer);
         }
-        oneEnded();
+        ended.run();
     }
 
     private ReplicaHolding holding(int replica, State state, List<Sibling> siblings, long micros, Answer answer) {
@@ -91,13 +92,6 @@ final class HoldingsQuery extends Underway {
                 answer.digest(),
                 micros,
                 answer.where());
-    }
-
-    private void oneEnded() {
-        open--;
-        if (open == 0) {
-            finish();
-        }
     }
 
     private void finish() {

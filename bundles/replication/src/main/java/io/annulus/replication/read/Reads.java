@@ -145,7 +145,7 @@ public final class Reads {
 
     /** A reply that comes too late for its read still updates the latency estimate. */
     private void onReply(Sender from, ReadReply reply) {
-        if (!node.requests().answer(from, reply.requestId(), reply)) {
+        if (!node.requests().answer(from.node(), reply.requestId(), reply)) {
             times.answeredLate(reply.requestId(), from.node(), node.now());
         }
     }

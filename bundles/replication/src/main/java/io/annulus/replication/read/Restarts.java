@@ -9,6 +9,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Gossip;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.support.loop.Backoff;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.function.Consumer;
@@ -20,10 +21,10 @@ import java.util.function.Consumer;
  */
 final class Restarts {
 
-    /** The first resend is immediate, the next after this long, and the pause doubles up to the last. */
-    private static final long FIRST_PAUSE_NANOS = 125_000_000L;
+    /** The first resend is immediate, and each of the others follows a pause. */
+    private static final int RESENDS = 6;
 
-    private static final long LAST_PAUSE_NANOS = 2_000_000_000L;
+    private static final Backoff PAUSE = new Backoff(125, 2_000);
 
     private final EventLoop loop;
     private final Membership membership;
@@ -65,20 +66,20 @@ final class Restarts {
             absent.accept(view);
         }
         if (hasReturned) {
-            loop.schedule(0, () -> resend(member.node(), FIRST_PAUSE_NANOS));
+            loop.schedule(0, () -> resend(member.node(), 0));
         }
         if (known.size() > Gossip.MAX_MEMBERS) {
             known.keySet().removeIf(node -> membership.member(node).isEmpty());
         }
     }
 
-    private void resend(NodeId node, long pauseNanos) {
+    private void resend(NodeId node, int earlier) {
         if (closed) {
             return;
         }
         resend.accept(node);
-        if (pauseNanos <= LAST_PAUSE_NANOS) {
-            loop.schedule(pauseNanos, () -> resend(node, 2 * pauseNanos));
+        if (earlier + 1 < RESENDS) {
+            loop.schedule(PAUSE.nanos(earlier), () -> resend(node, earlier + 1));
         }
     }
 }

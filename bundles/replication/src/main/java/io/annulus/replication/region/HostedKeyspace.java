@@ -28,7 +28,6 @@ import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -165,27 +164,16 @@ public final class HostedKeyspace implements LinkedKeyspace {
             completion.onFailure(ringChanged());
             return;
         }
-        List<Throwable> failures = new ArrayList<>();
         Steps open = new Steps();
         for (Entry entry : records) {
-            Runnable ended = open.add();
-            parts.local()
-                    .appendRelayed(
-                            keyspace,
-                            entry.token(),
-                            entry.key(),
-                            entry.record(),
-                            Completion.of(stored -> ended.run(), failure -> {
-                                failures.add(failure);
-                                ended.run();
-                            }));
+            parts.local().appendRelayed(keyspace, entry.token(), entry.key(), entry.record(), open.add(stored -> {}));
         }
         open.then(() -> parts.local().beforeAcknowledging(() -> {
             parts.local().acknowledge(ringEpoch);
             if (node.ring().epoch() != acceptedEpoch && !takes(ringEpoch, records)) {
-                failures.add(ringChanged());
+                open.fail(ringChanged());
             }
-            failures.stream().findFirst().ifPresentOrElse(completion::onFailure, () -> completion.onResult(true));
+            open.failure().ifPresentOrElse(completion::onFailure, () -> completion.onResult(true));
         }));
     }
 

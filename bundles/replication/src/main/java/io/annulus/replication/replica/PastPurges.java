@@ -4,6 +4,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.support.peer.Majority;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -62,6 +63,6 @@ public final class PastPurges {
 
     private boolean reachesMajority() {
         List<RingMember> members = node.ring().state().ring().map(Ring::members).orElse(List.of());
-        return 2 * members.stream().filter(node::isReachable).count() > members.size();
+        return Majority.among(members, node::isReachable);
     }
 }

@@ -6,11 +6,12 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.spi.repair.HintCheckReply;
 import io.annulus.spi.repair.HintCheckRequest;
+import io.annulus.support.peer.Gather;
+import io.annulus.support.peer.Majority;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -138,32 +139,20 @@ public final class PurgeHorizon {
         List<RingMember> members = node.ring().state().ring().map(Ring::members).orElse(List.of());
         List<RingMember> asked = members.stream().filter(node::isReachable).toList();
         long told = known;
-        int[] open = {asked.size() + 1};
-        int[] replied = {0};
-        Consumer<Boolean> ended = hasReplied -> {
-            replied[0] += hasReplied ? 1 : 0;
-            if (--open[0] == 0) {
-                receiver.accept(2 * replied[0] > members.size());
-            }
-        };
-        for (RingMember member : asked) {
-            if (node.isSelf(member)) {
-                raise(told, ended);
-            } else {
-                Call.send(
-                        node,
-                        member.node(),
-                        node.endpointOf(member),
-                        TIMEOUT_MILLIS,
-                        id -> new HintCheckRequest(id, told),
-                        HintCheckReply.class,
-                        reply -> {
-                            reply.ifPresent(answer -> known = Math.max(known, answer.horizonMillis()));
-                            ended.accept(reply.isPresent());
-                        });
-            }
+        new Gather<RingMember, Boolean>(asked, (member, isStored) -> tell(member, told, isStored))
+                .start(results ->
+                        receiver.accept(Majority.among(members, member -> results.getOrDefault(member, false))));
+    }
+
+    private void tell(RingMember member, long millis, Consumer<Boolean> isStored) {
+        if (node.isSelf(member)) {
+            raise(millis, isStored);
+        } else {
+            node.ask(member, TIMEOUT_MILLIS, id -> new HintCheckRequest(id, millis), HintCheckReply.class, reply -> {
+                reply.ifPresent(answer -> known = Math.max(known, answer.horizonMillis()));
+                isStored.accept(reply.isPresent());
+            });
         }
-        ended.accept(false);
     }
 
     private long marginMillis() {

@@ -83,7 +83,6 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
 
     private void readSome() {
         List<Optional<Scanned>> results = new ArrayList<>();
-        List<Throwable> failures = new ArrayList<>();
         Steps open = new Steps();
         int reading = 0;
         for (int i = next; i < page.items().size() && reading < MOST_READING; i++) {
@@ -92,29 +91,18 @@ public final class DecidedScan implements Completion<Chunk<Scanned>> {
             results.add(Optional.of(item));
             if (!item.isDecided()) {
                 reading++;
-                Runnable ended = open.add();
-                read(
-                        item.key(),
-                        Completion.of(
-                                outcome -> {
-                                    results.set(place, recordOf(item.key(), outcome));
-                                    ended.run();
-                                },
-                                failure -> {
-                                    failures.add(failure);
-                                    ended.run();
-                                }));
+                read(item.key(), open.add(outcome -> results.set(place, recordOf(item.key(), outcome))));
             }
         }
         open.then(() -> {
-            if (failures.isEmpty()) {
+            if (open.failure().isEmpty()) {
                 results.forEach(result -> result.ifPresent(decided::add));
                 next += results.size();
                 goOn();
             } else if (next > 0) {
                 endEarly();
             } else {
-                completion.onFailure(failures.get(0));
+                completion.onFailure(open.failure().get());
             }
         });
     }

@@ -13,7 +13,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -28,6 +27,7 @@ import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -179,7 +179,8 @@ public final class PageScan extends Underway {
         private final Token last;
         private final Deque<Integer> unasked = new ArrayDeque<>();
         private final List<PageReply> pages = new ArrayList<>();
-        private int awaited;
+        private int reachable;
+        private int failures;
         private boolean isOver;
 
         Attempt(Placement placement) {
@@ -207,18 +208,19 @@ public final class PageScan extends Underway {
                 abandon();
                 return;
             }
-            IntStream.range(0, asksAll ? unasked.size() : quorum.required()).forEach(any -> askNext());
+            reachable = unasked.size();
+            Steps replies = new Steps();
+            IntStream.range(0, asksAll ? reachable : quorum.required()).forEach(any -> askNext(replies.add()));
+            replies.then(this::conclude);
         }
 
-        private void askNext() {
+        /** @param ended runs when this owner, or one in its place, has sent a page, or when the others are enough */
+        private void askNext(Runnable ended) {
             int index = unasked.remove();
             RingMember owner = placement.readers().get(index);
             quorum.asked(index);
-            awaited++;
-            Call.send(
-                    node,
-                    owner.node(),
-                    node.endpointOf(owner),
+            node.ask(
+                    owner,
                     Math.max(1, level.timeoutMillis() / TIMEOUT_SHARES),
                     id -> new ScanRequest(
                             id,
@@ -229,14 +231,13 @@ public final class PageScan extends Underway {
                             last,
                             cursor.isKeysOnly()),
                     PageReply.class,
-                    reply -> onReply(index, reply));
+                    reply -> onReply(index, reply, ended));
         }
 
-        private void onReply(int index, Optional<PageReply> reply) {
+        private void onReply(int index, Optional<PageReply> reply, Runnable ended) {
             if (isOver || isEnded) {
                 return;
             }
-            awaited--;
             ReplicaStatus status = reply.map(PageReply::status).orElse(ReplicaStatus.FAILED);
             boolean counts = isByConsensus ? status == ReplicaStatus.DONE : ScanHandler.counts(status);
             if (status == ReplicaStatus.DONE) {
@@ -249,16 +250,14 @@ public final class PageScan extends Underway {
             if (status == ReplicaStatus.WRONG_EPOCH) {
                 node.ring().learnFrom(node.endpointOf(placement.readers().get(index)));
             }
-            reply.filter(any -> counts).ifPresent(pages::add);
-            if (node.ring().epoch() != placement.epoch()
-                    || pages.size() + awaited + unasked.size() < quorum.required()) {
+            reply.filter(any -> counts).ifPresentOrElse(pages::add, () -> failures++);
+            if (node.ring().epoch() != placement.epoch() || reachable - failures < quorum.required()) {
                 isOver = true;
                 node.after(PAUSE_MILLIS, PageScan.this::ask);
-            } else if (pages.size() >= quorum.required() && awaited == 0) {
-                isOver = true;
-                conclude();
-            } else if (pages.size() + awaited < quorum.required()) {
-                askNext();
+            } else if (counts || unasked.isEmpty()) {
+                ended.run();
+            } else {
+                askNext(ended);
             }
         }
 

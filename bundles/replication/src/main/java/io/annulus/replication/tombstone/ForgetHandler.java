@@ -16,6 +16,7 @@ import io.annulus.replication.replica.BallotFloors;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.identity.DirectoryCheck;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -73,37 +74,25 @@ final class ForgetHandler {
         }
         // The promises go with the records, so the keyspace's floor must take their place first. A later promise
         // changes the digest.
-        long[] highest = {0};
-        int[] open = {tombstones.size()};
+        List<OptionalLong> promises = new ArrayList<>();
+        Steps reads = new Steps();
+        for (Tombstone tombstone : tombstones) {
+            byte[] key = tombstone.key();
+            keyspace.table().read(Token.of(key), key, reads.add(record -> promises.add(promiseOf(record))));
+        }
         Runnable refuse = () ->
                 receiver.accept(IntStream.range(0, tombstones.size()).boxed().toList());
-        boolean[] areRead = {true};
-        for (Tombstone tombstone : tombstones) {
-            Consumer<OptionalLong> read = promised -> {
-                areRead[0] &= promised.isPresent();
-                highest[0] = Math.max(highest[0], promised.orElse(0));
-                if (--open[0] > 0) {
-                    return;
-                }
-                if (areRead[0]) {
-                    floors.raise(
-                            keyspace.name(),
-                            highest[0],
-                            Completion.of(
-                                    stored -> handleEach(keyspace, true, tombstones, receiver),
-                                    failure -> refuse.run()));
-                } else {
-                    refuse.run();
-                }
-            };
-            keyspace.table()
-                    .read(
-                            Token.of(tombstone.key()),
-                            tombstone.key(),
-                            Completion.of(
-                                    record -> read.accept(promiseOf(record)),
-                                    failure -> read.accept(OptionalLong.empty())));
-        }
+        reads.then(() -> {
+            if (reads.failure().isPresent() || promises.contains(OptionalLong.empty())) {
+                refuse.run();
+            } else {
+                floors.raise(
+                        keyspace.name(),
+                        promises.stream().mapToLong(OptionalLong::getAsLong).reduce(0, Math::max),
+                        Completion.of(
+                                stored -> handleEach(keyspace, true, tombstones, receiver), failure -> refuse.run()));
+            }
+        });
     }
 
     private boolean isBelowFloor(KeyspaceState keyspace, Optional<byte[]> record) {
@@ -126,26 +115,16 @@ final class ForgetHandler {
     private void handleEach(
             KeyspaceState keyspace, boolean forgets, List<Tombstone> tombstones, Consumer<List<Integer>> receiver) {
         List<Integer> others = new ArrayList<>();
-        int[] open = {tombstones.size() + 1};
-        Runnable ended = () -> {
-            if (--open[0] == 0) {
-                receiver.accept(others);
-            }
-        };
+        Steps steps = new Steps();
         for (int i = 0; i < tombstones.size(); i++) {
             int number = i;
             Tombstone tombstone = tombstones.get(i);
-            Completion<Boolean> done = Completion.of(
-                    well -> {
-                        if (!well) {
-                            others.add(number);
-                        }
-                        ended.run();
-                    },
-                    cause -> {
-                        others.add(number);
-                        ended.run();
-                    });
+            Completion<Boolean> step = steps.add(well -> {
+                if (!well) {
+                    others.add(number);
+                }
+            });
+            Completion<Boolean> done = Completion.of(step::onResult, cause -> step.onResult(false));
             Token token = Token.of(tombstone.key());
             if (forgets) {
                 forget(keyspace, token, tombstone, done);
@@ -160,7 +139,7 @@ final class ForgetHandler {
                                         done::onFailure));
             }
         }
-        ended.run();
+        steps.then(() -> receiver.accept(others));
     }
 
     private boolean isHeld(Optional<byte[]> record, Tombstone tombstone) {

@@ -13,6 +13,7 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.journal.LoggedKey;
 import io.annulus.replication.replica.PurgeHorizon;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -301,18 +302,18 @@ final class ForgetRound implements PurgeScan.Round {
 
     private void retire(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
         List<Tombstone> finished = new ArrayList<>();
-        int[] open = {page.size()};
+        Steps steps = new Steps();
         BooleanSupplier isSettled = () -> !closed && owners.isSettled();
         for (Tombstone key : page) {
+            Runnable advanced = steps.add();
             means.live().advance(keyspace, key.key(), key.digest(), isSettled, drops -> {
                 if (drops) {
                     finished.add(key);
                 }
-                if (--open[0] == 0) {
-                    forgetEverywhere(keyspace, isSettled.getAsBoolean() ? finished : List.of(), ended);
-                }
+                advanced.run();
             });
         }
+        steps.then(() -> forgetEverywhere(keyspace, isSettled.getAsBoolean() ? finished : List.of(), ended));
     }
 
     private void forgetEverywhere(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {

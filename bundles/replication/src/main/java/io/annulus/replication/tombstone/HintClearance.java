@@ -5,12 +5,12 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.HintCheckReply;
 import io.annulus.spi.repair.HintCheckRequest;
+import io.annulus.support.loop.Steps;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -57,15 +57,7 @@ final class HintClearance {
         } else if (node.ring().featureLevel() < FeatureLevel.SECOND) {
             askForViews(now, ended);
         } else {
-            int[] open = {holders.size()};
-            holders.forEach(holder -> ask(holder, isClear -> {
-                if (isClear) {
-                    clearNanos.put(holder, now);
-                }
-                if (--open[0] == 0) {
-                    ended.run();
-                }
-            }));
+            Steps.each(holders, (holder, asked) -> ask(holder, now, asked), ended);
         }
     }
 
@@ -82,13 +74,18 @@ final class HintClearance {
         }
     }
 
-    private void ask(NodeId holder, Consumer<Boolean> receiver) {
+    private void ask(NodeId holder, long now, Runnable ended) {
+        Consumer<Boolean> receiver = isClear -> {
+            if (isClear) {
+                clearNanos.put(holder, now);
+            }
+            ended.run();
+        };
         Optional<MemberView> view = node.membership().member(holder);
         if (holder.equals(node.self()) || view.isEmpty()) {
             receiver.accept(holder.equals(node.self()) && !mayHoldHints.getAsBoolean());
         } else {
-            Call.send(
-                    node,
+            node.ask(
                     holder,
                     view.get().member().endpoint(),
                     TIMEOUT_MILLIS,

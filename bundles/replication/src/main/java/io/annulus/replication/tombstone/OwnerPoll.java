@@ -9,16 +9,19 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.support.peer.Gather;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /** Asks the other owners of tombstones whether they hold them, or tells them to purge them. Owned by the event loop. */
 final class OwnerPoll {
@@ -65,34 +68,27 @@ final class OwnerPoll {
                 }
             }
         }
-        Set<Tombstone> lacking = new HashSet<>();
-        int[] open = {byOwner.size() + 1};
-        Runnable oneEnded = () -> {
-            if (--open[0] == 0) {
-                receiver.accept(tombstones.stream()
-                        .filter(tombstone -> !lacking.contains(tombstone))
-                        .toList());
-            }
-        };
-        byOwner.forEach((owner, asked) -> Call.send(
-                node,
-                owner.node(),
-                node.endpointOf(owner),
+        BiConsumer<RingMember, Consumer<List<Tombstone>>> ask = (owner, lacking) -> node.ask(
+                owner,
                 TIMEOUT_MILLIS,
-                id -> new ForgetRequest(id, epoch, keyspace.wireName(), purges, asked),
+                id -> new ForgetRequest(id, epoch, keyspace.wireName(), purges, byOwner.get(owner)),
                 ForgetReply.class,
-                reply -> {
-                    if (reply.isEmpty() || reply.get().status() != ReplicaStatus.DONE) {
-                        refusals.accept(owner.node()
-                                + reply.map(answer -> " refuses with " + answer.status())
-                                        .orElse(" does not reply") + " for keyspace '" + keyspace.name() + "'");
-                    }
-                    lacking.addAll(reply.filter(answer -> answer.status() == ReplicaStatus.DONE)
-                            .map(answer ->
-                                    answer.others().stream().map(asked::get).toList())
-                            .orElse(asked));
-                    oneEnded.run();
-                }));
-        oneEnded.run();
+                reply -> lacking.accept(lacking(keyspace, owner, byOwner.get(owner), reply)));
+        new Gather<>(byOwner.keySet(), ask).start(results -> {
+            Set<Tombstone> lacking = new HashSet<>();
+            results.values().forEach(lacking::addAll);
+            receiver.accept(
+                    tombstones.stream().filter(Predicate.not(lacking::contains)).toList());
+        });
+    }
+
+    private List<Tombstone> lacking(
+            KeyspaceState keyspace, RingMember owner, List<Tombstone> asked, Optional<ForgetReply> reply) {
+        if (reply.isPresent() && reply.get().status() == ReplicaStatus.DONE) {
+            return reply.get().others().stream().map(asked::get).toList();
+        }
+        String why = reply.map(answer -> " refuses with " + answer.status()).orElse(" does not reply");
+        refusals.accept(owner.node() + why + " for keyspace '" + keyspace.name() + "'");
+        return asked;
     }
 }

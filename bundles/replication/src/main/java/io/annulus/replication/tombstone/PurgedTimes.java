@@ -7,7 +7,6 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.SystemStore;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
@@ -17,9 +16,11 @@ import io.annulus.spi.region.PurgedReply;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.ring.Generation;
-import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Gather;
+import io.annulus.support.peer.Majority;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -118,7 +119,7 @@ public final class PurgedTimes implements PastPurges.Times {
         List<RingMember> members = members();
         times.merge(name, millis, Math::max);
         exchange(members, replies -> {
-            boolean isMajority = 2 * replies > members.size();
+            boolean isMajority = Majority.isReached(replies, members.size());
             if (isMajority) {
                 announced.merge(name, millis, Math::max);
             }
@@ -138,7 +139,7 @@ public final class PurgedTimes implements PastPurges.Times {
         if (waiting.size() == 1) {
             List<RingMember> members = members();
             exchange(members, replies -> {
-                boolean isKnown = 2 * replies >= members.size()
+                boolean isKnown = Majority.isBlocked(replies, members.size())
                         && node.now() - began
                                 <= Math.max(freshNanos, TimeUnit.MILLISECONDS.toNanos(2L * TIMEOUT_MILLIS));
                 confirmedNanos = isKnown ? OptionalLong.of(began) : OptionalLong.empty();
@@ -191,32 +192,22 @@ public final class PurgedTimes implements PastPurges.Times {
 
     /** @param receiver gets how many of the members have stored this node's times and told theirs */
     private void exchange(List<RingMember> members, IntConsumer receiver) {
-        List<RingMember> replied = new ArrayList<>();
         List<PurgedTime> told = all();
-        Steps open = new Steps();
-        for (RingMember member : members) {
-            if (!node.isSelf(member) && node.isReachable(member)) {
-                Runnable ended = open.add();
-                Call.send(
-                        node,
-                        member.node(),
-                        node.endpointOf(member),
-                        TIMEOUT_MILLIS,
-                        id -> new PurgedRequest(id, told),
-                        PurgedReply.class,
-                        reply -> {
-                            reply.ifPresent(answer -> {
-                                learn(answer.times());
-                                replied.add(member);
-                            });
-                            ended.run();
-                        });
-            }
-        }
-        open.then(() -> store(isStored -> {
-            members.stream().filter(member -> isStored && node.isSelf(member)).forEach(replied::add);
-            receiver.accept(replied.size());
-        }));
+        List<RingMember> others = members.stream()
+                .filter(member -> !node.isSelf(member) && node.isReachable(member))
+                .toList();
+        new Gather<RingMember, Boolean>(others, (member, hasReplied) -> tell(member, told, hasReplied))
+                .start(results -> store(isStored -> {
+                    int own = isStored && members.stream().anyMatch(node::isSelf) ? 1 : 0;
+                    receiver.accept(own + Collections.frequency(results.values(), true));
+                }));
+    }
+
+    private void tell(RingMember member, List<PurgedTime> told, Consumer<Boolean> hasReplied) {
+        node.ask(member, TIMEOUT_MILLIS, id -> new PurgedRequest(id, told), PurgedReply.class, reply -> {
+            reply.ifPresent(answer -> learn(answer.times()));
+            hasReplied.accept(reply.isPresent());
+        });
     }
 
     private void learn(List<PurgedTime> others) {

@@ -8,18 +8,19 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Completion;
-import io.annulus.replication.context.Call;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.scan.OutlineRequest;
+import io.annulus.support.loop.Steps;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
 
 /** An operator's truncation or drop: has the ring begin a generation, and waits until the members that are up follow it. Used once, on the event loop. */
@@ -42,7 +43,6 @@ public final class GenerationChange extends Underway {
     private final Set<RingMember> behind = new LinkedHashSet<>();
     private Generation before = Generation.FIRST;
     private long endNanos;
-    private int awaited;
     private boolean isEnded;
 
     /** @param completion gets the members that have not confirmed it */
@@ -118,17 +118,9 @@ public final class GenerationChange extends Underway {
         boolean mustServe =
                 !generation.isDropped() && node.keyspaces().configured(keyspace).isPresent();
         String name = (mustServe ? generation : before).wireName(keyspace);
-        Runnable oneEnded = () -> {
-            if (--awaited == 0) {
-                node.after(LOOK_MILLIS, () -> look(generation));
-            }
-        };
-        awaited = asked.size() + 1;
         TimeLeft left = TimeLeft.until(node.now() + TimeUnit.MILLISECONDS.toNanos(REPLY_MILLIS), node.now());
-        asked.forEach(member -> Call.send(
-                node,
-                member.node(),
-                node.endpointOf(member),
+        BiConsumer<RingMember, Runnable> ask = (member, ended) -> node.ask(
+                member,
                 REPLY_MILLIS,
                 id -> new OutlineRequest(id, generation.epoch(), left, name, ANY_KEY, 0, 0),
                 ReadReply.class,
@@ -136,8 +128,8 @@ public final class GenerationChange extends Underway {
                     if (reply.isPresent() && (reply.get().status() != ReplicaStatus.UNKNOWN_KEYSPACE) == mustServe) {
                         behind.remove(member);
                     }
-                    oneEnded.run();
-                }));
-        oneEnded.run();
+                    ended.run();
+                });
+        Steps.each(asked, ask, () -> node.after(LOOK_MILLIS, () -> look(generation)));
     }
 }

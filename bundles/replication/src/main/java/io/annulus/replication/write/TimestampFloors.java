@@ -19,6 +19,7 @@ import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.read.ReplicaLink;
 import io.annulus.replication.replica.Answer;
+import io.annulus.support.loop.Steps;
 import java.util.List;
 import java.util.function.BiConsumer;
 import java.util.function.Function;
@@ -115,7 +116,6 @@ final class TimestampFloors {
         private final ReplicaLink link;
         private Cancellable deadline = () -> {};
         private long held;
-        private int awaited;
         private int silentOwners;
         private boolean isOver;
 
@@ -135,13 +135,13 @@ final class TimestampFloors {
             node.begin(this);
             deadline = node.after(patienceMillis, this::proceed);
             silentOwners = owners.size();
-            awaited = owners.size() + 1;
-            for (RingMember owner : owners) {
-                if (!node.isReachable(owner) || !link.read(owner, false, this::onAnswer)) {
-                    awaited--;
-                }
+            Steps.each(owners, this::ask, this::proceed);
+        }
+
+        private void ask(RingMember owner, Runnable ended) {
+            if (!node.isReachable(owner) || !link.read(owner, false, answer -> onAnswer(answer, ended))) {
+                ended.run();
             }
-            oneEnded();
         }
 
         @Override
@@ -152,18 +152,12 @@ final class TimestampFloors {
             }
         }
 
-        private void onAnswer(Answer answer) {
+        private void onAnswer(Answer answer, Runnable ended) {
             silentOwners -= answer.status() == ReplicaStatus.DONE ? 1 : 0;
             answer.record()
                     .ifPresent(
                             record -> held = later(held, floorOf.apply(record).timestamp()));
-            oneEnded();
-        }
-
-        private void oneEnded() {
-            if (--awaited == 0) {
-                proceed();
-            }
+            ended.run();
         }
 
         /** A write id fixes the timestamp, so that a retry changes nothing. Such a write cannot win, but it must not lose silently. */
