@@ -88,14 +88,16 @@ public final class Calls<R> {
      */
     public void ask(Object peer, long timeoutMillis, LongPredicate send, Consumer<R> receiver, Consumer<Miss> missed) {
         long id = newId();
-        open.put(id, new Call<>(peer, receiver, expire(id, timeoutMillis, Miss.TIMED_OUT, missed)));
-        if (send.test(id) || unsent == Unsent.AT_TIMEOUT || !forget(id)) {
+        if (unsent == Unsent.NEXT_TURN) {
+            Cancellable timeout = send.test(id)
+                    ? expire(id, timeoutMillis, Miss.TIMED_OUT, missed)
+                    : expire(id, 0, Miss.NOT_SENT, missed);
+            open.put(id, new Call<>(peer, receiver, timeout));
             return;
         }
-        if (unsent == Unsent.AT_ONCE) {
+        open.put(id, new Call<>(peer, receiver, expire(id, timeoutMillis, Miss.TIMED_OUT, missed)));
+        if (!send.test(id) && unsent == Unsent.AT_ONCE && forget(id)) {
             missed.accept(Miss.NOT_SENT);
-        } else {
-            open.put(id, new Call<>(peer, receiver, expire(id, 0, Miss.NOT_SENT, missed)));
         }
     }
 
