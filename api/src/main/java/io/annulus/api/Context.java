@@ -22,6 +22,7 @@ public final class Context {
 
     private final byte[] bytes;
 
+    /** Read and set only through {@code io.annulus.spi.version.StampedContexts}. It is not part of the bytes, the text or equality. */
     private final long timestamp;
 
     private Context(byte[] bytes) {
@@ -31,16 +32,6 @@ public final class Context {
     private Context(byte[] bytes, long timestamp) {
         this.bytes = bytes;
         this.timestamp = timestamp;
-    }
-
-    /** The context of a last-write-wins write's result. It equals {@link #NONE}, and also knows the write's hybrid timestamp. For the store. */
-    public static Context ofTimestamp(long timestamp) {
-        return new Context(NONE.bytes, timestamp);
-    }
-
-    /** That of {@link #ofTimestamp}, or 0. It is not part of the bytes or the text. */
-    public long timestamp() {
-        return timestamp;
     }
 
     /** A context from bytes of {@link #toBytes()}; they are copied, and checked when the context is used. */

@@ -10,14 +10,14 @@ import java.util.Objects;
  * What holds for a keyspace; every node of the cluster is given the same.
  *
  * @param name 1 to 63 letters, digits, '-' or '_', beginning with a letter
- * @param mode how concurrent writes are treated
+ * @param mode how concurrent writes are treated; only {@link #kind} tells a linearizable keyspace apart
  * @param copies N, 1 to 16
  * @param reads R of a read that names none, 1 to N
  * @param writes W of a write that names none, 1 to N
  * @param sloppy whether stand-ins may acknowledge a write that does not say
  * @param timeoutMillis deadline of an operation that names none, 1 to 600000
  * @param maxValueBytes largest value, 0 to 4 MiB
- * @param maxSiblings most live values of one key; a put beyond it is refused. {@link #BY_CONSENSUS} in a linearizable keyspace
+ * @param maxSiblings most live values of one key; a put beyond it is refused. -1 in a linearizable keyspace
  * @param storage how replicas keep the records
  */
 public record KeyspaceSettings(
@@ -35,7 +35,12 @@ public record KeyspaceSettings(
     /** The {@code mode} of a linearizable keyspace, as configurations write it. */
     public static final String LINEARIZABLE = "linearizable";
 
-    /** As {@code maxSiblings}, makes a keyspace {@linkplain #linearizable linearizable}: consensus leaves no siblings. */
+    /**
+     * The {@code maxSiblings} of a linearizable keyspace.
+     *
+     * @deprecated This is the store's encoding. Use {@link #kind}, {@link #withKind} or {@link #ofLinearizable}.
+     */
+    @Deprecated
     public static final int BY_CONSENSUS = -1;
 
     /** Largest key in bytes; the smallest is 1. */
@@ -52,6 +57,8 @@ public record KeyspaceSettings(
 
     /** Greatest N. */
     public static final int MAX_COPIES = 16;
+
+    private static final int DEFAULT_MAX_SIBLINGS = 64;
 
     public KeyspaceSettings {
         Objects.requireNonNull(name, "name");
@@ -78,18 +85,31 @@ public record KeyspaceSettings(
 
     /** A linearizable keyspace of the given N, with the default limits. */
     public static KeyspaceSettings ofLinearizable(String name, int copies) {
-        KeyspaceSettings usual = of(name, KeyspaceMode.LAST_WRITE_WINS, copies);
+        return of(name, KeyspaceMode.CAUSAL, copies).withKind(KeyspaceKind.LINEARIZABLE);
+    }
+
+    /** How the keyspace orders writes. Prefer it to {@link #mode}, which reports a linearizable keyspace as last-write-wins. */
+    public KeyspaceKind kind() {
+        if (linearizable()) {
+            return KeyspaceKind.LINEARIZABLE;
+        }
+        return mode == KeyspaceMode.CAUSAL ? KeyspaceKind.CAUSAL : KeyspaceKind.LAST_WRITE_WINS;
+    }
+
+    /**
+     * These settings with another kind. Settings that stop being linearizable get the default {@code maxSiblings}.
+     *
+     * @throws IllegalArgumentException if the kind is linearizable and the durability is not synced
+     */
+    public KeyspaceSettings withKind(KeyspaceKind kind) {
+        int siblings =
+                switch (kind) {
+                    case CAUSAL, LAST_WRITE_WINS -> linearizable() ? DEFAULT_MAX_SIBLINGS : maxSiblings;
+                    case LINEARIZABLE -> BY_CONSENSUS;
+                };
+        KeyspaceMode other = kind == KeyspaceKind.CAUSAL ? KeyspaceMode.CAUSAL : KeyspaceMode.LAST_WRITE_WINS;
         return new KeyspaceSettings(
-                name,
-                usual.mode,
-                copies,
-                usual.reads,
-                usual.writes,
-                usual.sloppy,
-                usual.timeoutMillis,
-                usual.maxValueBytes,
-                BY_CONSENSUS,
-                usual.storage);
+                name, other, copies, reads, writes, sloppy, timeoutMillis, maxValueBytes, siblings, storage);
     }
 
     /**
@@ -102,7 +122,7 @@ public record KeyspaceSettings(
 
     /** The {@code mode} as configurations write it. */
     public String modeText() {
-        return linearizable() ? LINEARIZABLE : mode.text();
+        return kind().text();
     }
 
     /** A keyspace of the given mode and N, with a majority for R and W and the default limits, synced. */
@@ -117,7 +137,7 @@ public record KeyspaceSettings(
                 true,
                 5_000,
                 DEFAULT_MAX_VALUE_BYTES,
-                64,
+                DEFAULT_MAX_SIBLINGS,
                 KeyspaceStorage.DEFAULT);
     }
 

@@ -121,6 +121,14 @@ public record ReadOptions(
         return versions == 0 ? quorum() : bounded(Integer.MIN_VALUE + versions);
     }
 
+    /** The bound of {@link #bounded} or {@link #versionsBehind}. Prefer it to {@link #staleMillis}, which encodes both. */
+    public Staleness staleness() {
+        if (staleMillis == 0) {
+            return Staleness.NONE;
+        }
+        return staleMillis > 0 ? new Staleness.Age(staleMillis) : new Staleness.Versions(maxVersionsBehind());
+    }
+
     /** The bound of {@link #versionsBehind}, or 0 if these options have none. */
     public int maxVersionsBehind() {
         return staleMillis < 0 ? staleMillis - Integer.MIN_VALUE : 0;

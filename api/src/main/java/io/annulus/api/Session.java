@@ -2,6 +2,7 @@ package io.annulus.api;
 
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Floors;
+import io.annulus.spi.version.SessionLog;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
@@ -14,7 +15,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * <p>The state is a value, the token: hand it to another process, and go on there. It holds some dozens of keys. Once it is full,
  * operations on further keys are slower, since a majority of the owners must hold what they return. Any thread.
  */
-public final class Session {
+public final class Session implements SessionLog {
 
     private final AtomicReference<Floors> floors;
 
@@ -72,14 +73,9 @@ public final class Session {
         return floors.get();
     }
 
-    /**
-     * For the store: the session has seen something of a key.
-     *
-     * @param hash of the key, as {@link Floors} has it
-     * @param before the floor that held as the operation began; {@code seen} accounts for it
-     * @return false when there is no room; then nothing has changed, and what was seen must be held by a majority of the key's
-     *     owners before {@link #sawMore()} is called
-     */
+    /** @deprecated Only the store may call this; other calls can break the guarantees of the session. */
+    @Deprecated
+    @Override
     public boolean saw(long hash, Floor before, Floor seen) {
         Floors mine = floors.get();
         while (true) {
@@ -97,22 +93,23 @@ public final class Session {
         }
     }
 
-    /** For the store: the session has seen something of a key that is not listed. */
+    /** @deprecated Only the store may call this; other calls can break the guarantees of the session. */
+    @Deprecated
+    @Override
     public void sawMore() {
         floors.updateAndGet(Floors::andMore);
     }
 
-    /**
-     * For the store: a region holds everything that the session has seen and does not list.
-     *
-     * @param seen the state for which that was found out
-     * @return false if the session has changed since; then nothing has changed
-     */
+    /** @deprecated Only the store may call this; other calls can break the guarantees of the session. */
+    @Deprecated
+    @Override
     public boolean movedTo(int region, Floors seen) {
         return floors.compareAndSet(seen, seen.in(region));
     }
 
-    /** For the store: as {@link #sawMore()}, in a keyspace that is linked to other regions. */
+    /** @deprecated Only the store may call this; other calls can break the guarantees of the session. */
+    @Deprecated
+    @Override
     public void sawMoreIn(int region) {
         floors.updateAndGet(mine ->
                 mine.region() == region ? mine.andMore() : mine.andMore().in(mine.region() == 0 ? region : -1));

@@ -117,6 +117,11 @@ public record WriteOptions(
         return replacing(Context.CURRENT);
     }
 
+    /** Whether these options are {@linkplain #overwriting overwriting}, so that their context is not that of a read. */
+    public boolean isOverwriting() {
+        return context.equals(Context.CURRENT);
+    }
+
     /** The same with W named. */
     public WriteOptions withAcks(int replicas) {
         return new WriteOptions(

@@ -1,5 +1,6 @@
 package io.annulus.api.cluster;
 
+import io.annulus.spi.membership.Presence;
 import java.util.Objects;
 
 /**
@@ -32,6 +33,11 @@ public record Member(
         Objects.requireNonNull(node, "node");
         Objects.requireNonNull(endpoint, "endpoint");
         Objects.requireNonNull(rack, "rack");
+    }
+
+    /** Whether the node has announced that it lacks many writes, so that reads avoid it. False during maintenance. */
+    public boolean isCatchingUp() {
+        return maintenanceUntil == Presence.CATCHING_UP;
     }
 
     /** Whether this state of a node is later than another of the same node. */

@@ -6,6 +6,9 @@ import org.osgi.annotation.versioning.ProviderType;
 @ProviderType
 public interface Presence {
 
+    /** The end of maintenance by which gossip announces that a node is catching up. It lies in the past, so earlier releases ignore it. */
+    long CATCHING_UP = 1;
+
     /** Tells the other members to mark this node down, and stops gossiping until {@link #reappear}. A second call does nothing. */
     void withdraw();
 

@@ -13,6 +13,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Floor;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.version.StampedContexts;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -107,7 +108,7 @@ final class WriteWait {
         if (settings.linearizable()) {
             return versioning.decode(record).value().version() >= write.dot().sequence();
         }
-        long timestamp = write.context().timestamp();
+        long timestamp = StampedContexts.timestampOf(write.context());
         return settings.mode() == KeyspaceMode.LAST_WRITE_WINS && timestamp != 0
                 ? versioning.covers(Optional.of(record), new byte[0], new Floor(timestamp, List.of(write.dot())))
                 : versioning.hasSeen(record, write.dot());

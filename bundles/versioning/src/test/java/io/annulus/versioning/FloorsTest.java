@@ -11,6 +11,7 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Floors;
 import io.annulus.api.version.Stamp;
+import io.annulus.spi.version.SessionLog;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -84,10 +85,11 @@ final class FloorsTest {
         Session session = Session.begin();
         Floor one = new Floor(0, List.of(new Dot(1, 1)));
         Floor other = new Floor(0, List.of(new Dot(2, 1)));
-        session.saw(7, Floor.NONE, one);
-        session.saw(7, Floor.NONE, other);
+        SessionLog log = session;
+        log.saw(7, Floor.NONE, one);
+        log.saw(7, Floor.NONE, other);
         assertEquals(one.join(other), session.floors().floor(7));
-        session.saw(7, one.join(other), one);
+        log.saw(7, one.join(other), one);
         assertEquals(one, session.floors().floor(7));
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.support.config;
 
+import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.KeyspaceStorage;
@@ -23,24 +24,30 @@ public final class KeyspaceValues {
     public static KeyspaceSettings settings(String instance, Values values) {
         values.validated();
         int copies = values.get(KeyspaceKeys.COPIES);
-        String mode = values.get(KeyspaceKeys.MODE);
         return new KeyspaceSettings(
-                name(instance, values),
-                mode.equals(KeyspaceMode.CAUSAL.text()) ? KeyspaceMode.CAUSAL : KeyspaceMode.LAST_WRITE_WINS,
-                copies,
-                KeyspaceKeys.quorum(values.get(KeyspaceKeys.READS), copies),
-                KeyspaceKeys.quorum(values.get(KeyspaceKeys.WRITES), copies),
-                values.get(KeyspaceKeys.SLOPPY),
-                values.get(KeyspaceKeys.TIMEOUT_MILLIS),
-                values.get(KeyspaceKeys.MAX_VALUE_BYTES),
-                mode.equals(KeyspaceSettings.LINEARIZABLE)
-                        ? KeyspaceSettings.BY_CONSENSUS
-                        : values.get(KeyspaceKeys.MAX_SIBLINGS),
-                new KeyspaceStorage(
-                        values.get(KeyspaceKeys.DURABILITY),
-                        values.get(KeyspaceKeys.COMPRESSION),
-                        values.get(KeyspaceKeys.FILTER_BITS),
-                        values.get(KeyspaceKeys.TUNING)));
+                        name(instance, values),
+                        KeyspaceMode.CAUSAL,
+                        copies,
+                        KeyspaceKeys.quorum(values.get(KeyspaceKeys.READS), copies),
+                        KeyspaceKeys.quorum(values.get(KeyspaceKeys.WRITES), copies),
+                        values.get(KeyspaceKeys.SLOPPY),
+                        values.get(KeyspaceKeys.TIMEOUT_MILLIS),
+                        values.get(KeyspaceKeys.MAX_VALUE_BYTES),
+                        values.get(KeyspaceKeys.MAX_SIBLINGS),
+                        new KeyspaceStorage(
+                                values.get(KeyspaceKeys.DURABILITY),
+                                values.get(KeyspaceKeys.COMPRESSION),
+                                values.get(KeyspaceKeys.FILTER_BITS),
+                                values.get(KeyspaceKeys.TUNING)))
+                .withKind(kind(values.get(KeyspaceKeys.MODE)));
+    }
+
+    /** The kind that a validated {@code mode} names. */
+    public static KeyspaceKind kind(String mode) {
+        if (mode.equals(KeyspaceKind.LINEARIZABLE.text())) {
+            return KeyspaceKind.LINEARIZABLE;
+        }
+        return mode.equals(KeyspaceKind.CAUSAL.text()) ? KeyspaceKind.CAUSAL : KeyspaceKind.LAST_WRITE_WINS;
     }
 
     /** The configured name, or else the one in the file's name. */

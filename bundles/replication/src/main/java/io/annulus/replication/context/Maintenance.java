@@ -3,6 +3,7 @@ package io.annulus.replication.context;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.spi.membership.Presence;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.Map;
@@ -13,9 +14,6 @@ import java.util.TreeMap;
 public final class Maintenance {
 
     public static final long MAX_MILLIS = 30L * 86_400_000;
-
-    /** Gossip announces a node that is catching up by this end of maintenance. It lies in the past, so earlier releases ignore it. */
-    private static final long CATCHING_UP = 1;
 
     private final NodeContext node;
     private final Set<NodeId> catchingUp = new HashSet<>();
@@ -60,7 +58,7 @@ public final class Maintenance {
 
     /** Takes note of a member's news without waiting for the next {@link #refresh}. */
     public void onMember(Member member) {
-        boolean is = member.node().equals(node.self()) ? isSelfCatchingUp : member.maintenanceUntil() == CATCHING_UP;
+        boolean is = member.node().equals(node.self()) ? isSelfCatchingUp : member.isCatchingUp();
         if (is) {
             catchingUp.add(member.node());
         } else {
@@ -71,9 +69,9 @@ public final class Maintenance {
     /** Nobody tells when the time is over. */
     public void refresh() {
         long now = now();
-        long announced = node.membership().self().maintenanceUntil();
-        if (announced <= now && isSelfCatchingUp != (announced == CATCHING_UP)) {
-            node.membership().announceMaintenance(isSelfCatchingUp ? CATCHING_UP : 0);
+        Member self = node.membership().self();
+        if (self.maintenanceUntil() <= now && isSelfCatchingUp != self.isCatchingUp()) {
+            node.membership().announceMaintenance(isSelfCatchingUp ? Presence.CATCHING_UP : 0);
         }
         catchingUp.clear();
         Map<NodeId, Long> next = new TreeMap<>();

@@ -1,10 +1,11 @@
 package io.annulus.replication.definition;
 
-import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.storage.Durability;
 import io.annulus.replication.context.KeyspaceRules;
+import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -110,18 +111,19 @@ public record Terms(
 
     /** A node's settings under these terms. Consensus and a version bound need synced writes, whatever the node's file says. */
     public KeyspaceSettings over(KeyspaceSettings own) {
-        boolean isLinearizable = mode.equals(KeyspaceSettings.LINEARIZABLE);
-        int siblings = own.linearizable() ? KeyspaceKeys.MAX_SIBLINGS.defaultValue() : own.maxSiblings();
+        KeyspaceKind kind = KeyspaceValues.kind(mode);
+        boolean needsSync = kind == KeyspaceKind.LINEARIZABLE || maxVersionsBehind > 0;
         return new KeyspaceSettings(
-                own.name(),
-                mode.equals(KeyspaceMode.CAUSAL.text()) ? KeyspaceMode.CAUSAL : KeyspaceMode.LAST_WRITE_WINS,
-                copies,
-                reads,
-                writes,
-                own.sloppy(),
-                own.timeoutMillis(),
-                own.maxValueBytes(),
-                isLinearizable ? KeyspaceSettings.BY_CONSENSUS : siblings,
-                isLinearizable || maxVersionsBehind > 0 ? own.storage().with(Durability.SYNCED) : own.storage());
+                        own.name(),
+                        own.mode(),
+                        copies,
+                        reads,
+                        writes,
+                        own.sloppy(),
+                        own.timeoutMillis(),
+                        own.maxValueBytes(),
+                        own.maxSiblings(),
+                        needsSync ? own.storage().with(Durability.SYNCED) : own.storage())
+                .withKind(kind);
     }
 }

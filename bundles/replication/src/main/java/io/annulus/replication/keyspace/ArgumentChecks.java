@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace;
 
-import io.annulus.api.Context;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.ReadOptions;
@@ -48,7 +47,7 @@ record ArgumentChecks(StoreKeyspace store, Operations operations) {
                                 + "' has maxVersionsBehind, so it cannot use a sloppy quorum. Remove that option.");
             }
         }
-        if (!options.context().equals(Context.CURRENT)) {
+        if (!options.isOverwriting()) {
             operations.checkContext(options.context().toBytes());
         } else if (options.writeId().isPresent() && store.settings().mode() == KeyspaceMode.CAUSAL) {
             throw new IllegalArgumentException(
@@ -83,8 +82,7 @@ record ArgumentChecks(StoreKeyspace store, Operations operations) {
 
     /** A context and a write id belong to one key. */
     static void checkBatch(WriteOptions options) {
-        if (options.writeId().isPresent()
-                || !options.context().isNone() && !options.context().equals(Context.CURRENT)) {
+        if (options.writeId().isPresent() || !options.context().isNone() && !options.isOverwriting()) {
             throw new IllegalArgumentException(
                     "A batch cannot have a write id or the context of a key. Use WriteOptions.defaults() or overwriting().");
         }

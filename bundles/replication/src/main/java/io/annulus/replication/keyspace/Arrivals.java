@@ -10,6 +10,7 @@ import io.annulus.api.version.Floors;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.region.Links;
+import io.annulus.spi.version.SessionLog;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -54,7 +55,8 @@ final class Arrivals {
                 return;
             }
             afterCatchingUp(node, senders, leftMillis, done, left -> {
-                session.orElseThrow().movedTo(region, seen);
+                SessionLog log = session.orElseThrow();
+                log.movedTo(region, seen);
                 whenArrived(node, keyspace, session, left, done, operation);
             });
         }

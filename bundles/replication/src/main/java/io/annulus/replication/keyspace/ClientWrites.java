@@ -29,6 +29,7 @@ import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.PutOutcome;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.version.StampedContexts;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -264,7 +265,7 @@ public final class ClientWrites {
                     outcome.dot(),
                     outcome.siblings(),
                     outcome.context().length == 0 && outcome.timestamp() != 0
-                            ? Context.ofTimestamp(outcome.timestamp())
+                            ? StampedContexts.of(outcome.timestamp())
                             : Context.of(outcome.context()),
                     outcome.discarded(),
                     receipt));

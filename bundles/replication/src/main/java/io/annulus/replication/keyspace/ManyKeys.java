@@ -25,8 +25,6 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.api.version.RecordJoin;
-import io.annulus.api.version.RecordKind;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.KeyspaceState;
@@ -39,6 +37,7 @@ import io.annulus.replication.write.PutCommand;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.version.RecordKinds;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -359,10 +358,7 @@ final class ManyKeys implements Records {
     }
 
     private Optional<String> wrongMode(byte[] record) {
-        boolean isCausal = parts.versioning().view(record).kind() == RecordKind.CAUSAL;
-        boolean isAcceptorState = !isCausal && parts.versioning().rank(record) == RecordJoin.NO_RANK;
-        if (isCausal != (store.settings().mode() == KeyspaceMode.CAUSAL)
-                || isAcceptorState != store.settings().linearizable()) {
+        if (!RecordKinds.fits(store.settings().kind(), parts.versioning(), record)) {
             return Optional.of("The record is not from a keyspace with mode "
                     + store.settings().modeText() + ". Nothing was applied. Write its values as new ones instead.");
         }

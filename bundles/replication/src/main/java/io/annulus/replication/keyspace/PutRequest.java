@@ -1,6 +1,5 @@
 package io.annulus.replication.keyspace;
 
-import io.annulus.api.Context;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.message.AckDemand;
@@ -54,7 +53,7 @@ record PutRequest(
     }
 
     boolean isOverwrite() {
-        return options.context().equals(Context.CURRENT);
+        return options.isOverwriting();
     }
 
     PutRequest withContext(byte[] other) {

@@ -5,6 +5,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Floors;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.version.SessionLog;
 import java.util.Optional;
 
 /**
@@ -14,7 +15,7 @@ import java.util.Optional;
  */
 final class SessionKey {
 
-    private final Session session;
+    private final SessionLog session;
     private final long hash;
     private final Floor floor;
     private final boolean mayBeUnlisted;

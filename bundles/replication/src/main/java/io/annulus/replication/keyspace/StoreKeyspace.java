@@ -441,7 +441,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         WriteOptions timed = hasValue && defaultTtlMillis != 0 && options.ttlMillis() == 0
                 ? options.withTtlMillis(defaultTtlMillis)
                 : options;
-        return settings().mode() != KeyspaceMode.CAUSAL && timed.context().equals(Context.CURRENT)
+        return settings().mode() != KeyspaceMode.CAUSAL && timed.isOverwriting()
                 ? timed.withContext(Context.NONE)
                 : timed;
     }
