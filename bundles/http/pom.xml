@@ -41,18 +41,7 @@
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
     </dependency>
-    <!-- One package of each is copied into this bundle. -->
-    <dependency>
-      <groupId>io.annulus</groupId>
-      <artifactId>annulus-shell</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
+    <!-- One of its packages is copied into this bundle. -->
     <dependency>
       <groupId>io.annulus</groupId>
       <artifactId>annulus-watch</artifactId>

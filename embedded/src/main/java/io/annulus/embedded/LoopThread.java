@@ -3,6 +3,7 @@ package io.annulus.embedded;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Waits;
+import io.annulus.support.loop.LoopCall;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,7 +34,7 @@ final class LoopThread {
                 throw e;
             }
         });
-        return awaitLoop(done);
+        return LoopCall.await(loop, done);
     }
 
     void run(Runnable task) {
@@ -47,18 +48,7 @@ final class LoopThread {
     <T> T await(Consumer<Completion<T>> task) {
         CompletableFuture<T> done = new CompletableFuture<>();
         run(() -> task.accept(Completion.of(done::complete, done::completeExceptionally)));
-        return awaitLoop(done);
-    }
-
-    /** Gives up at once when the loop has died. */
-    private <T> T awaitLoop(CompletableFuture<T> done) {
-        try {
-            return Waits.get(loop, done, TimeUnit.SECONDS.toMillis(LIMIT_SECONDS));
-        } catch (ExecutionException e) {
-            throw new IllegalStateException(reason(e.getCause()), e.getCause());
-        } catch (TimeoutException e) {
-            throw new IllegalStateException(e.getMessage(), e);
-        }
+        return LoopCall.await(loop, done);
     }
 
     static <T> T await(CompletableFuture<T> done) {
@@ -69,13 +59,9 @@ final class LoopThread {
         try {
             return Waits.get(done, TimeUnit.SECONDS.toMillis(seconds));
         } catch (ExecutionException e) {
-            throw new IllegalStateException(reason(e.getCause()), e.getCause());
+            throw new IllegalStateException(LoopCall.reason(e.getCause()), e.getCause());
         } catch (TimeoutException e) {
             throw new IllegalStateException(otherwise, e);
         }
-    }
-
-    private static String reason(Throwable cause) {
-        return cause instanceof Error || cause.getMessage() == null ? cause.toString() : cause.getMessage();
     }
 }

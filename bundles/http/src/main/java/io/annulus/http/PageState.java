@@ -17,7 +17,7 @@ import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Job;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import io.annulus.watch.quorum.Quorums;
 import io.annulus.watch.quorum.Shares;
 import java.util.LinkedHashMap;

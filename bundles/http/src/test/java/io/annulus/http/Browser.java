@@ -1,6 +1,6 @@
 package io.annulus.http;
 
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;

@@ -1,14 +1,12 @@
 package io.annulus.support.osgi;
 
 import io.annulus.api.runtime.EventLoop;
-import io.annulus.api.runtime.Waits;
+import io.annulus.support.loop.LoopCall;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -24,7 +22,6 @@ import org.slf4j.LoggerFactory;
 public final class Resources implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(Resources.class);
-    private static final long LOOP_MILLIS = 30_000;
 
     private final BundleContext context;
     private final long loopMillis;
@@ -38,7 +35,7 @@ public final class Resources implements AutoCloseable {
     private volatile boolean refusesOffers;
 
     public Resources(BundleContext context) {
-        this(context, LOOP_MILLIS);
+        this(context, LoopCall.LIMIT_MILLIS);
     }
 
     Resources(BundleContext context, long loopMillis) {
@@ -99,13 +96,7 @@ public final class Resources implements AutoCloseable {
     }
 
     private <T> T await(EventLoop loop, CompletableFuture<T> done) {
-        try {
-            return Waits.get(loop, done, loopMillis);
-        } catch (ExecutionException e) {
-            throw new IllegalStateException("a task on the node's event loop failed: " + e.getCause(), e.getCause());
-        } catch (TimeoutException e) {
-            throw new IllegalStateException(e.getMessage(), e);
-        }
+        return LoopCall.await(loop, done, loopMillis, cause -> "a task on the node's event loop failed: " + cause);
     }
 
     /** A part that is about to close must not start others. */

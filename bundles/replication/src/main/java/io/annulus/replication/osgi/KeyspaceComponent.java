@@ -11,6 +11,7 @@ import io.annulus.spi.config.SettingsNotices;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import io.annulus.support.config.system.KarafValues;
+import io.annulus.support.loop.LoopCall;
 import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ public final class KeyspaceComponent {
             KeyspaceSource origin = KeyspaceSource.of(properties, Stream.of(context.getBundles()));
             source = origin.place();
             Values values = KarafValues.unchecked(KeyspaceKeys.FILE, properties, source);
-            ConfiguredKeyspace keyspace = LoopCalls.awaitUnlessRefused(
+            ConfiguredKeyspace keyspace = LoopCall.awaitUnlessRefused(
                     runtime.loop(), replication.configureKeyspace(origin.instance(), values));
             KarafValues.warnOfDoubts(values);
             follow(KeyspaceDefinition.of(keyspace, source));
@@ -157,7 +158,7 @@ public final class KeyspaceComponent {
     private void follow(KeyspaceDefinition definition) {
         EventLoop loop = runtime.loop();
         if (offered.isEmpty()
-                || !LoopCalls.await(
+                || !LoopCall.await(
                         loop, replication.retuneKeyspace(offered.get().keyspace(), definition))) {
             withdraw();
             offered = Optional.of(new OfferedKeyspace(context, replication, rings, runtime, open(definition), false));
@@ -166,11 +167,11 @@ public final class KeyspaceComponent {
 
     /** An opening that times out still runs. It is closed then, or the next one would be refused as a duplicate. */
     private Keyspace open(KeyspaceDefinition definition) {
-        LoopCalls.await(runtime.loop(), undone);
+        LoopCall.await(runtime.loop(), undone);
         CompletableFuture<Keyspace> opening =
                 replication.openKeyspace(definition).toCompletableFuture();
         try {
-            return LoopCalls.awaitUnlessRefused(runtime.loop(), opening);
+            return LoopCall.awaitUnlessRefused(runtime.loop(), opening);
         } catch (IllegalStateException e) {
             undone = opening.thenCompose(
                             late -> replication.closeKeyspace(late.settings().name()))
@@ -189,7 +190,7 @@ public final class KeyspaceComponent {
         offered = Optional.empty();
         open.ifPresent(service -> {
             service.close();
-            LoopCalls.await(
+            LoopCall.await(
                     runtime.loop(),
                     replication
                             .closeKeyspace(service.keyspace().settings().name())

@@ -12,6 +12,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.Replication;
 import io.annulus.support.config.Texts;
+import io.annulus.support.loop.LoopCall;
 import java.nio.charset.StandardCharsets;
 import java.util.Dictionary;
 import java.util.Hashtable;
@@ -243,7 +244,7 @@ final class OfferedKeyspace {
 
         @Override
         public void close(Bundle bundle, Keyspace handle) {
-            LoopCalls.awaitBriefly(
+            LoopCall.awaitBriefly(
                     runtime.loop(), replication.closeHandle(handle), 2, "Finishing the operations of bundle " + bundle);
         }
     }

@@ -7,6 +7,7 @@ import io.annulus.api.Singleton;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.support.loop.LoopCall;
 import java.time.Duration;
 import java.util.Dictionary;
 import java.util.LinkedHashMap;
@@ -68,7 +69,7 @@ final class OfferedLeases implements ServiceFactory<Leases> {
         long begin = System.nanoTime();
         withdrawals.forEach((withdrawal, name) -> {
             long left = Math.max(0, STOP_SECONDS - TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin));
-            LoopCalls.awaitBriefly(loop, withdrawal, left, "Stopping singleton '" + name + "'");
+            LoopCall.awaitBriefly(loop, withdrawal, left, "Stopping singleton '" + name + "'");
         });
         singletons.close();
         registration.unregister();
@@ -104,7 +105,7 @@ final class OfferedLeases implements ServiceFactory<Leases> {
     }
 
     private void withdraw(Candidacy candidacy, String name) {
-        LoopCalls.awaitBriefly(
+        LoopCall.awaitBriefly(
                 loop, candidacy.withdraw().toCompletableFuture(), RELEASE_SECONDS, "Releasing lease '" + name + "'");
     }
 

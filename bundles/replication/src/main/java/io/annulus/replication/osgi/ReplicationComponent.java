@@ -15,6 +15,7 @@ import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.system.KarafValues;
+import io.annulus.support.loop.LoopCall;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
 import java.util.Map;
@@ -77,7 +78,7 @@ public final class ReplicationComponent extends NodePart {
         resources.offer(StaleRecords.class, replication.staleRecords());
         resources.offer(Replication.class, replication);
         // Operations in flight end before the keyspaces go.
-        resources.onClose(() -> LoopCalls.awaitBriefly(
+        resources.onClose(() -> LoopCall.awaitBriefly(
                 runtime.loop(),
                 replication.drainToStop(DRAIN_MILLIS).toCompletableFuture(),
                 DRAIN_SECONDS,

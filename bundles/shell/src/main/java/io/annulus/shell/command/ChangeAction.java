@@ -7,7 +7,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Sentences;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.stream.Collectors;

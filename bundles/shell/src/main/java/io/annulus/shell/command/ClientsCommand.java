@@ -6,7 +6,7 @@ import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.ZoneId;

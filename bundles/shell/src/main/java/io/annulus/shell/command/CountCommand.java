@@ -1,7 +1,7 @@
 package io.annulus.shell.command;
 
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;

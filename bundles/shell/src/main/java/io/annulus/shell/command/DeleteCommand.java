@@ -5,7 +5,7 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Optional;

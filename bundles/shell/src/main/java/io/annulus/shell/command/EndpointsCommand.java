@@ -7,7 +7,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -19,7 +19,7 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Levels;
 import io.annulus.shell.Node;
 import io.annulus.shell.Receipts;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

@@ -11,7 +11,7 @@ import io.annulus.shell.Bytes;
 import io.annulus.shell.Levels;
 import io.annulus.shell.Node;
 import io.annulus.shell.Receipts;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;

@@ -3,7 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.ring.RingJob;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Command;

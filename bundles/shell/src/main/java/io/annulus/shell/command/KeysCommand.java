@@ -2,7 +2,7 @@ package io.annulus.shell.command;
 
 import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.Map;

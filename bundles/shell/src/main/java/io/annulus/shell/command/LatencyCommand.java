@@ -3,7 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

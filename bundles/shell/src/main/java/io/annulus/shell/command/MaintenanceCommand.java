@@ -5,7 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;

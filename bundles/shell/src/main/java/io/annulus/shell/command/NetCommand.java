@@ -6,7 +6,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

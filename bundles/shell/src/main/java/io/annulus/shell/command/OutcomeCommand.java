@@ -5,7 +5,7 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.Locale;
 import java.util.Map;

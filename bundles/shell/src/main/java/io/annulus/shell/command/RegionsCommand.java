@@ -9,7 +9,7 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Sentences;
 import io.annulus.shell.Spans;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.time.Duration;
 import java.time.Instant;

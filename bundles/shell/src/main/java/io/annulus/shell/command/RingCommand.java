@@ -5,7 +5,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -4,7 +4,7 @@ import io.annulus.api.TombstoneStatus;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -10,7 +10,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;

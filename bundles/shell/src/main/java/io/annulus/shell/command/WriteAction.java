@@ -14,7 +14,7 @@ import io.annulus.shell.Bytes;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Levels;
 import io.annulus.shell.Receipts;
-import io.annulus.shell.json.Json;
+import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.Map;
 import java.util.Optional;

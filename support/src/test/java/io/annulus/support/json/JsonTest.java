@@ -1,4 +1,4 @@
-package io.annulus.shell.json;
+package io.annulus.support.json;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;

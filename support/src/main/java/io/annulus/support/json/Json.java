@@ -1,4 +1,4 @@
-package io.annulus.shell.json;
+package io.annulus.support.json;
 
 import java.util.Locale;
 import java.util.Map;

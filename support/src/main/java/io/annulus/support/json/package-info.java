@@ -1,0 +1,2 @@
+/** JSON output for programs. */
+package io.annulus.support.json;
