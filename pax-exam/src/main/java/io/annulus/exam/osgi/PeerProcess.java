@@ -60,6 +60,15 @@ final class PeerProcess implements Peer {
         ready = false;
     }
 
+    /** Whether the process runs, but has not yet said that it serves. Does not block. */
+    synchronized boolean isStarting() {
+        try {
+            return !ready && process.isAlive() && !answers.ready();
+        } catch (IOException e) {
+            throw new UncheckedIOException("Cannot read from " + name + ". See " + log(), e);
+        }
+    }
+
     @Override
     public String name() {
         return name;

@@ -5,18 +5,36 @@ import io.annulus.exam.Peers;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceRegistration;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 
-/** Starts the peers that the options of the test ask for, and ends them with this bundle. */
-@Component(immediate = true)
+/**
+ * Starts the peers that the options of the test ask for, and ends them with this bundle. The service appears once they serve: a ring can
+ * form before that, and a starting peer drops requests.
+ */
+@Component(
+        immediate = true,
+        service = {})
 public final class PeersComponent implements Peers {
 
+    /** After this time the service appears anyway, and a call to a peer waits for it or says why it failed. */
+    private static final long START_NANOS = TimeUnit.SECONDS.toNanos(60);
+
+    private static final long POLL_MILLIS = 50;
+
     private final List<PeerProcess> peers = new ArrayList<>();
+    private final ScheduledExecutorService timer =
+            Executors.newSingleThreadScheduledExecutor(task -> new Thread(task, "annulus-exam-peers"));
+    private ServiceRegistration<Peers> service;
 
     @Activate
-    void start() {
+    void start(BundleContext context) {
         String[] seeds = System.getProperty("annulus.exam.seeds").split(",");
         Path state = Path.of(System.getProperty("karaf.base"), "peers");
         // The first is the node in Karaf.
@@ -30,6 +48,19 @@ public final class PeersComponent implements Peers {
             stop();
             throw e;
         }
+        offerOnceStarted(context, System.nanoTime());
+    }
+
+    private synchronized void offerOnceStarted(BundleContext context, long begunNanos) {
+        if (timer.isShutdown()) {
+            return;
+        }
+        if (peers.stream().anyMatch(PeerProcess::isStarting) && System.nanoTime() - begunNanos < START_NANOS) {
+            timer.schedule(() -> offerOnceStarted(context, begunNanos), POLL_MILLIS, TimeUnit.MILLISECONDS);
+        } else {
+            service = context.registerService(Peers.class, this, null);
+            timer.shutdown();
+        }
     }
 
     @Override
@@ -41,7 +72,11 @@ public final class PeersComponent implements Peers {
     }
 
     @Deactivate
-    void stop() {
+    synchronized void stop() {
+        timer.shutdownNow();
+        if (service != null) {
+            service.unregister();
+        }
         peers.forEach(PeerProcess::kill);
     }
 }

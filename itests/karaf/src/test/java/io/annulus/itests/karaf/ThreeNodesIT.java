@@ -11,7 +11,6 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.exam.Peers;
-import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import javax.inject.Inject;
@@ -46,9 +45,6 @@ public class ThreeNodesIT {
 
     @Test
     public void aQuorumOutlivesAPeer() throws Exception {
-        // The ring can form before a peer serves, and W = all needs both. A peer answers once it does.
-        assertEquals(List.of(), peers.peer(1).get("places", CITY));
-        assertEquals(List.of(), peers.peer(2).get("places", CITY));
         await(places.put(CITY, "Lisbon".getBytes(UTF_8), WriteOptions.all()));
         assertEquals("Lisbon", new String(peers.peer(1).get("places", CITY).get(0), UTF_8));
 
