@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import javax.inject.Inject;
+import org.apache.karaf.features.BootFinished;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.junit.Test;
 import org.junit.runner.RunWith;
@@ -35,6 +36,10 @@ public class UpgradeIT {
 
     @Inject
     private SessionFactory sessions;
+
+    /** Pax Exam starts a probe while Karaf still deploys its boot features, and a dynamic import can fail during a deployment. */
+    @Inject
+    private BootFinished booted;
 
     @Configuration
     public static Option[] stockKaraf() throws IOException {
