@@ -69,8 +69,11 @@
     <annulus.test.opens>--add-opens=java.base/java.lang=ALL-UNNAMED</annulus.test.opens>
     <!-- More arguments for the JVM of the tests, for example a seed: -Dannulus.test.args=-Dannulus.seed=7 -->
     <annulus.test.args />
-    <!-- The collector and compiler with which a module's tests take least time. -->
-    <annulus.test.tuning />
+    <!-- Most test JVMs end before the optimizing compiler has paid for itself. Huge pages exist only on Linux. -->
+    <annulus.test.memory>-XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages</annulus.test.memory>
+    <annulus.test.tuning>${annulus.test.memory} -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=128m</annulus.test.tuning>
+    <!-- For modules whose tests compute for minutes: that compiler, with less inlining, which halves its work. -->
+    <annulus.test.optimized>${annulus.test.memory} -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</annulus.test.optimized>
     <!-- The commit of the last release: the rolling upgrade starts from it. -->
     <annulus.release>52352a38</annulus.release>
     <!-- True in modules that hold only tests: they get no artifacts. -->
@@ -753,6 +756,7 @@
                   <detectOfflineLinks>false</detectOfflineLinks>
                   <additionalJOptions>
                     <additionalJOption>-J-XX:TieredStopAtLevel=1</additionalJOption>
+                    <additionalJOption>-J-XX:+UseSerialGC</additionalJOption>
                   </additionalJOptions>
                 </configuration>
               </execution>

@@ -13,6 +13,7 @@
   <name>Annulus :: Aeron transport</name>
 
   <properties>
+    <annulus.test.tuning>${annulus.test.optimized}</annulus.test.tuning>
     <annulus.metatype.skip>false</annulus.metatype.skip>
   </properties>
 

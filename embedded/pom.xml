@@ -14,7 +14,6 @@
   <description>A node of Annulus in any Java process, from one dependency</description>
 
   <properties>
-    <annulus.test.tuning>-XX:TieredStopAtLevel=1</annulus.test.tuning>
     <!-- Users need no flag either. -->
     <annulus.test.opens />
   </properties>
@@ -210,6 +209,23 @@
   </build>
 
   <profiles>
+    <profile>
+      <!-- Also opens the samples of the formats that no release wrote. -->
+      <id>proof</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-failsafe-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <annulus.samples.all>true</annulus.samples.all>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <profile>
       <!-- That profile runs only the upgrade test in itests/karaf. -->
       <id>rolling-upgrade</id>

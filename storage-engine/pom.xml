@@ -13,7 +13,7 @@
   <name>Annulus :: Storage engine</name>
 
   <properties>
-    <annulus.test.tuning>-XX:+UseParallelGC</annulus.test.tuning>
+    <annulus.test.tuning>${annulus.test.optimized}</annulus.test.tuning>
     <annulus.metatype.skip>false</annulus.metatype.skip>
   </properties>
 

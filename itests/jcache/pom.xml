@@ -13,7 +13,6 @@
   <name>Annulus :: Integration tests :: JCache</name>
 
   <properties>
-    <annulus.test.tuning>-XX:TieredStopAtLevel=1</annulus.test.tuning>
     <annulus.unpublished>true</annulus.unpublished>
   </properties>
 

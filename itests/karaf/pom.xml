@@ -56,6 +56,14 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <!-- ArchiveIT deploys it, so it must be built first. -->
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-kar</artifactId>
+      <version>${project.version}</version>
+      <type>kar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.apache.karaf.shell</groupId>
       <artifactId>org.apache.karaf.shell.core</artifactId>
       <scope>test</scope>
@@ -193,6 +201,7 @@
         <configuration>
           <!-- One Karaf at a time: its ports and directories are shared. -->
           <forkCount>1</forkCount>
+          <argLine>${annulus.test.tuning}</argLine>
           <reuseForks>true</reuseForks>
           <!-- Pax Exam reads the standard input of this JVM, and with it, at times, what Maven tells it at the end. -->
           <forkNode implementation="org.apache.maven.plugin.surefire.extensions.SurefireForkNodeFactory" />

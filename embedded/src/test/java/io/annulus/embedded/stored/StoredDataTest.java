@@ -66,7 +66,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 @Tag("slow")
 @ParameterizedClass
-@MethodSource("io.annulus.embedded.stored.Sample#all")
+@MethodSource("io.annulus.embedded.stored.Sample#selected")
 class StoredDataTest {
 
     private static final WriteOptions ALL = WriteOptions.all();

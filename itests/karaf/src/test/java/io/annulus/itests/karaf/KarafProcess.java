@@ -76,7 +76,7 @@ final class KarafProcess {
         // Its process is then that of Karaf itself.
         builder.environment().put("KARAF_EXEC", "exec");
         builder.environment().put("JAVA_MAX_MEM", "384m");
-        builder.environment().put("EXTRA_JAVA_OPTS", ShortRun.FLAG);
+        builder.environment().put("EXTRA_JAVA_OPTS", ShortRun.FLAGS);
         builder.environment().put("TERM", "dumb");
         return builder;
     }

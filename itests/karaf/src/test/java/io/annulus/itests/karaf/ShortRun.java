@@ -7,9 +7,12 @@ import org.ops4j.pax.exam.Option;
 final class ShortRun {
     static final String FLAG = "-XX:TieredStopAtLevel=1";
 
+    static final String FLAGS =
+            FLAG + " -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages";
+
     private ShortRun() {}
 
     static Option option() {
-        return CoreOptions.vmOption(FLAG);
+        return CoreOptions.vmOptions(FLAGS.split(" "));
     }
 }
