@@ -24,7 +24,6 @@ import io.annulus.replication.Environment;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
 import io.annulus.replication.ReplicationConfig;
-import io.annulus.replication.keyspace.ConfiguredKeyspace;
 import io.annulus.ring.NodeRing;
 import io.annulus.ring.RingConfig;
 import io.annulus.runtime.NodeSettingsParser;
@@ -152,12 +151,10 @@ public final class AnnulusNode implements AutoCloseable {
     }
 
     private void open(String instance, Values values) {
-        ConfiguredKeyspace keyspace = LoopThread.await(replication.configureKeyspace(instance, values));
+        KeyspaceDefinition keyspace = LoopThread.await(replication.configureKeyspace(instance, values));
         keyspace.notices().forEach(LOG::warn);
         String source = values.source().endsWith(ConfigFile.SUFFIX) ? values.source() : "";
-        LoopThread.await(replication
-                .openKeyspace(KeyspaceDefinition.of(keyspace, source))
-                .toCompletableFuture());
+        LoopThread.await(replication.openKeyspace(keyspace.from(source)).toCompletableFuture());
     }
 
     /** What ended the start is what its caller hears of. */

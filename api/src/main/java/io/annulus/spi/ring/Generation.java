@@ -32,7 +32,6 @@ public record Generation(long epoch, long millis, Cause cause) {
 
     private static final String PREFIX = "keyspace/";
     private static final String STORED = "generation-";
-    private static final char SEPARATOR = '@';
 
     public static Generation of(AgreedValues agreed, String keyspace) {
         return agreed.get(PREFIX + keyspace)
@@ -49,16 +48,14 @@ public record Generation(long epoch, long millis, Cause cause) {
 
     /** Whether a {@linkplain #wireName wire name} is that of a generation that has ended. */
     public static boolean hasEnded(AgreedValues agreed, String wireName) {
-        int separator = wireName.indexOf(SEPARATOR);
-        return separator < 0
-                ? of(agreed, wireName).epoch > 0
-                : Long.parseLong(wireName.substring(separator + 1))
-                        < of(agreed, wireName.substring(0, separator)).epoch;
+        return WireName.parse(wireName)
+                .filter(name -> name.generation() < of(agreed, name.keyspace()).epoch)
+                .isPresent();
     }
 
     /** The name of the keyspace in messages and hints. */
     public String wireName(String keyspace) {
-        return epoch == 0 ? keyspace : keyspace + SEPARATOR + epoch;
+        return new WireName(keyspace, epoch, 0).toString();
     }
 
     public AgreedValues addTo(AgreedValues agreed, String keyspace) {

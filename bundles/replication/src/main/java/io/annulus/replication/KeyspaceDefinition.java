@@ -3,10 +3,11 @@ package io.annulus.replication;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.replication.definition.Terms;
-import io.annulus.replication.keyspace.ConfiguredKeyspace;
 import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.Values;
+import java.util.List;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * What a node is told of a keyspace.
@@ -15,8 +16,10 @@ import java.util.Objects;
  * @param rules its further settings
  * @param merge name of the function by which reads merge siblings, empty text for none
  * @param source where that is written, as an operator finds it: a file, or a bundle; empty text where the program itself gives it
+ * @param notices one sentence for each value from the keyspace's history that overrides the configuration
  */
-public record KeyspaceDefinition(KeyspaceSettings settings, KeyspaceRules rules, String merge, String source) {
+public record KeyspaceDefinition(
+        KeyspaceSettings settings, KeyspaceRules rules, String merge, String source, List<String> notices) {
 
     /** The source of a keyspace that a node serves without a file. */
     private static final String CREATED = "the ring";
@@ -31,8 +34,22 @@ public record KeyspaceDefinition(KeyspaceSettings settings, KeyspaceRules rules,
         this(settings, KeyspaceRules.NONE, merge, source);
     }
 
-    public static KeyspaceDefinition of(ConfiguredKeyspace keyspace, String source) {
-        return new KeyspaceDefinition(keyspace.settings(), keyspace.rules(), keyspace.merge(), source);
+    public KeyspaceDefinition(KeyspaceSettings settings, KeyspaceRules rules, String merge, String source) {
+        this(settings, rules, merge, source, List.of());
+    }
+
+    /** The same under another source, and without the notices. */
+    public KeyspaceDefinition from(String other) {
+        return new KeyspaceDefinition(settings, rules, merge, other);
+    }
+
+    KeyspaceDefinition with(String notice) {
+        return new KeyspaceDefinition(
+                settings,
+                rules,
+                merge,
+                source,
+                Stream.concat(notices.stream(), Stream.of(notice)).toList());
     }
 
     /** A keyspace that every node serves, with the values for nodes without a file. */

@@ -18,8 +18,6 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.definition.Definition;
 import io.annulus.replication.definition.KeyspaceCommands;
 import io.annulus.replication.definition.Terms;
-import io.annulus.replication.keyspace.ConfiguredKeyspace;
-import io.annulus.replication.keyspace.KeyspaceHistories;
 import io.annulus.replication.keyspace.MergeFunctions;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.truncate.GenerationChange;
@@ -100,15 +98,14 @@ public final class Replication {
      * @param instance the NAME in the file's name
      * @return completes on the event loop; fails with {@link IllegalArgumentException} if the configuration is refused
      */
-    public CompletableFuture<ConfiguredKeyspace> configureKeyspace(String instance, Values values) {
+    public CompletableFuture<KeyspaceDefinition> configureKeyspace(String instance, Values values) {
         return CompletableFuture.supplyAsync(() -> histories.apply(instance, values), node.loop()::execute)
-                .thenComposeAsync(keyspace -> record(instance, keyspace, values.source()), node.loop()::execute);
+                .thenComposeAsync(keyspace -> record(instance, keyspace), node.loop()::execute);
     }
 
-    private CompletableFuture<ConfiguredKeyspace> record(String instance, ConfiguredKeyspace keyspace, String source) {
+    private CompletableFuture<KeyspaceDefinition> record(String instance, KeyspaceDefinition keyspace) {
         String name = keyspace.settings().name();
-        boolean isRefused =
-                modes.objectionTo(KeyspaceDefinition.of(keyspace, source)).isPresent() && !modes.mayChange(name, node);
+        boolean isRefused = modes.objectionTo(keyspace).isPresent() && !modes.mayChange(name, node);
         // A file that is not obeyed for its mode, or refused as a duplicate, must not rewrite the history.
         return isRefused || keyspaces.hasFile(name) && histories.isOfAnotherFile(name, instance)
                 ? CompletableFuture.completedFuture(keyspace)

@@ -76,9 +76,8 @@ final class Acceptor {
         if (request.ringEpoch() > node.ring().epoch()) {
             node.ring().learnFrom(from.endpoint());
         }
-        Optional<KeyspaceState> keyspace = node.keyspaces()
-                .findOnWire(request.keyspace())
-                .filter(found -> found.settings().linearizable());
+        Optional<KeyspaceState> keyspace =
+                node.keyspaces().findOnWire(request.keyspace()).filter(KeyspaceState::hasAcceptors);
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, 0, NO_RECORD);
             return;

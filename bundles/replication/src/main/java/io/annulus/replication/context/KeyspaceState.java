@@ -1,10 +1,13 @@
 package io.annulus.replication.context;
 
+import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.replication.load.TailTimes;
+import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.WireName;
 import java.util.Objects;
 
 /**
@@ -22,8 +25,7 @@ public record KeyspaceState(
         Table table,
         TailTimes readTimes,
         int firstOwners,
-        WireName wire) {
-    static final char OWNERS_SEPARATOR = '/';
+        ServedGeneration generation) {
 
     public KeyspaceState {
         Objects.requireNonNull(settings, "settings");
@@ -32,26 +34,26 @@ public record KeyspaceState(
     }
 
     public KeyspaceState(KeyspaceSettings settings, KeyspaceRules rules, Table table, TailTimes readTimes) {
-        this(settings, rules, table, readTimes, 0, new WireName(settings.name(), Generation.FIRST));
+        this(settings, rules, table, readTimes, 0, new ServedGeneration(settings.name(), Generation.FIRST));
     }
 
     /** The same keyspace for operations that use only so many owners. */
     public KeyspaceState withFirstOwners(int number) {
-        return number == firstOwners ? this : new KeyspaceState(settings, rules, table, readTimes, number, wire);
+        return number == firstOwners ? this : new KeyspaceState(settings, rules, table, readTimes, number, generation);
     }
 
-    KeyspaceState with(WireName other) {
+    KeyspaceState with(ServedGeneration other) {
         return new KeyspaceState(settings, rules, table, readTimes, firstOwners, other);
     }
 
     /** The name in messages and hints. */
     public String wireName() {
-        return wire.text();
+        return generation.wireName();
     }
 
     /** The name in a forwarded write, which tells the coordinator how many owners to use. */
     public String forwardedName() {
-        return firstOwners == 0 ? wireName() : wireName() + OWNERS_SEPARATOR + firstOwners;
+        return firstOwners == 0 ? wireName() : new WireName(name(), generation.epoch(), firstOwners).toString();
     }
 
     public String name() {
@@ -61,5 +63,20 @@ public record KeyspaceState(
     /** Whether an acknowledgement outlives a power cut. Where it does not, no two quorums can be relied upon to meet. */
     public boolean isSynced() {
         return settings.durability() == Durability.SYNCED;
+    }
+
+    /** Whether its records are the states of consensus acceptors, some of which hold leases. */
+    public boolean hasAcceptors() {
+        return settings.kind() == KeyspaceKind.LINEARIZABLE;
+    }
+
+    /** Whether consensus in this region decides its values. Outside its home region it is a copy. */
+    public boolean isDecidedHere(Links links) {
+        return hasAcceptors() && links.homeOf(name()).isEmpty();
+    }
+
+    /** Whether only a node with a trusted clock may coordinate its writes. */
+    public boolean needsTrustedClock() {
+        return settings.kind() != KeyspaceKind.CAUSAL;
     }
 }

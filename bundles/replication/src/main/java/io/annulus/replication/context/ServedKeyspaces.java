@@ -1,6 +1,7 @@
 package io.annulus.replication.context;
 
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.WireName;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -17,7 +18,7 @@ public final class ServedKeyspaces {
     private final Map<String, KeyspaceState> byWireName = new HashMap<>();
 
     /** Only for keyspaces that were opened or truncated; empty while one is not to be served. */
-    private final Map<String, Optional<WireName>> names = new HashMap<>();
+    private final Map<String, Optional<ServedGeneration>> names = new HashMap<>();
 
     /** Why each keyspace is held. */
     private final Map<String, String> held = new HashMap<>();
@@ -27,7 +28,7 @@ public final class ServedKeyspaces {
     /** Adds a keyspace, or replaces its settings. */
     public void add(KeyspaceState keyspace) {
         configured.put(keyspace.name(), keyspace);
-        names.putIfAbsent(keyspace.name(), Optional.of(keyspace.wire()));
+        names.putIfAbsent(keyspace.name(), Optional.of(keyspace.generation()));
         index();
     }
 
@@ -44,7 +45,7 @@ public final class ServedKeyspaces {
      */
     public void hold(String name, String why) {
         if (held.put(name, why) == null) {
-            names.computeIfPresent(name, (any, wire) -> wire.map(WireName::renewed));
+            names.computeIfPresent(name, (any, generation) -> generation.map(ServedGeneration::renewed));
             index();
         }
     }
@@ -61,14 +62,14 @@ public final class ServedKeyspaces {
 
     /** Ends the generation of a keyspace, and stops serving it. */
     public void suspend(String name) {
-        names.getOrDefault(name, Optional.empty()).ifPresent(WireName::end);
+        names.getOrDefault(name, Optional.empty()).ifPresent(ServedGeneration::end);
         names.put(name, Optional.empty());
         index();
     }
 
     /** Serves a suspended keyspace again, as soon as it is configured. */
     public void resume(String name, Generation generation) {
-        names.put(name, Optional.of(new WireName(name, generation)));
+        names.put(name, Optional.of(new ServedGeneration(name, generation)));
         index();
     }
 
@@ -93,14 +94,12 @@ public final class ServedKeyspaces {
 
     /** The keyspace of a {@linkplain KeyspaceState#forwardedName forwarded name}; empty also if the number of owners is malformed. */
     public Optional<KeyspaceState> findForwarded(String name) {
-        int separator = name.indexOf(KeyspaceState.OWNERS_SEPARATOR);
-        if (separator < 0) {
-            return findOnWire(name);
-        }
-        String owners = name.substring(separator + 1);
-        return findOnWire(name.substring(0, separator))
-                .filter(any -> owners.matches("[1-9][0-9]?"))
-                .map(keyspace -> keyspace.withFirstOwners(Integer.parseInt(owners)));
+        Optional<KeyspaceState> whole = findOnWire(name);
+        return whole.isPresent()
+                ? whole
+                : WireName.parse(name).flatMap(parsed -> find(parsed.keyspace())
+                        .filter(keyspace -> keyspace.generation().epoch() == parsed.generation())
+                        .map(keyspace -> keyspace.withFirstOwners(parsed.firstOwners())));
     }
 
     private void index() {

@@ -208,7 +208,7 @@ public final class FeedPoll extends Underway {
                             + " no longer has part of its change log. The reader was more than max.feed.bytes behind, the feed was off, or the keyspace was truncated.");
         }
         page.entries().stream()
-                .filter(entry -> !keyspace.settings().linearizable() || !LeaseKeys.isReserved(entry.key()))
+                .filter(entry -> !keyspace.hasAcceptors() || !LeaseKeys.isReserved(entry.key()))
                 .forEach(entry -> floors.merge(ByteBuffer.wrap(entry.key()), floorOf(entry.record()), Floor::join));
         positions.put(name, new FeedCursor.Position(page.storeId(), page.next()));
         if (!members.containsKey(name) && !page.more()) {
@@ -217,7 +217,7 @@ public final class FeedPoll extends Underway {
     }
 
     private Floor floorOf(byte[] outline) {
-        return outline.length == 0 || keyspace.settings().linearizable() ? Floor.NONE : versioning.floor(outline);
+        return outline.length == 0 || keyspace.hasAcceptors() ? Floor.NONE : versioning.floor(outline);
     }
 
     /** Returns false if the poll had already ended. */

@@ -193,7 +193,7 @@ public final class OldRecords {
 
         /** Every majority knows a decided value until it is deleted, so dropping any other loses no acknowledged write. */
         private boolean isNeverDecided() {
-            return old.keyspace().settings().linearizable()
+            return old.keyspace().hasAcceptors()
                     && complete >= placement.replicas().read().majority();
         }
     }

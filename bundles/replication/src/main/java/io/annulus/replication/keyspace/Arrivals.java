@@ -101,7 +101,7 @@ final class Arrivals {
                         .allMatch(name -> link.receives(name)
                                 || node.keyspaces()
                                         .find(name)
-                                        .filter(found -> found.settings().linearizable())
+                                        .filter(KeyspaceState::hasAcceptors)
                                         .isPresent());
     }
 }

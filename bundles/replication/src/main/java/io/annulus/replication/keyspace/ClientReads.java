@@ -6,6 +6,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaHolding;
+import io.annulus.api.Staleness;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Floor;
@@ -82,6 +83,7 @@ public final class ClientReads {
         private final Optional<SessionKey> session;
         private final long deadlineNanos;
         private GetCommand current;
+        private Staleness staleness;
         private int fallbacks;
 
         /** Whether the result has been found and is being confirmed on a majority, for which there is no fallback. */
@@ -99,20 +101,21 @@ public final class ClientReads {
         }
 
         void tryLevel(ReadOptions options) {
+            staleness = options.staleness();
             current = current.at(options, Math.max(1, leftMillis() / levels(options)))
                     .after(session.isPresent() ? session.get().floor() : Floor.NONE);
             if (session.isPresent() && session.get().mayBeUnlisted()) {
                 ask(current.atomically());
                 return;
             }
-            if (mayAskOne(options)) {
+            if (mayAskOne()) {
                 reads.get(
                         keyspace,
                         current.at(ReadOptions.one(), current.timeoutMillis()),
                         Completion.of(this::onOneReplica, this::onFailure));
                 return;
             }
-            Optional<ReadOutcome> cached = isBounded() ? cached() : Optional.empty();
+            Optional<ReadOutcome> cached = staleness instanceof Staleness.Age age ? cached(age) : Optional.empty();
             if (cached.isPresent()) {
                 found(cached.get());
             } else {
@@ -146,9 +149,10 @@ public final class ClientReads {
             }
         }
 
-        private boolean mayAskOne(ReadOptions options) {
+        private boolean mayAskOne() {
             return keyspace.rules().isBounded()
-                    && options.maxVersionsBehind() >= keyspace.rules().maxVersionsBehind()
+                    && staleness instanceof Staleness.Versions versions
+                    && versions.count() >= keyspace.rules().maxVersionsBehind()
                     && node.ring().featureLevel() >= FeatureLevel.SECOND;
         }
 
@@ -165,12 +169,8 @@ public final class ClientReads {
         }
 
         /** An earlier result that is fresh enough and covers the session. */
-        private Optional<ReadOutcome> cached() {
-            return recent.find(
-                            keyspace.wireName(),
-                            current.token(),
-                            current.key(),
-                            current.options().staleMillis())
+        private Optional<ReadOutcome> cached(Staleness.Age age) {
+            return recent.find(keyspace.wireName(), current.token(), current.key(), age.millis())
                     .filter(found -> versioning.covers(found.record(), NO_CONTEXT, current.floor()))
                     .map(found -> new ReadOutcome(found.record(), found.receipt()));
         }
@@ -212,7 +212,7 @@ public final class ClientReads {
 
         /** Whether the read is bounded by time. */
         private boolean isBounded() {
-            return current.options().staleMillis() > 0;
+            return staleness instanceof Staleness.Age;
         }
 
         private long leftMillis() {

@@ -25,8 +25,8 @@ import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
 import io.annulus.replication.read.Reads;
-import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.PutOutcome;
+import io.annulus.replication.write.WriteIntent;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.version.StampedContexts;
@@ -130,7 +130,7 @@ public final class ClientWrites {
             if (keyspace.rules().isBounded()) {
                 node.ring().requireSecondLevel("A keyspace with maxVersionsBehind");
             }
-            if (request.isOverwrite()) {
+            if (request.intent() == WriteIntent.OVERWRITE) {
                 readContext(ReadOptions.quorum(), this::withoutQuorum);
             } else {
                 followSession();
@@ -160,8 +160,9 @@ public final class ClientWrites {
 
         private void overwrite(Optional<byte[]> outline) {
             byte[] seen = outline.map(versioning::contextOf).orElse(new byte[0]);
-            request = request.withContext(
-                    node.ring().featureLevel() >= FeatureLevel.SECOND ? PutCommand.overwriteContext(seen) : seen);
+            request = request.with(
+                    node.ring().featureLevel() >= FeatureLevel.SECOND ? WriteIntent.OVERWRITE : WriteIntent.REPLACE,
+                    seen);
             followSession();
         }
 

@@ -8,6 +8,7 @@ import io.annulus.api.version.Floor;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.write.Acks;
 import io.annulus.replication.write.PutCommand;
+import io.annulus.replication.write.WriteIntent;
 import java.util.Optional;
 
 /**
@@ -16,7 +17,7 @@ import java.util.Optional;
  * @param token token of the key, computed on the consumer's thread
  * @param key the key
  * @param value the value, empty for a delete
- * @param context the encoded context of the options
+ * @param seen the context of the options; empty until an overwrite has read its own
  * @param options the preferred options, with their fallbacks
  * @param firstOwners the number of owners to use, 0 for all
  * @param generation the keyspace's wire name at the time when the value was read, if the write must not outlast a truncation
@@ -25,13 +26,22 @@ record PutRequest(
         Token token,
         byte[] key,
         Optional<byte[]> value,
-        byte[] context,
+        WriteIntent intent,
+        byte[] seen,
         WriteOptions options,
         int firstOwners,
         Optional<String> generation) {
 
     PutRequest(byte[] key, Optional<byte[]> value, WriteOptions options, int firstOwners) {
-        this(Token.of(key), key, value, options.context().toBytes(), options, firstOwners, Optional.empty());
+        this(
+                Token.of(key),
+                key,
+                value,
+                options.isOverwriting() ? WriteIntent.OVERWRITE : WriteIntent.REPLACE,
+                options.isOverwriting() ? new byte[0] : options.context().toBytes(),
+                options,
+                firstOwners,
+                Optional.empty());
     }
 
     /**
@@ -49,19 +59,15 @@ record PutRequest(
                 && level.sloppy().orElse(keyspace.settings().sloppy() && !isCausal);
         AckDemand demand = new AckDemand(Acks.of(level), sloppy, level.spread());
         return new PutCommand(
-                token, key, context, value, demand, (int) leftMillis, expiryMillis, floor, level.writeId());
+                token, key, intent, seen, value, demand, (int) leftMillis, expiryMillis, floor, level.writeId());
     }
 
-    boolean isOverwrite() {
-        return options.isOverwriting();
-    }
-
-    PutRequest withContext(byte[] other) {
-        return new PutRequest(token, key, value, other, options, firstOwners, generation);
+    PutRequest with(WriteIntent other, byte[] context) {
+        return new PutRequest(token, key, value, other, context, options, firstOwners, generation);
     }
 
     PutRequest onlyIn(String wireName) {
-        return new PutRequest(token, key, value, context, options, firstOwners, Optional.of(wireName));
+        return new PutRequest(token, key, value, intent, seen, options, firstOwners, Optional.of(wireName));
     }
 
     int timeoutMillis(KeyspaceSettings settings) {
@@ -70,6 +76,6 @@ record PutRequest(
 
     /** The memory that the request holds. */
     long bytes() {
-        return (long) key.length + context.length + (value.isPresent() ? value.get().length : 0);
+        return (long) key.length + intent.encodedBytes(seen) + (value.isPresent() ? value.get().length : 0);
     }
 }

@@ -5,7 +5,7 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.type.DeltaStore;
-import io.annulus.replication.write.PutCommand;
+import io.annulus.replication.write.WriteIntent;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
@@ -31,7 +31,7 @@ record TypedWrites(StoreKeyspace store, NodeContext node, String generation) imp
 
     @Override
     public CompletionStage<WriteResult> putDelta(byte[] key, byte[] delta, WriteOptions options) {
-        return store.write(request(key, delta, options).withContext(PutCommand.deltaContext()));
+        return store.write(request(key, delta, options).with(WriteIntent.DELTA, new byte[0]));
     }
 
     private PutRequest request(byte[] key, byte[] value, WriteOptions options) {

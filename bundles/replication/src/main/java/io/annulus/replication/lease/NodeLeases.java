@@ -312,7 +312,7 @@ public final class NodeLeases {
 
     private List<String> linearizable() {
         return node.keyspaces().all().stream()
-                .filter(keyspace -> keyspace.settings().linearizable())
+                .filter(KeyspaceState::hasAcceptors)
                 .map(KeyspaceState::name)
                 .toList();
     }

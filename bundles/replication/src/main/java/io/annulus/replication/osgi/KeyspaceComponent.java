@@ -6,7 +6,6 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
-import io.annulus.replication.keyspace.ConfiguredKeyspace;
 import io.annulus.spi.config.SettingsNotices;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
@@ -100,10 +99,10 @@ public final class KeyspaceComponent {
             KeyspaceSource origin = KeyspaceSource.of(properties, Stream.of(context.getBundles()));
             source = origin.place();
             Values values = KarafValues.unchecked(KeyspaceKeys.FILE, properties, source);
-            ConfiguredKeyspace keyspace = LoopCall.awaitUnlessRefused(
+            KeyspaceDefinition keyspace = LoopCall.awaitUnlessRefused(
                     runtime.loop(), replication.configureKeyspace(origin.instance(), values));
             KarafValues.warnOfDoubts(values);
-            follow(KeyspaceDefinition.of(keyspace, source));
+            follow(keyspace.from(source));
             publish(Optional.of(KarafValues.kept(values, keyspace.notices())));
         } catch (IllegalArgumentException e) {
             LOG.error("{}", e.getMessage());

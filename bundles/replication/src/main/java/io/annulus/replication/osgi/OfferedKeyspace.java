@@ -2,6 +2,7 @@ package io.annulus.replication.osgi;
 
 import io.annulus.api.Client;
 import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceKind;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.feed.KeyListener;
 import io.annulus.api.feed.Subscription;
@@ -176,11 +177,7 @@ final class OfferedKeyspace {
             registeredMode = mode;
             Dictionary<String, Object> properties = new Hashtable<>();
             properties.put("kv.keyspace", keyspace.settings().name());
-            properties.put(
-                    "kv.mode",
-                    keyspace.settings().linearizable()
-                            ? "LINEARIZABLE"
-                            : keyspace.settings().mode().name());
+            properties.put("kv.mode", keyspace.settings().kind().name());
             Handles handles = new Handles();
             registration = context.registerService(Keyspace.class, handles, properties);
             listeners = Optional.of(new Whiteboard<>(
@@ -190,7 +187,7 @@ final class OfferedKeyspace {
                     keyspace.settings().name(),
                     List.of(KeyListener.WATCH, KeyListener.FEED),
                     OfferedKeyspace::subscribe));
-            if (keyspace.settings().linearizable()) {
+            if (keyspace.settings().kind() == KeyspaceKind.LINEARIZABLE) {
                 leases = Optional.of(new OfferedLeases(
                         context,
                         runtime,

@@ -179,8 +179,7 @@ public final class HostedKeyspace implements LinkedKeyspace {
 
     /** Once a copy has become the home, a late record would be an accepted value that has bypassed the acceptor's promise. */
     private boolean takes(long ringEpoch, List<Entry> records) {
-        boolean isHome = keyspace.settings().linearizable()
-                && node.ring().links().homeOf(keyspace.name()).isEmpty();
+        boolean isHome = keyspace.isDecidedHere(node.ring().links());
         return !isHome
                 && records.stream()
                         .allMatch(entry -> node.ring().takes(keyspace, entry.token(), ringEpoch, node.self())

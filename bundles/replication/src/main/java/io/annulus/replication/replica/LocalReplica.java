@@ -173,10 +173,10 @@ public final class LocalReplica {
 
     /** An operation that began before a truncation must not store anything after it. */
     private static boolean isRefused(KeyspaceState keyspace, Completion<Durability> done) {
-        if (keyspace.wire().hasEnded()) {
+        if (keyspace.generation().hasEnded()) {
             done.onFailure(new StorageFullException("keyspace '" + keyspace.name() + "' was truncated meanwhile"));
         }
-        return keyspace.wire().hasEnded();
+        return keyspace.generation().hasEnded();
     }
 
     /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. */

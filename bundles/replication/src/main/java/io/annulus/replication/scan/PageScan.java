@@ -96,8 +96,7 @@ public final class PageScan extends Underway {
         this.reads = reads;
         this.versioning = versioning;
         this.keyspace = keyspace;
-        this.isByConsensus = keyspace.settings().linearizable()
-                && node.ring().links().homeOf(keyspace.name()).isEmpty();
+        this.isByConsensus = keyspace.isDecidedHere(node.ring().links());
         // Fewer than a majority may all have missed a key.
         ReadOptions replicas =
                 isByConsensus && options.level() != ReadOptions.Level.ALL ? ReadOptions.quorum() : options;

@@ -68,7 +68,7 @@ final class ForgetHandler {
             // detected too.
             directory.noteWrite();
         }
-        if (!forgets || !keyspace.settings().linearizable() || tombstones.isEmpty()) {
+        if (!forgets || !keyspace.hasAcceptors() || tombstones.isEmpty()) {
             handleEach(keyspace, forgets, tombstones, receiver);
             return;
         }
@@ -96,8 +96,7 @@ final class ForgetHandler {
     }
 
     private boolean isBelowFloor(KeyspaceState keyspace, Optional<byte[]> record) {
-        return !keyspace.settings().linearizable()
-                || promiseOf(record).orElse(Long.MAX_VALUE) <= floors.of(keyspace.name());
+        return !keyspace.hasAcceptors() || promiseOf(record).orElse(Long.MAX_VALUE) <= floors.of(keyspace.name());
     }
 
     /** Empty if the record is corrupt. */

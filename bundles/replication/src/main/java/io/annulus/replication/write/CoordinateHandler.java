@@ -3,7 +3,6 @@ package io.annulus.replication.write;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.CorruptRangeException;
 import io.annulus.api.GuaranteeNotMetException;
-import io.annulus.api.KeyspaceMode;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
@@ -118,15 +117,17 @@ final class CoordinateHandler {
             if (placement.isEmpty()
                     || !placement.get().isReader(node.self())
                     || local.isFenced()
-                    || !node.clock().isTrusted() && keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
+                    || !node.clock().isTrusted() && keyspace.needsTrustedClock()) {
                 notOwner.run();
                 return;
             }
 
+            WriteIntent intent = WriteIntent.of(change.context(), change.value());
             PutCommand command = new PutCommand(
                     token,
                     request.key(),
-                    change.context(),
+                    intent,
+                    intent.seenIn(change.context()),
                     change.value(),
                     request.demand(),
                     leftMillis,

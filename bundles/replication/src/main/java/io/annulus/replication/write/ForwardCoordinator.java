@@ -123,7 +123,7 @@ final class ForwardCoordinator extends Underway {
                         node.now()),
                 command.key(),
                 new Change(
-                        command.context(),
+                        command.intent().encode(command.seen()),
                         command.value(),
                         command.expiryMillis(),
                         command.floor(),

@@ -8,8 +8,6 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.replica.LocalReplica;
-import java.nio.ByteBuffer;
-import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -18,7 +16,7 @@ import java.util.Optional;
  *
  * @param token token of the key
  * @param key the key
- * @param context what the client had seen; empty array for a blind put
+ * @param seen what the client had seen; empty array for a blind put
  * @param value the value, empty for a delete
  * @param demand what acknowledgements it needs; W as {@link Acks} has it
  * @param timeoutMillis how long it may take
@@ -29,7 +27,8 @@ import java.util.Optional;
 public record PutCommand(
         Token token,
         byte[] key,
-        byte[] context,
+        WriteIntent intent,
+        byte[] seen,
         Optional<byte[]> value,
         AckDemand demand,
         int timeoutMillis,
@@ -37,43 +36,18 @@ public record PutCommand(
         Floor floor,
         Optional<WriteId> writeId) {
 
-    /** The format byte of the context that {@link #deltaContext} returns. A real context has format 1. */
-    private static final byte DELTA = 2;
-
-    /** The format byte of a context that {@link #overwriteContext} returns. */
-    private static final byte OVERWRITE = 3;
-
     public PutCommand {
         Objects.requireNonNull(token, "token");
         Objects.requireNonNull(key, "key");
-        Objects.requireNonNull(context, "context");
+        Objects.requireNonNull(seen, "seen");
         Objects.requireNonNull(value, "value");
         Objects.requireNonNull(demand, "demand");
         Objects.requireNonNull(floor, "floor");
         Objects.requireNonNull(writeId, "writeId");
     }
 
-    /** Stands in place of the context when the value is a CRDT's delta, which replaces nothing. From feature level 2 on. */
-    public static byte[] deltaContext() {
-        return new byte[] {DELTA};
-    }
-
-    /** A context with which the coordinator also replaces everything that it holds itself. From feature level 2 on. */
-    public static byte[] overwriteContext(byte[] seen) {
-        return ByteBuffer.allocate(1 + seen.length).put(OVERWRITE).put(seen).array();
-    }
-
-    boolean isOverwrite() {
-        return context.length > 0 && context[0] == OVERWRITE;
-    }
-
-    /** What the client had seen. */
-    byte[] seen() {
-        return isOverwrite() ? Arrays.copyOfRange(context, 1, context.length) : context;
-    }
-
     boolean isDelta() {
-        return context.length == 1 && context[0] == DELTA && value.isPresent();
+        return intent == WriteIntent.DELTA;
     }
 
     /** A write of a record that is there already, to the keyspace's W of owners. */
@@ -90,6 +64,7 @@ public record PutCommand(
         return new PutCommand(
                 token,
                 key,
+                WriteIntent.REPLACE,
                 new byte[0],
                 Optional.empty(),
                 new AckDemand(Acks.of(level), false, Spread.ANY),
@@ -117,12 +92,12 @@ public record PutCommand(
     }
 
     /** The same with another floor. */
-    PutCommand after(Floor seen) {
-        return new PutCommand(token, key, context, value, demand, timeoutMillis, expiryMillis, seen, writeId);
+    PutCommand after(Floor other) {
+        return new PutCommand(token, key, intent, seen, value, demand, timeoutMillis, expiryMillis, other, writeId);
     }
 
     /** The same with what is left of its time. */
     PutCommand within(long leftMillis) {
-        return new PutCommand(token, key, context, value, demand, (int) leftMillis, expiryMillis, floor, writeId);
+        return new PutCommand(token, key, intent, seen, value, demand, (int) leftMillis, expiryMillis, floor, writeId);
     }
 }

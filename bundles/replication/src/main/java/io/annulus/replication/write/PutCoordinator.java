@@ -422,8 +422,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     /** The choice of the coordinator depends on the ring and, for last-write-wins, on the clock. */
     private void startAgain() {
         dequeued();
-        boolean lacksClock = keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS
-                && !node.clock().isTrusted();
+        boolean lacksClock = keyspace.needsTrustedClock() && !node.clock().isTrusted();
         if (lacksClock || node.ring().epoch() != placement.epoch()) {
             state = State.REFUSED;
             put.handBack(leftMillis());

@@ -133,7 +133,7 @@ public final class RecordComposer {
             boolean inDoubt) {
         long period = periods.numberOf(keyspace.settings(), command.token(), placement.replicas());
         long originBits =
-                period * OWNER_SINCE ^ keyspace.wire().generation() * GENERATION ^ (inDoubt ? DOUBT_ORIGIN : 0);
+                period * OWNER_SINCE ^ keyspace.generation().epoch() * GENERATION ^ (inDoubt ? DOUBT_ORIGIN : 0);
         if (command.isDelta()) {
             return DeltaWrites.compose(
                     versioning, keyspace, command, stamp(command, derived(command, dot, originBits)), latest);
@@ -149,7 +149,7 @@ public final class RecordComposer {
     }
 
     private byte[] replaced(PutCommand command, Optional<byte[]> latest) {
-        return command.isOverwrite() && latest.isPresent()
+        return command.intent() == WriteIntent.OVERWRITE && latest.isPresent()
                 ? versioning.joinContexts(command.seen(), versioning.contextOf(latest.get()))
                 : command.seen();
     }
@@ -184,9 +184,7 @@ public final class RecordComposer {
 
     /** @throws IllegalArgumentException if the context is malformed */
     void verifyContext(PutCommand command) {
-        if (!command.isDelta()) {
-            versioning.verifyContext(command.seen());
-        }
+        versioning.verifyContext(command.seen());
     }
 
     /** Switches to a new origin, because a version of the current one may exist only on other nodes. */

@@ -149,7 +149,7 @@ public final class Writes {
 
     private void withoutOwner(Put put, Placement placement) {
         PutCommand command = put.command();
-        boolean needsClock = put.keyspace().settings().mode() == KeyspaceMode.LAST_WRITE_WINS;
+        boolean needsClock = put.keyspace().needsTrustedClock();
         if (needsClock && node.clock().isUndecided() && command.timeoutMillis() > CLOCK_PAUSE_MILLIS) {
             new ClockWait(put).start();
         } else if (needsClock) {

@@ -1,4 +1,4 @@
-package io.annulus.replication.keyspace;
+package io.annulus.replication;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.runtime.Completion;
@@ -21,7 +21,7 @@ import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** Applies and records the {@link History} of each keyspace: all its settings. Owned by the event loop. */
-public final class KeyspaceHistories {
+final class KeyspaceHistories {
 
     private static final String NAME = "keyspace-settings";
 
@@ -44,8 +44,7 @@ public final class KeyspaceHistories {
      * @param modes the mode of a keyspace that this node has served
      * @param isOfAProgram whether a program created that keyspace, rather than a file or a bundle
      */
-    public KeyspaceHistories(
-            SystemStore store, Function<String, Optional<String>> modes, Predicate<String> isOfAProgram) {
+    KeyspaceHistories(SystemStore store, Function<String, Optional<String>> modes, Predicate<String> isOfAProgram) {
         this.isOfAProgram = isOfAProgram;
         this.store = store;
         this.modes = modes;
@@ -56,7 +55,7 @@ public final class KeyspaceHistories {
      * @param instance the NAME in the file's name
      * @throws IllegalArgumentException if the values have errors, or have doubts and would create a keyspace
      */
-    public ConfiguredKeyspace apply(String instance, Values written) {
+    KeyspaceDefinition apply(String instance, Values written) {
         String literalName = written.literal(KeyspaceKeys.NAME)
                 .filter(name -> !name.isEmpty())
                 .orElse(instance);
@@ -80,10 +79,11 @@ public final class KeyspaceHistories {
         }
         List<String> notices = new ArrayList<>(ofName.notices());
         notices.addAll(history.notices());
-        return new ConfiguredKeyspace(
+        return new KeyspaceDefinition(
                 settings,
                 KeyspaceRules.of(values),
                 values.get(KeyspaceKeys.MERGE).orElse(""),
+                written.source(),
                 List.copyOf(notices));
     }
 
@@ -91,7 +91,7 @@ public final class KeyspaceHistories {
      * Records the settings. That must be durable before a keyspace is created, or it would count as one of the first release. An existing
      * keyspace opens even if the disk is full; the next call writes the record.
      */
-    public CompletableFuture<ConfiguredKeyspace> record(String instance, ConfiguredKeyspace keyspace) {
+    CompletableFuture<KeyspaceDefinition> record(String instance, KeyspaceDefinition keyspace) {
         KeyspaceSettings settings = keyspace.settings();
         instances.put(settings.name(), instance);
         Values values = KeyspaceValues.of(settings)
@@ -115,7 +115,7 @@ public final class KeyspaceHistories {
             return CompletableFuture.completedFuture(keyspace);
         }
         unsaved = false;
-        CompletableFuture<ConfiguredKeyspace> done = new CompletableFuture<>();
+        CompletableFuture<KeyspaceDefinition> done = new CompletableFuture<>();
         store.write(NAME, HistoryCodec.encode(recorded), Completion.of(name -> done.complete(keyspace), failure -> {
             unsaved = true;
             if (modes.apply(settings.name()).isPresent()) {
@@ -129,7 +129,7 @@ public final class KeyspaceHistories {
     }
 
     /** The values that each keyspace was last configured with, by keyspace and key. */
-    public Map<String, Map<String, String>> recorded() {
+    Map<String, Map<String, String>> recorded() {
         Map<String, Map<String, String>> all = new TreeMap<>();
         recorded.forEach((key, value) -> {
             int slash = key.indexOf('/');
@@ -139,7 +139,7 @@ public final class KeyspaceHistories {
     }
 
     /** Whether a keyspace was last recorded from a file with another NAME. */
-    public boolean isOfAnotherFile(String keyspace, String instance) {
+    boolean isOfAnotherFile(String keyspace, String instance) {
         return !instances.getOrDefault(keyspace, instance).equals(instance);
     }
 

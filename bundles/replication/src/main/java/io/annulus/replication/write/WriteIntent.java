@@ -1,0 +1,44 @@
+package io.annulus.replication.write;
+
+import java.nio.ByteBuffer;
+import java.util.Arrays;
+import java.util.Optional;
+
+/** What a causal write replaces. A forwarded write carries it as a mark before its context, whose own first byte is 1. Marks need feature level 2. */
+public enum WriteIntent {
+    /** It replaces what the client had seen. */
+    REPLACE,
+    /** Its value is a CRDT's delta, which replaces nothing. */
+    DELTA((byte) 2),
+    /** It also replaces everything that its coordinator holds. */
+    OVERWRITE((byte) 3);
+
+    private final byte[] mark;
+
+    WriteIntent(byte... mark) {
+        this.mark = mark;
+    }
+
+    /** A misplaced mark stays in the context, which is then refused as malformed. */
+    static WriteIntent of(byte[] encoded, Optional<byte[]> value) {
+        if (encoded.length > 0 && encoded[0] == OVERWRITE.mark[0]) {
+            return OVERWRITE;
+        }
+        return value.isPresent() && Arrays.equals(encoded, DELTA.mark) ? DELTA : REPLACE;
+    }
+
+    /** The context without the mark. */
+    byte[] seenIn(byte[] encoded) {
+        return this == REPLACE ? encoded : Arrays.copyOfRange(encoded, mark.length, encoded.length);
+    }
+
+    byte[] encode(byte[] seen) {
+        return this == REPLACE
+                ? seen
+                : ByteBuffer.allocate(encodedBytes(seen)).put(mark).put(seen).array();
+    }
+
+    public int encodedBytes(byte[] seen) {
+        return mark.length + seen.length;
+    }
+}
