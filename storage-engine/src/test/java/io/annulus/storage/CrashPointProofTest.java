@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 /**
  * In the midst of each change that a long run makes to the disk (each append, write, sync, rename, link, deletion), what a power
  * cut would leave is opened, more than once, each time with other losses; and so is what is left when the power is cut again
- * while that is opened (T31, T32). Unlike {@link EngineCrashPointTest} the run goes on, so that it may be long.
+ * while that is opened. Unlike {@link EngineCrashPointTest} the run goes on, so that it may be long.
  */
 class CrashPointProofTest {
 

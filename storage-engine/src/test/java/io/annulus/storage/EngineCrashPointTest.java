@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The power is cut in the midst of each change that a run makes to the disk: opening, log, tables written out, merges, the
- * clean end, opening again (T31, T32). {@code -Dannulus.seed=N} adds to the seeds of the losses.
+ * clean end, opening again. {@code -Dannulus.seed=N} adds to the seeds of the losses.
  */
 class EngineCrashPointTest {
 

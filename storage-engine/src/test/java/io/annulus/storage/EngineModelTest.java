@@ -28,7 +28,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
-/** The engine beside a naive model: random operations, interleavings of threads, reopenings and power cuts (T31, T32). */
+/** The engine beside a naive model: random operations, interleavings of threads, reopenings and power cuts. */
 class EngineModelTest {
 
     private static final String OWN = "_own";

@@ -27,7 +27,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * What lies behind a damaged table may be merged with newer ones that share no token with it. What was deleted there stays deleted when the
- * damage is healed by peers that have forgotten the deletes (T25, T32).
+ * damage is healed by peers that have forgotten the deletes.
  */
 class MergesAroundDamageTest {
 

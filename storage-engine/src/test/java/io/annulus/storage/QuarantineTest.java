@@ -37,7 +37,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A damaged block stands for its own tokens alone, until these are healed; nothing that it hid comes back (T25, T32). */
+/** A damaged block stands for its own tokens alone, until these are healed; nothing that it hid comes back. */
 class QuarantineTest {
 
     private static final String NAME = "_data";

@@ -97,7 +97,7 @@ class RangeDropTest {
         assertEquals(keys(i -> !isRemoved(i)), readable());
     }
 
-    /** T26: a removal must not go while the older record that it covers stays. */
+    /** A removal must not go while the older record that it covers stays. */
     @Test
     void afterAPowerCutAllOrNothingIsDropped() throws IOException {
         fill();

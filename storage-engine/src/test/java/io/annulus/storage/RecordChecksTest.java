@@ -29,7 +29,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The checksum that a record carries is checked wherever the record goes, for memory and buses rot too: its block's checksum
- * was then made of what was rotten already. Writes and flushes are with the tests of faults and errors (T25).
+ * was then made of what was rotten already. Writes and flushes are with the tests of faults and errors.
  */
 class RecordChecksTest {
 

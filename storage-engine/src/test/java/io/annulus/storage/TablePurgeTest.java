@@ -35,7 +35,7 @@ import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What a merge may leave out, and each source that forbids it (T26, T32). */
+/** What a merge may leave out, and each source that forbids it. */
 class TablePurgeTest {
 
     private static final long EXPIRY = 100;

@@ -73,7 +73,7 @@ class HealTest {
         assertEquals(Set.of(1, 2), held("lost"));
     }
 
-    /** T26: the others may have forgotten its delete, which was in the damaged part. */
+    /** The others may have forgotten its delete, which was in the damaged part. */
     @Test
     void whatOnlyTheDamagedNodeHoldsAndIsOldIsLeftOut() {
         movers.isAllOld = true;

@@ -18,7 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-/** A node that runs, and that its ring does without for so long that deletes are forgotten meanwhile (TRAPS T21, T26). */
+/** A node that runs, and that its ring does without for so long that deletes are forgotten meanwhile. */
 class CutOffTest {
 
     private static final byte[] KEY = Cluster.bytes("key");

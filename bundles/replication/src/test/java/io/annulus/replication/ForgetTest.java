@@ -24,7 +24,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Tombstones go when nothing can come back that they have replaced (TRAPS T21, T26). */
+/** Tombstones go when nothing can come back that they have replaced. */
 class ForgetTest {
 
     private static final byte[] KEY = bytes("key");
@@ -108,7 +108,7 @@ class ForgetTest {
         assertEquals(3, holders());
     }
 
-    /** T21: it might bring back what was deleted. */
+    /** It might bring back what was deleted. */
     @Test
     void aHintThatIsNotDeliveredHoldsThemAll() {
         delete();
@@ -162,7 +162,7 @@ class ForgetTest {
         assertEquals(List.of("a"), four.heldValues(four.owner(KEY, 0), KEY));
     }
 
-    /** T26: what is being copied to a new owner may be older than the tombstone. */
+    /** What is being copied to a new owner may be older than the tombstone. */
     @Test
     void whileRangesMoveTheyStay() {
         Cluster four = new Cluster(

@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is left of values whose time has come (T40: nothing wraps, whatever the bounds). */
+/** What is left of values whose time has come (nothing wraps, whatever the bounds). */
 class ExpiryTest {
 
     private static final byte[] BLIND = new byte[0];

@@ -17,7 +17,7 @@ import java.util.TreeSet;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
-/** Merging runs of columns at random keeps, of each token, the newest first (T32). */
+/** Merging runs of columns at random keeps, of each token, the newest first. */
 class AgeOrderTest {
 
     private static final int TOKENS = 16;

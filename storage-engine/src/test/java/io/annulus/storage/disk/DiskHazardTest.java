@@ -83,7 +83,7 @@ class DiskHazardTest {
         }
     }
 
-    /** A copy may lack what its original acknowledged since: it must not answer in its name (T10, T37). */
+    /** A copy may lack what its original acknowledged since: it must not answer in its name. */
     @Test
     void aCopyGetsANewOriginAndANewStoreId(@TempDir Path other) throws IOException {
         fixture.open(directory).close();

@@ -23,7 +23,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.junit.jupiter.api.Test;
 
-/** No origin is continued, and a store id only where nothing can be missing or witnesses can tell (T10, T37). */
+/** No origin is continued, and a store id only where nothing can be missing or witnesses can tell. */
 class IdentityTest {
 
     private static final long STORE_ID = 101;

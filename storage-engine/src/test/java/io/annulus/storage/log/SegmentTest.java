@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
-/** Torn tails are dropped, damage is refused (T31). */
+/** Torn tails are dropped, damage is refused. */
 class SegmentTest {
 
     private static final String FILE = SimulatedSegments.path(1);

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /**
  * A process that writes is killed again and again, under load, and now and then the next one in the midst of its recovery; each
- * time the directory holds what was acknowledged, and nothing else (T31).
+ * time the directory holds what was acknowledged, and nothing else.
  */
 class KillProofTest {
 

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.Test;
 
 /**
  * The engine beside sorted maps, on the simulated disk and threads: millions of random operations with flushes, merges, clean
- * restarts, kills and power cuts, and no difference (T32).
+ * restarts, kills and power cuts, and no difference.
  */
 class ModelProofTest {
 

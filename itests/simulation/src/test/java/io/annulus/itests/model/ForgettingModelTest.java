@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** Deletes are forgotten, and nothing comes back: in every order of events of one key (TRAPS T21, T26, T37). */
+/** Deletes are forgotten, and nothing comes back: in every order of events of one key. */
 class ForgettingModelTest {
 
     @Test

@@ -68,7 +68,7 @@ class LsmClusterTest {
         nodes.forEach(node -> assertEquals(Standing.OWNER, standing(node)));
     }
 
-    /** It lacks what was acknowledged since: its reads must not count toward an overlap (T10, T37). */
+    /** It lacks what was acknowledged since: its reads must not count toward an overlap. */
     @Test
     void aNodeOnAnOldCopyOfItsDiskIsAnAmnesiac() {
         awaitServing();
@@ -91,7 +91,7 @@ class LsmClusterTest {
         }
     }
 
-    /** What was deleted before does not come back, and new writes are not taken for old ones (T13, T37). */
+    /** What was deleted before does not come back, and new writes are not taken for old ones. */
     @Test
     void allNodesRestoredFromSnapshotsServeWhatTheyHeldThen() {
         awaitServing();
