@@ -251,7 +251,7 @@
 
   <profiles>
     <profile>
-      <!-- The proofs at length, and nothing else; see docs/TESTING.md. -->
+      <!-- The proofs at length, and nothing else; see docs/storage-tests.md. -->
       <id>proof</id>
       <properties>
         <annulus.proof.modelOperations>10000000</annulus.proof.modelOperations>

@@ -96,12 +96,12 @@ final class PlantedBugsTest {
 
     @Test
     void eachStandsInTheTableOfTheDocumentation() throws IOException {
-        String page = Files.readString(Path.of("../../docs/SIMULATION.md"));
+        String page = Files.readString(Path.of("planted-bugs.md"));
         assertTrue(bugs().size() >= LEAST_BUGS, bugs().size() + " bugs");
         assertEquals(
                 bugs().size(), bugs().stream().map(PlantedBug::name).distinct().count());
         for (PlantedBug bug : bugs()) {
-            assertTrue(page.contains(row(bug)), "docs/SIMULATION.md lacks the row " + row(bug));
+            assertTrue(page.contains(row(bug)), "planted-bugs.md lacks the row " + row(bug));
         }
     }
 

@@ -46,15 +46,15 @@ public final class ReplicationKeys {
             "max.hint.bytes",
             Types.longs(Unit.BYTES, 0, 1L << 50),
             "1073741824",
-            "Maximum size of the hints stored for owners that are down. Anti-entropy repairs the writes "
-                    + "beyond it.");
+            "Maximum size of the hints stored for owners that are down. The journal repairs the writes "
+                    + "beyond it; without a journal, anti-entropy does.");
 
     public static final Setting<Long> MAX_HINT_HOURS = FILE.declare(
             "max.hint.hours",
             Types.longs(Unit.HOURS, 0, 87_600),
             "0",
             "Hint window: time after which no more hints are stored for an owner that stays down. "
-                    + "Anti-entropy repairs the rest. 0 means no limit.");
+                    + "The journal or anti-entropy repairs the rest. 0 means no limit.");
 
     public static final Setting<Long> MAX_FEED_BYTES = FILE.declare(
             "max.feed.bytes",
@@ -95,8 +95,8 @@ public final class ReplicationKeys {
             Types.zeroOr(Unit.HOURS, 48, 87_600),
             "240",
             "Minimum time that a tombstone is kept. After that it is purged once all owners have it. 0 "
-                    + "keeps tombstones forever. Data directories and write ids older than half this time are no "
-                    + "longer accepted. The cluster agrees on one value, and a change applies once the files of all members have it.");
+                    + "keeps tombstones forever. Write ids older than half this time are no "
+                    + "longer accepted, and values of that age on a removed or restored node are checked with the owners. The cluster agrees on one value, and a change applies once the files of all members have it.");
 
     private ReplicationKeys() {}
 }

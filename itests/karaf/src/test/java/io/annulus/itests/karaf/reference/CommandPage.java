@@ -33,7 +33,7 @@ final class CommandPage {
             |---|---|
             | 0 | The command succeeded. |
             | 1 | The command failed, or `kv:doctor` found an error. |
-            | 2 | `kv:get` found that the key is absent or deleted, or `kv:status --check` found a problem. |
+            | 2 | `kv:get` found that the key is absent or deleted, the condition of a write was not met, or `kv:status --check` found a problem. |
 
             ## Durations and sizes
 
