@@ -18,8 +18,8 @@ import org.junit.jupiter.api.extension.ParameterResolutionException;
 import org.junit.jupiter.api.extension.ParameterResolver;
 
 /**
- * Gives each test method fresh nodes in memory. Test and {@code @BeforeEach} methods take them as parameters of type
- * {@link Keyspace}, perhaps with {@link InKeyspace}, and {@link TestCluster}.
+ * A JUnit extension that starts a new in-memory cluster for each test method. Test and {@code @BeforeEach} methods can take a
+ * {@link TestCluster} and {@link Keyspace} parameters, the latter optionally with {@link InKeyspace}.
  *
  * <pre>
  * &#64;ExtendWith(AnnulusExtension.class)                     // one node with a causal keyspace "default"
@@ -28,14 +28,14 @@ import org.junit.jupiter.api.extension.ParameterResolver;
  * final AnnulusExtension annulus = AnnulusExtension.cluster(3).keyspace("carts", KeyspaceMode.CAUSAL).seed(7);
  * </pre>
  *
- * <p>A failed test names its seed; {@code -Dannulus.seed=N} runs all tests with that one. Immutable; any thread.
+ * <p>A failed test reports its seed, and {@code -Dannulus.seed=N} runs all tests with that seed. Immutable.
  */
 public final class AnnulusExtension implements BeforeEachCallback, AfterEachCallback, ParameterResolver {
 
-    /** Name of the only keyspace where none is configured. */
+    /** The name of the keyspace that exists if none is configured. */
     public static final String DEFAULT_KEYSPACE = "default";
 
-    /** The system property that takes the place of every seed. */
+    /** The system property that overrides every seed. */
     public static final String SEED_PROPERTY = "annulus.seed";
 
     private static final int COPIES = 3;
@@ -58,45 +58,45 @@ public final class AnnulusExtension implements BeforeEachCallback, AfterEachCall
         this.setup = setup;
     }
 
-    /** So many nodes in racks of their own, 1 to 16; with the keyspace {@value #DEFAULT_KEYSPACE} unless others are added. */
+    /** A cluster of 1 to 16 nodes, each in its own rack. It has the keyspace {@value #DEFAULT_KEYSPACE} unless others are added. */
     public static AnnulusExtension cluster(int nodes) {
         TestCluster.checkSize(nodes);
         return new AnnulusExtension(nodes, List.of(), 1, NodeSetup.defaults());
     }
 
-    /** The same with one more keyspace, of N = 3 and majorities for R and W. */
+    /** Returns a copy with one more keyspace, which has N = 3 and majorities for R and W. */
     public AnnulusExtension keyspace(String name, KeyspaceMode mode) {
         return keyspace(KeyspaceSettings.of(name, mode, COPIES));
     }
 
-    /** The same with one more keyspace. */
+    /** Returns a copy with one more keyspace. */
     public AnnulusExtension keyspace(KeyspaceSettings settings) {
         List<KeyspaceSettings> more = new ArrayList<>(keyspaces);
         more.add(settings);
         return new AnnulusExtension(nodes, more, seed, setup);
     }
 
-    /** The same with another seed than 1. */
+    /** Returns a copy with another seed. The default is 1. */
     public AnnulusExtension seed(long newSeed) {
         return new AnnulusExtension(nodes, keyspaces, newSeed, setup);
     }
 
-    /** The same with a setting; see {@link NodeSetup#with}. */
+    /** Returns a copy with a setting; see {@link NodeSetup#with}. */
     public AnnulusExtension with(String key, String value) {
         return new AnnulusExtension(nodes, keyspaces, seed, setup.with(key, value));
     }
 
-    /** The same with the settings of {@code .cfg} files; see {@link NodeSetup#withFiles}. */
+    /** Returns a copy with the settings of {@code .cfg} files; see {@link NodeSetup#withFiles}. */
     public AnnulusExtension withFiles(Path fileOrDirectory) {
         return new AnnulusExtension(nodes, keyspaces, seed, setup.withFiles(fileOrDirectory));
     }
 
-    /** The same with a function that keyspaces can name as their {@code merge}. */
+    /** Returns a copy with a function that keyspaces can name as their {@code merge}. */
     public AnnulusExtension withMergeFunction(MergeFunction function) {
         return new AnnulusExtension(nodes, keyspaces, seed, setup.withMergeFunction(function));
     }
 
-    /** The same with a listener for writes that a last-write-wins keyspace discards. */
+    /** Returns a copy with a listener for writes that a last-write-wins keyspace discards. */
     public AnnulusExtension withDiscardListener(DiscardListener listener) {
         return new AnnulusExtension(nodes, keyspaces, seed, setup.withDiscardListener(listener));
     }

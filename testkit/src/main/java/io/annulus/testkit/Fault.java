@@ -12,25 +12,25 @@ import io.annulus.api.WriteId;
 import java.util.Optional;
 
 /**
- * A failure that the test asks for instead of bringing it about by crashes and partitions; see {@link TestCluster#failNext}.
- * An update meets the faults of reads, and then those of writes.
+ * A failure that {@link TestCluster#failNext} injects directly, without a crash or partition. An update is subject to read faults first,
+ * and then to write faults.
  */
 public enum Fault {
-    /** The write reaches nobody; after its deadline it fails with {@link OutcomeUnknownException}. */
+    /** The write reaches no replica, and fails with {@link OutcomeUnknownException} at its timeout. */
     WRITE_LOST(true),
-    /** The write is done, and the acknowledgements are lost: after its deadline, {@link OutcomeUnknownException}. */
+    /** The write is applied, but its acknowledgements are lost. It fails with {@link OutcomeUnknownException} at its timeout. */
     WRITE_UNACKNOWLEDGED(true),
-    /** Too few replicas can be asked: {@link UnavailableException} at once, nothing was changed. */
+    /** Too few replicas are reachable. The write fails at once with {@link UnavailableException}, and is not applied. */
     WRITE_UNAVAILABLE(true),
-    /** The node refuses the write for want of room: {@link OverloadedException} at once, nothing was changed. */
+    /** The node is overloaded. The write fails at once with {@link OverloadedException}, and is not applied. */
     WRITE_OVERLOADED(true),
-    /** Too few replicas can be asked: {@link UnavailableException} at once. */
+    /** Too few replicas are reachable. The read fails at once with {@link UnavailableException}. */
     READ_UNAVAILABLE(false),
-    /** The node refuses the read for want of room: {@link OverloadedException} at once. */
+    /** The node is overloaded. The read fails at once with {@link OverloadedException}. */
     READ_OVERLOADED(false),
-    /** A damaged replica might hold the key, and too few others answer: {@link CorruptRangeException} at once. */
+    /** A corrupt replica may hold the key, and too few others reply. The read fails at once with {@link CorruptRangeException}. */
     READ_CORRUPT(false),
-    /** The value was read and could not be written back, as atomic reads must: {@link GuaranteeNotMetException} at once. */
+    /** The write-back that an atomic read needs is impossible. The read fails at once with {@link GuaranteeNotMetException}. */
     READ_GUARANTEE_NOT_MET(false);
 
     private final boolean ofWrites;

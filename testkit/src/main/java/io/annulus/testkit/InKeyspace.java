@@ -6,15 +6,15 @@ import java.lang.annotation.Retention;
 import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
-/** Says which keyspace, and of which node, a parameter of type {@link io.annulus.api.Keyspace} is to be. */
+/** Selects the keyspace and the node for a parameter of type {@link io.annulus.api.Keyspace}. */
 @Documented
 @Retention(RetentionPolicy.RUNTIME)
 @Target(ElementType.PARAMETER)
 public @interface InKeyspace {
 
-    /** Name of the keyspace; empty for the only one. */
+    /** The keyspace's name; may be empty if there is only one. */
     String value() default "";
 
-    /** The node that it is a service of, from 1. */
+    /** The number of the node that coordinates the operations, from 1. */
     int node() default 1;
 }

@@ -28,11 +28,11 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 
 /**
- * Nodes 1 to n of a test, in memory and on virtual time, with the faults that a test brings about. It is handed out when all
- * nodes serve and hold each other to be up. Any thread; a test that uses one thread takes the same course each time.
+ * An in-memory cluster of nodes 1 to n on virtual time, with fault injection. A test receives it once all nodes serve and see each other as
+ * up. It is thread-safe, and deterministic if the test uses one thread.
  *
- * <p>Time stands still but while a thread waits for a stage of the store, or in {@link #advance} and the other waiting methods:
- * between {@code put} and {@code join} a test may cut the network, and the put finds it cut.
+ * <p>Time advances only while a thread waits for one of the store's stages, or in {@link #advance} and the other waiting methods. A
+ * partition that a test creates between {@code put} and {@code join} therefore affects that put.
  */
 public final class TestCluster implements AutoCloseable {
 
@@ -72,12 +72,12 @@ public final class TestCluster implements AutoCloseable {
         this.nodes = new Nodes(wired, keyspaces.keySet());
     }
 
-    /** Starts nodes that serve these keyspaces; for tests without the JUnit extension. Close it. */
+    /** Starts a cluster with these keyspaces, for tests without the JUnit extension. The caller must close it. */
     public static TestCluster start(int nodes, List<KeyspaceSettings> keyspaces, long seed) {
         return start(nodes, keyspaces, seed, NodeSetup.defaults());
     }
 
-    /** The same with other settings, merge functions or listeners. */
+    /** Starts a cluster with other settings, merge functions or listeners. */
     public static TestCluster start(int nodes, List<KeyspaceSettings> keyspaces, long seed, NodeSetup setup) {
         TestCluster cluster = new TestCluster(
                 new DrivenWorld(new SimulatedWorld(seed)), "n", nodes, setup.wiring(keyspaces), Seams.NONE);
@@ -92,15 +92,15 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    /** A keyspace as a service of node 1. */
+    /** Returns a keyspace of node 1. */
     public Keyspace keyspace(String name) {
         return keyspace(name, 1);
     }
 
     /**
-     * A keyspace as a service of a node. It stays valid while the node is down, refusing everything, and when it is back.
+     * Returns a keyspace of the given node. It refuses all operations while the node is down, and works again after a restart.
      *
-     * @throws IllegalArgumentException when the test has not configured it, or there is no such node
+     * @throws IllegalArgumentException if the keyspace or the node does not exist
      */
     public Keyspace keyspace(String name, int node) {
         KeyspaceSettings settings = created.getOrDefault(name, keyspaces.get(name));
@@ -111,7 +111,7 @@ public final class TestCluster implements AutoCloseable {
         return new DrivenKeyspace(driven, faults, nodes.get(node), node, settings);
     }
 
-    /** Cuts all ways between the nodes of one side and those of the other. Messages under way are lost too. */
+    /** Partitions the network between two groups of nodes. Messages in flight are lost too. */
     public void partition(Collection<Integer> side, Collection<Integer> other) {
         List<SimulatedNode> one = nodes.simulated(side);
         List<SimulatedNode> two = nodes.simulated(other);
@@ -128,14 +128,14 @@ public final class TestCluster implements AutoCloseable {
         partition(List.of(node), nodes.allBut(node));
     }
 
-    /** Mends the network. It takes the nodes some seconds to find each other: see {@link #awaitAllUp}. */
+    /** Ends all partitions. The nodes need a few seconds to see each other again; see {@link #awaitAllUp}. */
     public void heal() {
         driven.inside(world -> world.network().heal());
     }
 
     /**
-     * Cuts the power of a node: what was acknowledged stays on its disk. Its operations under way end with
-     * {@code OutcomeUnknownException} if they are writes, else with {@code StoreClosedException}.
+     * Simulates a power loss of a node. Synced writes stay on its disk. Its writes in flight fail with {@code OutcomeUnknownException}, and
+     * other operations with {@code StoreClosedException}.
      */
     public void crash(int node) {
         SimulatedNode crashed = nodes.get(node).node();
@@ -146,7 +146,7 @@ public final class TestCluster implements AutoCloseable {
         });
     }
 
-    /** Starts a node that is down, on its disk, and waits until it serves. */
+    /** Restarts a node that is down with its existing data, and waits until it serves. */
     public void restart(int node) {
         SimulatedNode restarted = nodes.get(node).node();
         driven.inside(world -> {
@@ -156,7 +156,7 @@ public final class TestCluster implements AutoCloseable {
         await(() -> nodes.serves(node), "node " + node + " does not serve");
     }
 
-    /** Lets virtual time pass. */
+    /** Advances virtual time. */
     public void advance(Duration time) {
         if (time.isNegative()) {
             throw new IllegalArgumentException("time cannot go back by " + time.negated() + "; advance by 0 or more");
@@ -164,19 +164,19 @@ public final class TestCluster implements AutoCloseable {
         driven.drive(() -> false, time);
     }
 
-    /** Plans a fault, or anything, for a virtual time from now: it comes when time has gone on so far. */
+    /** Schedules a fault or any other action after a delay in virtual time. */
     public void after(Duration delay, Runnable action) {
         driven.plan(delay, Objects.requireNonNull(action, "action"));
     }
 
-    /** Waits until all nodes that run serve and hold each other to be up. */
+    /** Waits until all running nodes serve and see each other as up. */
     public void awaitAllUp() {
         await(
                 nodes::areAllUp,
                 "not all running nodes have marked each other up; if the network is partitioned, call heal() first");
     }
 
-    /** Waits until all other nodes that run hold a node to be down: from then on it is not asked any more. */
+    /** Waits until all other running nodes have marked a node down, and so no longer send it requests. */
     public void awaitDown(int node) {
         nodes.get(node);
         await(
@@ -184,12 +184,12 @@ public final class TestCluster implements AutoCloseable {
                 "not all other nodes have marked node " + node + " down; crash or isolate it first");
     }
 
-    /** Lets the next operation of the fault's kind fail, whatever its keyspace and node. */
+    /** Makes the next read or write, according to the fault, fail in any keyspace and on any node. */
     public void failNext(Fault fault) {
         failNext(fault, 1);
     }
 
-    /** Lets so many operations of the fault's kind fail, after those asked for before. */
+    /** Makes the given number of reads or writes fail, after any faults that are already queued. */
     public void failNext(Fault fault, int times) {
         if (times < 1) {
             throw new IllegalArgumentException("a fault cannot occur " + times + " times; ask for 1 or more");
@@ -198,10 +198,9 @@ public final class TestCluster implements AutoCloseable {
     }
 
     /**
-     * Writes values side by side under one key, as clients do that have not seen each other's writes: by puts without a
-     * context, at one node after the other.
+     * Creates siblings of a key, as concurrent clients would: it puts each value without a context, through the nodes in turn.
      *
-     * @throws IllegalArgumentException in a last-write-wins keyspace, which keeps no siblings
+     * @throws IllegalArgumentException if the keyspace is not causal, and so has no siblings
      */
     public void plantSiblings(String keyspace, byte[] key, byte[]... values) {
         if (keyspace(keyspace).settings().mode() != KeyspaceMode.CAUSAL) {
@@ -230,7 +229,7 @@ public final class TestCluster implements AutoCloseable {
         created.put(settings.name(), settings);
     }
 
-    /** The same with the keys of a keyspace's file, as {@link Annulus#createKeyspace(String, Map)} takes them. */
+    /** Creates a keyspace from the keys of a keyspace's file, as {@link Annulus#createKeyspace(String, Map)} takes them. */
     public void createKeyspace(String name, Map<String, String> settings) {
         operate(annulus -> annulus.createKeyspace(name, settings));
         created.put(name, driven.ask(world -> nodes.get(nodes.firstRunning())
@@ -291,7 +290,7 @@ public final class TestCluster implements AutoCloseable {
         return driven.ask(world -> Duration.ofNanos(world.nanos()));
     }
 
-    /** What the course of the nodes is drawn from. */
+    /** The seed of all randomness in the cluster. */
     public long seed() {
         return seed;
     }
@@ -301,7 +300,7 @@ public final class TestCluster implements AutoCloseable {
         return List.copyOf(keyspaces.keySet());
     }
 
-    /** Ends it: operations under way fail, later ones are refused. */
+    /** Stops the cluster. Operations in flight fail, and later ones are refused. */
     @Override
     public void close() {
         driven.close();

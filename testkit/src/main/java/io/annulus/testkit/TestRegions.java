@@ -47,7 +47,7 @@ public final class TestRegions implements AutoCloseable {
         return add(name, nodes, keyspaces, NodeSetup.defaults());
     }
 
-    /** The same with other settings, merge functions or listeners. */
+    /** Starts a region with other settings, merge functions or listeners. */
     public TestCluster add(String name, int nodes, List<KeyspaceSettings> keyspaces, NodeSetup setup) {
         RegionLink.checkName(name);
         if (regions.containsKey(name)) {
