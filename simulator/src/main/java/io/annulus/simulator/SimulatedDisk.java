@@ -332,6 +332,8 @@ public final class SimulatedDisk implements SimulatedStore {
 
     /** Time of the next read; 0 in one case of four, when the record is in memory. */
     long readNanos() {
-        return random.nextInt(4) == 0 ? 0 : random.between(1, settings.maxReadNanos());
+        return random.nextInt(4) == 0
+                ? 0
+                : random.between(Math.min(1, settings.maxReadNanos()), settings.maxReadNanos());
     }
 }
