@@ -97,16 +97,16 @@ final class RequestPath {
 
     private final Environment environment;
 
-    private final DirectoryAge age;
+    final DirectoryAge age;
     private final HintKeeper keeper;
     private final RecordComposer composer;
     private final Maintenance maintenance;
     private final Outcomes outcomes;
     private final NodeLeases leases;
-    private final Consensus consensus;
-    private final PurgeHorizon horizon;
-    private final PurgedTimes purged;
-    private final Forgetter forgetter;
+    final Consensus consensus;
+    final PurgeHorizon horizon;
+    final PurgedTimes purged;
+    final Forgetter forgetter;
     private final HintedHandoff handoff;
     private final CatchUp catchUp;
     private Cancellable statusTick = () -> {};

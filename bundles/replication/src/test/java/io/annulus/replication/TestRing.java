@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Movement.Phase;
@@ -10,9 +11,11 @@ import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** A ring of a layout, and of a second one while there is a movement; it says what production's says. */
@@ -31,17 +34,28 @@ final class TestRing implements Ring {
     private final long readsSince;
     private final Layout layout;
     private final Optional<Move> move;
+    private final int level;
+    private final AgreedValues agreed;
 
     TestRing(long epoch, List<RingMember> members) {
-        this(epoch, 0, 0, Layout.of(members), Optional.empty());
+        this(epoch, 0, 0, Layout.of(members), Optional.empty(), FeatureLevel.FIRST, AgreedValues.NONE);
     }
 
-    private TestRing(long epoch, long writesSince, long readsSince, Layout layout, Optional<Move> move) {
+    private TestRing(
+            long epoch,
+            long writesSince,
+            long readsSince,
+            Layout layout,
+            Optional<Move> move,
+            int level,
+            AgreedValues agreed) {
         this.epoch = epoch;
         this.writesSince = writesSince;
         this.readsSince = readsSince;
         this.layout = layout;
         this.move = move;
+        this.level = level;
+        this.agreed = agreed;
     }
 
     /** The ring that follows: writes go to the owners of another layout too. */
@@ -61,7 +75,7 @@ final class TestRing implements Ring {
     /** The ring that follows: the new owners alone are left. */
     TestRing settled() {
         Move last = move.orElseThrow();
-        return new TestRing(epoch + 1, last.copying(), last.switched(), last.to(), Optional.empty());
+        return new TestRing(epoch + 1, last.copying(), last.switched(), last.to(), Optional.empty(), level, agreed);
     }
 
     /** The ring that follows: the old owners alone are left. */
@@ -75,7 +89,34 @@ final class TestRing implements Ring {
     }
 
     private TestRing with(Optional<Move> next) {
-        return new TestRing(epoch + 1, writesSince, readsSince, layout, next);
+        return new TestRing(epoch + 1, writesSince, readsSince, layout, next, level, agreed);
+    }
+
+    /** The same epoch at another feature level. */
+    TestRing atLevel(int other) {
+        return new TestRing(epoch, writesSince, readsSince, layout, move, other, agreed);
+    }
+
+    /** The same epoch with more agreed values. */
+    TestRing agreeing(AgreedValues other) {
+        TreeMap<String, String> all = new TreeMap<>(agreed.all());
+        all.putAll(other.all());
+        return new TestRing(epoch, writesSince, readsSince, layout, move, level, new AgreedValues(all));
+    }
+
+    /** The same epoch with other members. */
+    TestRing ownedBy(List<RingMember> members) {
+        return new TestRing(epoch, writesSince, readsSince, Layout.of(members), move, level, agreed);
+    }
+
+    @Override
+    public int featureLevel() {
+        return level;
+    }
+
+    @Override
+    public AgreedValues agreed() {
+        return agreed;
     }
 
     Layout layout() {

@@ -7,10 +7,12 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.identity.DirectoryCheck;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** A ring that the test sets. */
 final class TestRings implements RingService {
@@ -20,6 +22,9 @@ final class TestRings implements RingService {
     private final Consumer<Endpoint> ask;
     private RingState state;
     DirectoryCheck check = DirectoryCheck.NONE;
+
+    /** What the node would put into a new ring. */
+    Supplier<AgreedValues> founding;
 
     /**
      * A service.
@@ -47,6 +52,12 @@ final class TestRings implements RingService {
     private void tell(RingState next) {
         state = next;
         List.copyOf(listeners).forEach(listener -> listener.accept(next));
+    }
+
+    @Override
+    public Cancellable foundWith(Supplier<AgreedValues> values) {
+        founding = values;
+        return () -> {};
     }
 
     @Override

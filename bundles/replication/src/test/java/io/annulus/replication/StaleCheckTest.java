@@ -1,4 +1,4 @@
-package io.annulus.versioning;
+package io.annulus.replication;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
@@ -13,6 +13,7 @@ import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.RecentWrites;
 import io.annulus.spi.repair.StaleCheck;
+import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -123,6 +124,37 @@ class StaleCheckTest {
         assertFalse(
                 check.isClearedBy(accepted, Optional.of(versioning.encode(AcceptorState.promise(later, 150L << 16)))));
         assertEquals(List.of(), safe(accepted, versioning.encode(new AcceptorState(later, later, KeyValue.absent(1)))));
+    }
+
+    @Test
+    void horizonAndExpiryAreInclusive() {
+        assertTrue(check.hasSuspects(versioning.register(new Stamp(new Dot(7, 1), 100L << 16, 201), value("a"))));
+        assertFalse(check.hasSuspects(versioning.register(new Stamp(new Dot(7, 1), 100L << 16, 200), value("a"))));
+        assertFalse(check.hasSuspects(versioning.register(stamp(1, 101), value("a"))));
+    }
+
+    @Test
+    void equalRankOrBallotClears() {
+        KeyBallot ballot = new KeyBallot(5, 1);
+        byte[] accepted = versioning.encode(
+                new AcceptorState(ballot, ballot, new KeyValue(value("old"), 5, 50L << 16, 0, RecentWrites.NONE)));
+        assertTrue(check.isClearedBy(accepted, Optional.of(accepted)));
+        assertTrue(check.isClearedBy(
+                versioning.register(stamp(2, 50), value("old")),
+                Optional.of(versioning.register(stamp(2, 50), Optional.empty()))));
+    }
+
+    @Test
+    void safePartKeepsTheOwnersValuesExceptAYoungOneThatWasReplaced() {
+        byte[] young = versioning.delta(BLIND, stamp(9, 150), value("young"));
+        byte[] owners =
+                versioning.join(young, versioning.delta(BLIND, new Stamp(new Dot(8, 1), 1, 0), value("theirs")));
+        byte[] record =
+                versioning.update(Optional.of(both), versioning.contextOf(young), stamp(12, 160), value("later"));
+        assertEquals(
+                List.of("later", "theirs"),
+                values(check.judge(record, Optional.of(owners)).safe().orElseThrow()));
+        assertEquals(Optional.empty(), check.reduction(both, both));
     }
 
     private List<String> safe(byte[] record, byte[] owners) {

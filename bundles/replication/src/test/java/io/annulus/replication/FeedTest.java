@@ -1,0 +1,141 @@
+package io.annulus.replication;
+
+import static io.annulus.replication.Cluster.bytes;
+import static io.annulus.replication.Cluster.text;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadResult;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.feed.Changes;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.Subscription;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.replication.context.KeyspaceRules;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The change feed and watches, on three nodes. */
+class FeedTest {
+    private final Cluster cluster = Cluster.of(3, KeyspaceMode.LAST_WRITE_WINS);
+    private final List<Keyspace> handles = new ArrayList<>();
+    private FeedCursor cursor = FeedCursor.now();
+
+    @BeforeEach
+    void openAKeyspaceWithAFeed() {
+        cluster.adopt(cluster.ringOf(0).next().atLevel(FeatureLevel.SECOND));
+        KeyspaceDefinition definition = new KeyspaceDefinition(
+                KeyspaceSettings.of("fed", KeyspaceMode.LAST_WRITE_WINS, 3),
+                new KeyspaceRules(0, 0, true, 0),
+                "",
+                "test");
+        for (int i = 0; i < 3; i++) {
+            handles.add(cluster.await(cluster.host(i).replication.openKeyspace(definition)));
+        }
+        put("before", "0");
+        assertEquals(List.of(), poll());
+    }
+
+    @Test
+    void eachChangedKeyComesOnceWithItsLatestState() {
+        put("a", "1");
+        put("a", "2");
+        cluster.await(handles.get(1).delete(bytes("before"), WriteOptions.all()));
+        cluster.runMillis(100);
+        assertEquals(List.of("a=2", "before="), poll());
+        assertEquals(List.of(), poll());
+        cluster.settle();
+    }
+
+    @Test
+    void silentMemberKeepsItsPosition() {
+        put("a", "1");
+        Cancellable cut = cluster.world.network().isolate(cluster.nodes.get(2));
+        assertEquals(List.of("a=1"), poll());
+        assertEquals(List.of(), poll());
+        cut.cancel();
+        assertEquals(List.of("a=1"), poll());
+    }
+
+    @Test
+    void memberThatLeftIsReadToItsEndAndThenForgotten() {
+        cluster.adopt(cluster.ringOf(0).next().ownedBy(cluster.members().subList(0, 2)));
+        poll();
+        assertEquals(2, cursor.positions().size());
+    }
+
+    @Test
+    void memberThatLeftAndIsDownIsAGap() {
+        cluster.adopt(cluster.ringOf(0).next().ownedBy(cluster.members().subList(0, 2)));
+        cluster.believe(cluster.host(2), MemberStatus.DOWN);
+        assertGap("has left the ring and is down");
+    }
+
+    @Test
+    void otherDataDirectoryIsAGap() {
+        cluster.host(2).membership.believeOnAnotherDisk(cluster.members().get(2).node());
+        assertGap("has lost its data directory");
+    }
+
+    @Test
+    void cursorOfALaterRingFailsOrIsAGapIfNoNodeHasThatRing() {
+        cursor = new FeedCursor(9, cursor.positions());
+        cluster.host(0).membership.believeInRing(cluster.members().get(2).node(), 9);
+        cluster.failure(UnavailableException.class, handles.get(0).changes(cursor));
+        cluster.believe(cluster.host(2), MemberStatus.DOWN);
+        assertGap("as after a restore");
+    }
+
+    @Test
+    void followerGetsAllKeysAndAWatchOnlyItsOwn() {
+        List<String> followed = new ArrayList<>();
+        List<String> watched = new ArrayList<>();
+        Subscription follower = handles.get(0).follow(cursor, (key, now) -> followed.add(describe(key, now)));
+        Subscription watch = handles.get(0).watch(bytes("before"), (key, now) -> watched.add(describe(key, now)));
+        put("a", "1");
+        cluster.runMillis(2_000);
+        put("before", "2");
+        cluster.runMillis(2_000);
+        follower.close();
+        watch.close();
+        put("before", "3");
+        cluster.runMillis(2_000);
+        assertEquals(List.of("a=1", "before=2"), followed.stream().distinct().toList());
+        assertEquals(List.of("before=0", "before=2"), watched);
+    }
+
+    private void put(String key, String value) {
+        cluster.await(handles.get(1).put(bytes(key), bytes(value), WriteOptions.all()));
+        cluster.runMillis(100);
+    }
+
+    private void assertGap(String part) {
+        Changes changes = cluster.await(handles.get(0).changes(cursor));
+        assertTrue(changes.gap().orElse("").contains(part), changes.toString());
+        cursor = changes.next();
+        assertEquals(List.of(), poll());
+    }
+
+    private List<String> poll() {
+        Changes changes = cluster.await(handles.get(0).changes(cursor));
+        assertEquals(Optional.empty(), changes.gap());
+        cursor = FeedCursor.parse(changes.next().toString());
+        return changes.items().stream()
+                .map(item -> describe(item.key(), item.result()))
+                .sorted()
+                .toList();
+    }
+
+    private static String describe(byte[] key, ReadResult now) {
+        return text(key) + "=" + now.value().map(Cluster::text).orElse("");
+    }
+}

@@ -1,0 +1,154 @@
+package io.annulus.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.spi.region.PurgedRequest;
+import io.annulus.spi.region.PurgedTime;
+import io.annulus.spi.repair.StaleCheck;
+import java.time.Duration;
+import java.util.List;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Which of its records a node suspects after purges that may not have waited for it. */
+class PurgeAbsenceTest extends PurgeFixture {
+    @BeforeEach
+    void startThree() {
+        start();
+    }
+
+    @Test
+    void horizonFollowsTheOtherClocksAndKnownPurges() {
+        node.clock.offsetMillis = 7;
+        assertEquals(START + 7 - 100_000, horizon());
+        peersPurged(new PurgedTime("ks", START + HOUR));
+        learn();
+        assertEquals(START + HOUR, horizon());
+    }
+
+    @Test
+    void longIdlePeriodDoesNotOutlastTheTombstones() {
+        start(3, LoneNode.CAUSAL, new TombstoneConfig(200_000, 9_000, HOUR), FeatureLevel.THIRD);
+        assertEquals(START - 204_500, horizon());
+        assertFalse(node.path.age.isOld(tombstone(START - 200_000)));
+        assertTrue(node.path.age.isOld(tombstone(START - 200_001)));
+    }
+
+    @Test
+    void withoutAPurgeNothingIsStale() {
+        start(3, LoneNode.CAUSAL, NEVER, FeatureLevel.THIRD);
+        node.believe(MemberStatus.DOWN, 1, 2);
+        node.restartAfter(HOUR);
+        assertEquals(StaleCheck.NO_HORIZON, horizon());
+        assertFalse(node.path.age.isOld(tombstone(1)));
+        assertFalse(isOutdated());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"10000, 0", "10001, 10001"})
+    void hintsAreSafeSinceTheNodeLastSlept(int jumpMillis, int sinceMillis) {
+
+        node.stand(Standing.CLIENT);
+        hintHorizon();
+        node.self.skewWall(Duration.ofMillis(jumpMillis));
+        assertEquals(START + sinceMillis - 100_000, hintHorizon());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"CLIENT", "JOINING", "AMNESIAC"})
+    void purgesWhileItWasNoOwnerDidNotWaitForItsHints(Standing standing) {
+        learn();
+        node.run(5_000);
+        assertEquals(START - 100_000, hintHorizon());
+        peersPurged(new PurgedTime("ks", START));
+        node.stand(standing);
+        node.run(1_000);
+        node.stand(Standing.OWNER);
+        node.receive(1, new PurgedRequest(1, List.of(new PurgedTime("ks", START + 5))));
+        assertEquals(START, hintHorizon());
+        node.stand(standing);
+        assertEquals(START + 5, hintHorizon());
+    }
+
+    @Test
+    void purgesAreLearntAgainOnlyAfterAnAbsence() {
+        learn();
+        node.run(4_000);
+        learn();
+        assertEquals(1, peers.sent(1, PurgedRequest.class).size());
+        node.self.skewWall(Duration.ofSeconds(11));
+        learn();
+        assertEquals(2, peers.sent(1, PurgedRequest.class).size());
+    }
+
+    @Test
+    void nodeThatIsCutOffForTheIdlePeriodIsOutdatedUntilGossipHasRun() {
+        node.believe(MemberStatus.DOWN, 1, 2);
+        node.suspend(100_000);
+        assertFalse(isOutdated());
+        assertEquals(List.of(), node.problems("outdated"));
+        node.run(1);
+        assertTrue(isOutdated());
+        assertTrue(status().outdated());
+        assertEquals(1, node.problems("outdated").size());
+        node.believe(MemberStatus.UP, 1);
+        assertTrue(isOutdated());
+        node.run(1_999);
+        assertTrue(isOutdated());
+        node.run(1);
+        assertFalse(isOutdated());
+        node.believe(MemberStatus.DOWN, 1);
+        assertFalse(isOutdated());
+    }
+
+    @Test
+    void restartedNodeOnlyNeedsTheNewestRing() {
+        node.believe(MemberStatus.DOWN, 1, 2);
+        node.restartAfter(HOUR);
+        node.believe(MemberStatus.UP, 1, 2);
+        node.membership.believeInRing(node.id(2), 2);
+        assertTrue(isOutdated());
+        node.ring(TestRing::next);
+        assertFalse(isOutdated());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4999, 55001, false", "4999, 55002, true", "6000, 59000, false"})
+    void lastUseIsStoredTwentyTimesInTheIdlePeriod(int upMillis, int downMillis, boolean wasAway) {
+        node.run(upMillis);
+        node.believe(MemberStatus.DOWN, 1, 2);
+        node.restartAfter(downMillis);
+        assertEquals(wasAway, node.path.local.mayHaveBeenAway());
+    }
+
+    @Test
+    void stoppedNodeNoLongerCountsAsInUse() {
+        node.on(node.path.age::close);
+        node.run(61_000);
+        assertTrue(node.path.local.mayHaveBeenAway());
+    }
+
+    private void learn() {
+        assertEquals(List.of(true), node.results(node.path.age::learnPurges));
+    }
+
+    private boolean isOutdated() {
+        return node.get(node.path.age::isOutdated);
+    }
+
+    private long horizon() {
+        return node.get(node.path.age::check).horizonMillis();
+    }
+
+    private long hintHorizon() {
+        return node.get(() -> node.path.age.checkOfHints(0)).horizonMillis();
+    }
+}
