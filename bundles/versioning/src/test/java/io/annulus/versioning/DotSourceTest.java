@@ -17,6 +17,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class DotSourceTest {
@@ -207,5 +208,38 @@ class DotSourceTest {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> new DotSource(node.storage().identity(), node.storage().system(), 1));
+    }
+
+    @Test
+    void nextBlockIsReservedWhenHalfIsUsed() {
+        start();
+        for (int issued = 1; issued <= BLOCK / 2 + 1; issued++) {
+            next();
+            world.runUntilIdle();
+            assertEquals(
+                    issued > BLOCK / 2 ? 2 * BLOCK : BLOCK,
+                    Bytes.getLong(node.storage().system().read("dots").orElseThrow(), 17));
+        }
+    }
+
+    @Test
+    void followingOriginIsThatOfSplitMix64() {
+        source = new DotSource(node.storage().identity(), node.storage().system(), 2);
+        node.run(() -> source.start(Completion.of(ended::add, ended::add)));
+        world.runUntilIdle();
+        long first = next().orElseThrow().origin();
+        node.run(source::abandonOrigin);
+        world.runUntilIdle();
+        assertEquals(
+                new SplittableRandom(first).nextLong(), next().orElseThrow().origin());
+    }
+
+    @Test
+    void truncatedReserveIsCorrupt() {
+        node.disk().overwriteBlob("dots", new byte[] {2});
+        start();
+        assertTrue(assertInstanceOf(CorruptDataException.class, ended.get(0))
+                .getMessage()
+                .contains("is corrupt"));
     }
 }

@@ -49,4 +49,11 @@ class GatherTest {
             assertEquals(arrived.subList(0, count), List.copyOf(received.get(0).entrySet()), "seed " + seed);
         }
     }
+
+    @Test
+    void withoutARuleItWaitsForAll() {
+        List<Map<Integer, Integer>> received = new ArrayList<>();
+        new Gather<Integer, Integer>(List.of(1, 2), (member, result) -> result.accept(-member)).start(received::add);
+        assertEquals(List.of(Map.of(1, -1, 2, -2)), received);
+    }
 }
