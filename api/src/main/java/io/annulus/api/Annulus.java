@@ -12,25 +12,25 @@ import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** The cluster as this node sees it. One OSGi service per node; any thread. */
+/** The status and administration of a cluster, as this node sees it. There is one OSGi service per node. Thread-safe. */
 @ProviderType
 public interface Annulus {
 
     /**
-     * Starts a node in this process, without OSGi; in Karaf take the service instead. Blocks for about a second; the node serves once
-     * it has a ring. Closing it ends it.
+     * Starts a node in this process, without OSGi; in Karaf, use the service instead. It blocks for about a second, and the node serves
+     * once it has a ring. Close the node to stop it.
      *
      * @param config {@code AnnulusConfig.in(directory)} of the module {@code annulus-embedded}
-     * @throws RuntimeException when the port, the data directory or the JVM cannot be had; the message names the mend
+     * @throws RuntimeException if the port, the data directory or the JVM is unusable; the message says how to fix that
      */
     static <N extends AutoCloseable> N start(NodeConfig<N> config) {
         return config.start();
     }
 
-    /** How this node fares. */
+    /** The health and load of this node. */
     NodeStatus status();
 
-    /** What an operator must mend, such as a second node of this name; empty when all is well. */
+    /** The problems that an operator must fix, such as a duplicate node name; empty if the node is healthy. */
     List<String> problems();
 
     /**
@@ -43,29 +43,29 @@ public interface Annulus {
                 .toList();
     }
 
-    /** All nodes that this one has heard of, and those that its ring names, in order of name. One that was not heard since this node started is down. */
+    /** All nodes known through gossip or the ring, sorted by name. A node that has been silent since this one started is down. */
     List<MemberView> members();
 
-    /** The ring. */
+    /** The ring that this node uses, and its ring state. */
     RingState ring();
 
     /** The keyspaces that this node serves, in order of name. */
     List<KeyspaceSettings> keyspaces();
 
     /**
-     * Where the settings of each keyspace are written, by its name: a file, or the bundle that brings it along; an empty text where the
-     * program itself gave them.
+     * The source of each keyspace's settings, by keyspace name: a file, the bundle that ships it, or an empty string if the program
+     * supplied them.
      */
     Map<String, String> keyspaceSources();
 
     /**
-     * A keyspace by name, as commands and the program that started the node use it: its operations are the node's own. A bundle takes the
-     * service {@link Keyspace} instead, so that it has limits and figures of its own, and its calls end with it.
+     * Returns a keyspace for commands or the embedding program; its operations count as the node's own. A bundle should use the
+     * {@link Keyspace} service instead, which has per-bundle limits and metrics, and ends its calls when the bundle stops.
      */
     Optional<Keyspace> keyspace(String name);
 
     /**
-     * The same for one part of a program: its callbacks run on threads of their own, so no other part can hold them up.
+     * As {@link #keyspace(String)}, for one part of a program: its callbacks run on threads of their own, so no other part can delay them.
      *
      * @param consumer names the part in errors and problems; use a few fixed names, because each gets its own threads
      */
@@ -74,62 +74,63 @@ public interface Annulus {
     }
 
     /**
-     * Asks each owner of a key, believed down or not, what it holds itself, without merging or repairing anything.
+     * Asks each owner of a key, even one that is marked down, what it stores. Nothing is merged, and there is no read repair.
      *
-     * @param timeoutMillis replicas that are silent for so long are reported as silent, 1 to 600000
-     * @throws IllegalArgumentException when there is no such keyspace or the key is not 1 to 1024 bytes
+     * @param timeoutMillis the time after which a replica is reported as silent, 1 to 600000
+     * @throws IllegalArgumentException if the keyspace does not exist or the key is not 1 to 1024 bytes
      */
     CompletionStage<List<ReplicaHolding>> endpoints(String keyspace, byte[] key, int timeoutMillis);
 
     /**
-     * Asks every node that was heard of, believed down or not, how it fares and whom it believes up; this node is among the
-     * answers. Completes once all have answered, or with those that have when the time is over: who is missing was silent.
+     * Asks every known node, including this one and those marked down, for its state and its view of the others. Completes when all have
+     * replied, or at the timeout without the silent nodes.
      *
-     * @param timeoutMillis how long to wait for the last, 1 to 600000
+     * @param timeoutMillis how long to wait for replies, 1 to 600000
      */
     CompletionStage<Map<NodeId, NodeOpinion>> opinions(int timeoutMillis);
 
     /**
-     * Asks every node what it tells of itself, as {@link #opinions} does. Nodes of an older version may not understand the question: they
-     * are missing, and the time is waited for.
+     * Asks every node for its settings and statistics, in the same way as {@link #opinions}. A node of an older version may not understand
+     * the request; the call then waits for the timeout and omits it.
      *
-     * @param timeoutMillis how long to wait for the last, 1 to 600000
+     * @param timeoutMillis how long to wait for replies, 1 to 600000
      */
     CompletionStage<Map<NodeId, NodeReport>> reports(int timeoutMillis);
 
     /**
-     * Sends a datagram of full size to every other node, and has one sent by it. Who is missing did not answer a small one either.
+     * Checks the MTU by exchanging a full-size datagram with every other node. The result omits nodes that did not reply to a small one
+     * either.
      *
-     * @param timeoutMillis a datagram that has not come by then is taken for lost, 1 to 600000
+     * @param timeoutMillis the time after which a datagram counts as lost, 1 to 600000
      */
     CompletionStage<Map<NodeId, Reach>> reach(int timeoutMillis);
 
-    /** How the operations of consumers on this node went, by keyspace and kind; kinds that nobody asked for are left out. */
+    /** Statistics of client operations on this node, by keyspace and operation. Operations that were never called are omitted. */
     List<OperationFigures> operations();
 
-    /** What each bundle does that has taken a keyspace as a service, in order of name and keyspace. */
+    /** Statistics of each bundle that uses a keyspace service, sorted by name and keyspace. */
     List<ClientFigures> clients();
 
     /**
-     * Makes this node ready to be stopped: refuses new operations, ends those under way, withdraws the keyspaces, brings owners what
-     * was kept for them, and writes to sorted tables what is in memory. It goes on as a replica. Completes once it is ready.
+     * Prepares this node for shutdown: it refuses new operations, finishes those in flight, unregisters the keyspaces, delivers its hints
+     * and flushes its memtables. It remains a replica. Completes when the node is ready to stop.
      *
-     * @param timeoutMillis how long operations and what is kept may take, 1 to 600000; writing out what is in memory comes on top
+     * @param timeoutMillis the time limit for operations and hinted handoff, without the flush; 1 to 600000
      */
     CompletionStage<DrainStatus> drain(int timeoutMillis);
 
     /** Serves again after {@link #drain}. */
     void undoDrain();
 
-    /** How far {@link #drain} is. */
+    /** The progress of {@link #drain}. */
     DrainStatus drainStatus();
 
     /**
-     * Tells the cluster that this node is in maintenance, and may be gone for a while: others read from other replicas where they can, its
-     * absence is no fault, and it is not ready for clients from outside. It goes on serving as before. Starting it ends the maintenance, too.
+     * Announces that this node is in maintenance and may be down for a while. Other nodes prefer other replicas for reads, its absence is
+     * not reported as a fault, and its readiness check fails. It keeps serving. A restart also ends the maintenance.
      *
-     * @param millis for how long, up to 30 days; 0 ends it
-     * @throws IllegalArgumentException when it is for longer
+     * @param millis the duration, up to 30 days; 0 ends the maintenance
+     * @throws IllegalArgumentException if the duration is longer
      */
     void announceMaintenance(long millis);
 
@@ -141,7 +142,7 @@ public interface Annulus {
         return List.of();
     }
 
-    /** What this node keeps for others that did not take it, by owner. */
+    /** The hints that this node stores, by the owner that missed the writes. */
     Map<NodeId, HintStatus> hints();
 
     /**
@@ -161,15 +162,15 @@ public interface Annulus {
         throw new UnsupportedOperationException("This implementation of Annulus holds back no hints.");
     }
 
-    /** What has become of the deletes for whose keys this node is the first owner. */
+    /** The progress of the tombstone purge for the keys of which this node is the first owner. */
     TombstoneStatus tombstones();
 
     /**
-     * Waits until everything is delivered that nodes have kept for others up to now; what is kept later is not waited for. Completes with
-     * the nodes that still owe something when the time is over, or did not say: with none when all is delivered.
-     * Nodes that are down and outside the ring are not waited for.
+     * Waits until all nodes have delivered the hints that they store now. It does not wait for later hints, or for nodes that are down and
+     * outside the ring.
      *
      * @param timeoutMillis how long to wait, 1 to 600000
+     * @return the nodes that still have such hints at the timeout or did not reply; empty if all were delivered
      */
     CompletionStage<Set<NodeId>> awaitHints(int timeoutMillis);
 
@@ -206,7 +207,8 @@ public interface Annulus {
     }
 
     /**
-     * The same with the keys of {@code annulus.keyspace-NAME.cfg}, which include {@code merge}, {@code feed} and {@code maxVersionsBehind}.
+     * As {@link #createKeyspace(KeyspaceSettings)}, with the keys of {@code annulus.keyspace-NAME.cfg}, which include {@code merge},
+     * {@code feed} and {@code maxVersionsBehind}.
      *
      * @throws IllegalArgumentException if the name, a key or a value is invalid
      */

@@ -3,8 +3,7 @@ package io.annulus.api;
 import java.util.Objects;
 
 /**
- * An operation that did not end as asked. The message names the values and the mend; {@link #effect()} says what is known
- * of the operation's effect.
+ * The failure of an operation. The message gives the values involved and the fix; {@link #effect()} says whether it may have been applied.
  */
 public abstract sealed class AnnulusException extends RuntimeException
         permits UnavailableException,
@@ -18,11 +17,13 @@ public abstract sealed class AnnulusException extends RuntimeException
 
     private static final long serialVersionUID = 1L;
 
-    /** What is known of the effect of an operation that failed. */
+    /** Whether a failed operation may have been applied. */
     public enum Effect {
-        /** It changed nothing, and never will. A read that failed is always of this kind. */
+        /** It changed nothing, and never will. This is the effect of every failed read. */
         NOT_APPLIED,
-        /** Some replicas may hold it, and then all will in the end. Repeat it under its write id, or ask for its outcome. */
+        /**
+         * Some replicas may store the write, and then all eventually will. Retry it with its write id, or call {@link Keyspace#outcome}.
+         */
         UNKNOWN,
     }
 
@@ -35,12 +36,12 @@ public abstract sealed class AnnulusException extends RuntimeException
         this.receipt = Objects.requireNonNull(receipt, "receipt");
     }
 
-    /** What is known of the effect. */
+    /** Whether the operation may have been applied. */
     public final Effect effect() {
         return effect;
     }
 
-    /** Who had answered what by then. */
+    /** The replies that had arrived when the operation failed. */
     public final Receipt receipt() {
         return receipt == null ? Receipt.none(0) : receipt;
     }

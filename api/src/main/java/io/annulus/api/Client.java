@@ -3,11 +3,11 @@ package io.annulus.api;
 import java.util.Objects;
 
 /**
- * Who uses keyspaces through a node: in Karaf, a bundle.
+ * A user of a node's keyspaces; in Karaf, a bundle.
  *
- * @param name symbolic name of the bundle
+ * @param name the bundle's symbolic name
  * @param version its version
- * @param id its number in the framework, as {@code bundle:list} shows it
+ * @param id its bundle id, as {@code bundle:list} shows it
  */
 public record Client(String name, String version, long id) {
 

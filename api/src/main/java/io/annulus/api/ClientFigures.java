@@ -4,14 +4,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What one client does in one keyspace, since it took the service.
+ * Statistics of one client in one keyspace, since it obtained the service.
  *
- * @param client who it is
- * @param keyspace name of the keyspace
- * @param sinceMillis wall time at which it took the service
- * @param load what it asks for at present
- * @param operations how its operations went, by kind; changes of typed keys are puts
- * @param limits what it may ask for
+ * @param client the client
+ * @param keyspace the keyspace's name
+ * @param sinceMillis the wall time at which it obtained the service
+ * @param load its current load
+ * @param operations statistics by operation; CRDT changes count as puts
+ * @param limits its limits
  */
 public record ClientFigures(
         Client client,
@@ -22,14 +22,14 @@ public record ClientFigures(
         ClientLimits limits) {
 
     /**
-     * What a client asks for.
+     * The load that a client causes.
      *
-     * @param perSecond operations that end in a second, of late
-     * @param operations operations under way
-     * @param bytes what their keys, values and contexts take
-     * @param refused operations refused before any effect, since there was too much to do or the client was at its limits
-     * @param written bytes of keys, values and contexts that it sent
-     * @param read bytes of values that it got
+     * @param perSecond the recent rate of completed operations
+     * @param operations operations in flight
+     * @param bytes the size of their keys, values and contexts
+     * @param refused operations rejected without effect, because of overload or the client's limits
+     * @param written bytes of keys, values and contexts sent
+     * @param read bytes of values received
      */
     public record Load(double perSecond, int operations, long bytes, long refused, long written, long read) {}
 

@@ -1,15 +1,15 @@
 package io.annulus.api;
 
 /**
- * What one client may ask of a node, over all keyspaces; beyond it is refused before any effect.
+ * The limits of one client on a node, across all keyspaces. Operations beyond them are rejected and not applied. 0 means no limit.
  *
- * @param operations operations under way at a time, 0 for no bound
- * @param bytes what their keys, values and contexts may take, 0 for no bound
- * @param perSecond operations begun in a second, 0 for no bound
+ * @param operations the maximum number of operations in flight
+ * @param bytes the maximum size of their keys, values and contexts
+ * @param perSecond the maximum number of operations started per second
  */
 public record ClientLimits(int operations, long bytes, int perSecond) {
 
-    /** No bound. */
+    /** No limits. */
     public static final ClientLimits NONE = new ClientLimits(0, 0, 0);
 
     public ClientLimits {

@@ -5,12 +5,12 @@ import java.util.Base64;
 import java.util.Objects;
 
 /**
- * What a client has seen of one key: comes with each answer, and goes back with a put or delete to say what that replaces.
- * Opaque; keep it as bytes or text, and never edit it. Immutable.
+ * A causal context: the versions of one key that a client has seen. Every result has one; pass it to a put or delete to replace those
+ * versions. It is opaque, so store it as bytes or text and never edit it. Immutable.
  */
 public final class Context {
 
-    /** The context of a client that has seen nothing: a put with it is blind. */
+    /** The empty context. A put with it is blind: it replaces no version in a causal keyspace. */
     public static final Context NONE = new Context(new byte[0]);
 
     /**
@@ -34,7 +34,7 @@ public final class Context {
         this.timestamp = timestamp;
     }
 
-    /** A context from bytes of {@link #toBytes()}; they are copied, and checked when the context is used. */
+    /** Restores a context from {@link #toBytes()}. The bytes are copied, and validated when the context is used. */
     public static Context of(byte[] bytes) {
         Objects.requireNonNull(bytes, "bytes");
         return bytes.length == 0 ? NONE : new Context(bytes.clone());
@@ -54,7 +54,7 @@ public final class Context {
         }
     }
 
-    /** Whether this is the context of a client that has seen nothing. */
+    /** Whether this is the empty context. */
     public boolean isNone() {
         return bytes.length == 0;
     }

@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** A damaged range of a replica might hold the key, and too few others answered: the key is not known to be absent. */
+/** A corrupt range of a replica may hold the key, and too few other replicas replied. It does not mean that the key is absent. */
 public final class CorruptRangeException extends AnnulusException {
 
     private static final long serialVersionUID = 1L;

@@ -3,12 +3,12 @@ package io.annulus.api;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Is told of each value that was acknowledged and then shown to nobody, since its keyspace lets the last write win and a write of a later
- * timestamp had come first. Offer it as an OSGi service on each node whose bundles write: a node tells what was written through it.
+ * Receives each acknowledged write that a last-write-wins keyspace discarded, because a write with a later timestamp had arrived first. A
+ * node reports the writes made through it, so register the listener as an OSGi service on each node whose bundles write.
  */
 @ConsumerType
 public interface DiscardListener {
 
-    /** A write was acknowledged and discarded. Called on threads of the store, by several at a time; it may write. */
+    /** Reports a discarded write. It is called concurrently on the store's threads, and may itself write. */
     void discarded(DiscardedWrite write);
 }

@@ -5,12 +5,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * A write that lost to one of a later timestamp before it was acknowledged.
+ * A write that lost to a later timestamp before it was acknowledged.
  *
- * @param keyspace name of the keyspace
- * @param key the key; not to be changed
- * @param value the value, empty of a delete; not to be changed
- * @param dot name of the version, as {@link WriteResult#dot()}
+ * @param keyspace the keyspace's name
+ * @param key the key; do not modify it
+ * @param value the value, or empty for a delete; do not modify it
+ * @param dot the version id, as in {@link WriteResult#dot()}
  */
 public record DiscardedWrite(String keyspace, byte[] key, Optional<byte[]> value, Dot dot) {
 

@@ -3,29 +3,29 @@ package io.annulus.api;
 import java.util.Objects;
 
 /**
- * How far a node is on its way to be stopped.
+ * The progress of a {@linkplain Annulus#drain drain}.
  *
- * @param phase what it does
- * @param operations operations of its clients that are under way
- * @param hints records that it keeps for owners that are up, 0 before their turn
- * @param problem why not all was done; empty when nothing went wrong. The node may be stopped all the same
+ * @param phase the current phase
+ * @param operations client operations in flight
+ * @param hints the hints stored for owners that are up; 0 before their phase
+ * @param problem why some work is unfinished, or empty. The node can be stopped in either case
  */
 public record DrainStatus(Phase phase, int operations, long hints, String problem) {
 
-    /** Nobody wants to stop the node. */
+    /** The node is not draining. */
     public static final DrainStatus NONE = new DrainStatus(Phase.NONE, 0, 0, "");
 
-    /** What a node does, one after the other. */
+    /** The phases of a drain, in order. */
     public enum Phase {
-        /** Nothing of it: it serves. */
+        /** The node is not draining, and serves. */
         NONE,
-        /** It takes no more operations, and ends those that are under way. */
+        /** It refuses new operations, and finishes those in flight. */
         OPERATIONS,
-        /** It has withdrawn its keyspaces, and brings owners what it has kept for them. */
+        /** It has unregistered its keyspaces, and delivers its hints. */
         HINTS,
-        /** It writes to sorted tables what is in memory, so that the next start has little to replay. */
+        /** It flushes its memtables, so that the next start has little commit log to replay. */
         FLUSH,
-        /** It is ready to be stopped, and goes on as a replica until then. */
+        /** It is ready to stop, and remains a replica until then. */
         DONE,
     }
 

@@ -1,23 +1,25 @@
 package io.annulus.api;
 
-/** What the answers to one operation add up to, weakest first. */
+/** The consistency guarantee that follows from the replies to one operation, weakest first. */
 public enum Guarantee {
-    /** Replicas will agree in the end; nothing more. */
+    /** The replicas will converge. Nothing more is guaranteed. */
     EVENTUAL,
-    /** Enough copies exist, some of them with stand-ins: safe, and not yet sure to be seen by a quorum read. */
+    /**
+     * The write reached W nodes, some of them stand-ins (sloppy-quorum replicas). It is as durable as any other, but a quorum read may miss
+     * it until hinted handoff delivers it.
+     */
     SLOPPY,
     /**
-     * The read shows every write whose receipt says OVERLAP and that had ended a known time before it began:
-     * {@link Receipt#ageMillis()}. For a read with a bound in {@linkplain ReadOptions#versionsBehind versions}, that bound holds and the age is
-     * {@link Long#MAX_VALUE}.
+     * The read sees every {@link #OVERLAP} write that completed at least {@link Receipt#ageMillis()} before the read began. For a read with
+     * a bound in {@linkplain ReadOptions#versionsBehind versions}, that bound holds and the age is {@link Long#MAX_VALUE}.
      */
     BOUNDED,
     /**
-     * The operation reached a set of the key's own, admitted replicas that meets every set of the opposite kind
-     * (R + W &gt; N with the keyspace's own R or W): a regular register. Never claimed where writes are acknowledged before they
-     * are synced, since a power cut may take them back.
+     * The read sees every earlier completed write whose receipt is also OVERLAP; this is a regular register. It requires R + W &gt; N among
+     * the key's admitted owners, where a read is checked against the keyspace's W and a write against its R. An unsynced keyspace never
+     * claims it, because a power loss can undo acknowledged writes.
      */
     OVERLAP,
-    /** A read whose answer a majority of the owners held before it was given: no later such read sees less. */
+    /** A majority of the owners stored the result before it was returned, so no later atomic read returns an older one. */
     ATOMIC,
 }

@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** Enough replicas answered, and yet the guarantee that was asked for was not met. */
+/** Enough replicas replied, but the requested guarantee was not met. */
 public final class GuaranteeNotMetException extends AnnulusException {
 
     private static final long serialVersionUID = 1L;

@@ -1,19 +1,19 @@
 package io.annulus.api;
 
 /**
- * Records that a node keeps for owners that did not take them.
+ * Statistics of hints: records that a node stores for owners that missed a write.
  *
- * @param records how many; those of one key count each until they are next counted
- * @param bytes their keys and records
- * @param oldestMillis all that were kept longer ago have been delivered; 0 when none is kept, {@link Long#MAX_VALUE} while there may be
- *     some of an earlier life of the node
+ * @param records their number; hints of one key count separately until the next recount
+ * @param bytes the size of their keys and records
+ * @param oldestMillis an upper bound on the age of undelivered hints; 0 if there are none, and {@link Long#MAX_VALUE} while some may remain
+ *     from before the node's restart
  */
 public record HintStatus(long records, long bytes, long oldestMillis) {
 
-    /** None. */
+    /** No hints. */
     public static final HintStatus NONE = new HintStatus(0, 0, 0);
 
-    /** Both together. */
+    /** Combines these statistics with others. */
     public HintStatus with(HintStatus other) {
         return new HintStatus(records + other.records, bytes + other.bytes, Math.max(oldestMillis, other.oldestMillis));
     }

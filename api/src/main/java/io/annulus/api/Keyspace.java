@@ -26,14 +26,13 @@ import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * One keyspace of the store: opaque values under opaque keys, each kept N times in the ring. An OSGi service found by
- * {@code (kv.keyspace=NAME)} and registered while the node serves.
+ * A map from byte-array keys to byte-array values, each stored on N replicas. In OSGi it is a service that matches
+ * {@code (kv.keyspace=NAME)}, registered while the node serves. {@link io.annulus.api.map.TypedMap} offers a blocking, typed view.
  *
- * <p>Any thread may call; no call blocks. Arguments that make no sense throw {@link IllegalArgumentException} at once, naming
- * the value. Everything else arrives through the stage, which fails with one of the sealed {@link AnnulusException}s; each
- * says whether the operation was not applied or whether that is unknown, and carries the receipt so far. Keys have 1 to
- * 1024 bytes, values 0 to {@link KeyspaceSettings#maxValueBytes()}. Arrays passed in must stay unchanged until the stage is
- * complete.
+ * <p>It is thread-safe, and no call blocks. An invalid argument throws an {@link IllegalArgumentException} that names the value. Other
+ * failures complete the stage with an {@link AnnulusException}, which says whether the operation may have been applied and carries the
+ * {@link Receipt} so far. Keys have 1 to 1024 bytes, and values 0 to {@link KeyspaceSettings#maxValueBytes()}. Do not modify an array that
+ * you passed in until the stage completes.
  */
 @ProviderType
 public interface Keyspace {
@@ -46,7 +45,9 @@ public interface Keyspace {
     /** Reads a key. */
     CompletionStage<ReadResult> get(byte[] key, ReadOptions options);
 
-    /** Writes a key blindly with the keyspace's W: never overwrites in a causal keyspace, and may add a sibling. */
+    /**
+     * Writes a key with the keyspace's W and no context. In a causal keyspace, an existing value stays as a sibling (a concurrent value).
+     */
     default CompletionStage<WriteResult> put(byte[] key, byte[] value) {
         return put(key, value, WriteOptions.defaults());
     }
@@ -55,10 +56,10 @@ public interface Keyspace {
     CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options);
 
     /**
-     * Deletes what the context of the options covers; in a last-write-wins keyspace, the key.
+     * Deletes the versions that the options' context covers or, outside a causal keyspace, the key.
      *
-     * @throws IllegalArgumentException in a causal keyspace without a context, since a blind delete would remove nothing:
-     *     read the key first and pass the context of the answer, or use {@link WriteOptions#overwriting}
+     * @throws IllegalArgumentException in a causal keyspace without a context, because that would remove nothing. Pass the context of a
+     *     read, or use {@link WriteOptions#overwriting}
      */
     CompletionStage<WriteResult> delete(byte[] key, WriteOptions options);
 
@@ -68,15 +69,15 @@ public interface Keyspace {
     }
 
     /**
-     * Reads a key, merges what is there and writes the merge in its place; repeats, at most four times in all, while the
-     * coordinator saw siblings afterwards. It is not a compare-and-set: concurrent updates may still leave siblings, and in
-     * a last-write-wins keyspace the later one wins. The context of the options must be none, since the read brings it.
+     * Reads a key, applies a function to its values and replaces them with the result. It repeats while the coordinator sees siblings after
+     * the write, up to four attempts in all. It is not a compare-and-set: concurrent updates may still leave siblings, and in a
+     * last-write-wins keyspace the later one wins. The write options must have no context, because the read supplies it, and no write id.
      *
-     * <p>Concurrent updates of one causal key with equal options and no session may share a read and a write. Each function
-     * then receives the result of the previous one, and its own result is stored only together with that one.
+     * <p>Concurrent updates of one causal key with equal options and no session may share a read and a write. Each function then receives
+     * the result of the previous one, and its own result is stored only together with that one.
      *
-     * <p>In a linearizable keyspace the update is atomic. It waits for its turn until the write's timeout, and gets a version of its own. The
-     * function may be called again, and only the input of its last call is certain to have been the key's value.
+     * <p>In a linearizable keyspace the update is atomic. It waits for its turn until the write's timeout, and gets a version of its own.
+     * The function may be called again, and only the input of its last call is certain to have been the key's value.
      */
     CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write);
 
@@ -117,54 +118,53 @@ public interface Keyspace {
         throw unsupported("leases");
     }
 
-    /** The counter under a key of a causal keyspace. */
+    /** The CRDT counter under a key of a causal keyspace. */
     default Counter counter(byte[] key) {
         return new Counter(this, key);
     }
 
-    /** The set under a key of a causal keyspace. */
+    /** The CRDT set under a key of a causal keyspace. */
     default SetView set(byte[] key) {
         return new SetView(this, key);
     }
 
-    /** The map under a key of a causal keyspace. */
+    /** The CRDT map under a key of a causal keyspace. */
     default MapView map(byte[] key) {
         return new MapView(this, key);
     }
 
-    /** The register under a key of a causal keyspace. */
+    /** The CRDT register under a key of a causal keyspace. */
     default Register register(byte[] key) {
         return new Register(this, key);
     }
 
-    /** The flag under a key of a causal keyspace. */
+    /** The CRDT flag under a key of a causal keyspace. */
     default Flag flag(byte[] key) {
         return new Flag(this, key);
     }
 
     /**
-     * Changes a typed key; the views are the comfortable way to it. Changes of one key at this node are carried out in the order in
-     * which they come, several in one write where they wait. Each reads the key first: its R is what must be there for that, and what a
-     * removal sees. The options of the write must name neither a context nor a time to live; their deadline is that of the whole.
+     * Changes a CRDT; views such as {@link #counter} are more convenient. This node applies the changes of a key in call order, and
+     * combines waiting ones into one write. A change reads the key first, so it needs R replicas, and a removal affects what that read
+     * sees. The write options must have no context or TTL, and their timeout covers the whole change.
      *
-     * <p>Fails with {@link WrongTypeException} when the key holds something else. {@link #delete} of a typed key takes away what it
-     * has seen as a whole, and may let a concurrent change bring it back: use the views to reset or clear it.
+     * <p>Fails with {@link WrongTypeException} if the key holds another type. {@link #delete} removes the whole state that it has seen, and
+     * a concurrent change can restore it, so reset or clear a CRDT through its view instead.
      *
-     * @throws IllegalArgumentException in a keyspace that is last-write-wins or has a merge function
+     * @throws IllegalArgumentException if the keyspace is not causal or has a merge function
      */
     CompletionStage<WriteResult> change(byte[] key, DataType type, Change change, ReadOptions read, WriteOptions write);
 
     /**
-     * Reads a typed key: its fields in the order of the unsigned bytes of their names, none when it was never changed. Fails with
-     * {@link WrongTypeException} when the key holds something else.
+     * Reads the fields of a CRDT, sorted by the unsigned bytes of their names; there are none if it was never changed. Fails with
+     * {@link WrongTypeException} if the key holds another type.
      *
-     * @throws IllegalArgumentException in a keyspace that is last-write-wins or has a merge function
+     * @throws IllegalArgumentException if the keyspace is not causal or has a merge function
      */
     CompletionStage<Reading<List<Field>>> read(byte[] key, DataType type, ReadOptions options);
 
     /**
-     * A fresh name for one write of a key, to be passed in {@link WriteOptions#withWriteId}. With it a put or delete can be tried until
-     * it is done, and has one effect:
+     * Creates an id for one write of a key, for {@link WriteOptions#withWriteId}. It makes retries of a put or delete idempotent:
      *
      * <pre>{@code
      * WriteId id = keyspace.newWriteId(key);
@@ -172,24 +172,22 @@ public interface Keyspace {
      * keyspace.outcome(key, id);                              // or this: was it done?
      * }</pre>
      *
-     * <p>Take one for a write that follows: each that is never written costs the key some bytes for ever. Where the later write wins,
-     * the id carries the time of the write, so that a late retry replaces nothing newer.
+     * <p>Create an id only for a write that you send. An unused one adds a few bytes to the key's context until that entry is retired. In a
+     * last-write-wins keyspace the id carries the time of the write, so that a late retry replaces nothing newer.
      */
     WriteId newWriteId(byte[] key);
 
     /**
-     * Finds out what became of a write, within the keyspace's deadline, and settles it. A write that some owner holds is brought to W of
-     * them: applied. One that none holds is fenced, so that it never appears: not applied. For that each owner of the key must
-     * answer; while one is gone, or when the ring has changed since the write was named, the fate of a write that the others do not
-     * know stays unknown, and trying the same write again is the way on.
+     * Resolves the outcome of a write, within the keyspace's timeout. If an owner has the write, it is copied to W owners and reported as
+     * applied. If none has it, it is fenced, so that it can never appear, and reported as not applied. Fencing needs a reply from every
+     * owner, and the ring in which the id was created. Otherwise the outcome stays unknown; retry the write with the same id.
      *
-     * <p>In a last-write-wins keyspace the fate of a write that was replaced, or never arrived, stays unknown. Writing again with the
-     * same id settles that too.
+     * <p>In a last-write-wins keyspace, a write that was replaced or never arrived stays unknown until it is retried. A linearizable
+     * keyspace never reports a write as not applied either.
      *
-     * <p>Where writes are not synced before they are acknowledged, a crash may take back what was seen already, and then that is found
-     * to be not applied too.
+     * <p>In an unsynced keyspace, a crash can undo a write that was already read. Such a write is also reported as not applied.
      *
-     * @param id as {@link #newWriteId} or {@link OutcomeUnknownException#writeId()} gave it
+     * @param id from {@link #newWriteId} or {@link OutcomeUnknownException#writeId()}
      */
     CompletionStage<WriteFate> outcome(byte[] key, WriteId id);
 
@@ -197,7 +195,7 @@ public interface Keyspace {
      * Requests that use only the first owners of each key's preference list. Needs feature level 2.
      *
      * @param n from 1 to the keyspace's N
-     * @throws IllegalArgumentException if n is out of that range
+     * @throws IllegalArgumentException if n is out of that range, or the keyspace is linearizable or has {@code maxVersionsBehind}
      */
     default FirstOwners firstOwners(int n) {
         throw new UnsupportedOperationException("This implementation of Keyspace always uses all owners.");
@@ -283,6 +281,6 @@ public interface Keyspace {
         return new UnsupportedOperationException("This implementation of Keyspace has no " + what + ".");
     }
 
-    /** What is configured for this keyspace; the ring may say another N, R and W. */
+    /** The settings in force, with N, R and W as the ring has them. */
     KeyspaceSettings settings();
 }

@@ -7,18 +7,18 @@ import io.annulus.api.version.Versioning;
 import java.util.Objects;
 
 /**
- * What holds for a keyspace; every node of the cluster is given the same.
+ * The settings of a keyspace. Give every node of the cluster the same.
  *
  * @param name 1 to 63 letters, digits, '-' or '_', beginning with a letter
- * @param mode how concurrent writes are treated; only {@link #kind} tells a linearizable keyspace apart
- * @param copies N, 1 to 16
- * @param reads R of a read that names none, 1 to N
- * @param writes W of a write that names none, 1 to N
- * @param sloppy whether stand-ins may acknowledge a write that does not say
- * @param timeoutMillis deadline of an operation that names none, 1 to 600000
- * @param maxValueBytes largest value, 0 to 4 MiB
- * @param maxSiblings most live values of one key; a put beyond it is refused. -1 in a linearizable keyspace
- * @param storage how replicas keep the records
+ * @param mode how concurrent writes are resolved; only {@link #kind} identifies a linearizable keyspace
+ * @param copies the replication factor N, 1 to 16
+ * @param reads the default R, 1 to N
+ * @param writes the default W, 1 to N
+ * @param sloppy whether writes use a sloppy quorum by default
+ * @param timeoutMillis the default timeout, 1 to 600000
+ * @param maxValueBytes the maximum size of a value, 0 to 4 MiB
+ * @param maxSiblings the maximum number of live values of a key; a put beyond it is refused. It is -1 in a linearizable keyspace
+ * @param storage how replicas store the records
  */
 public record KeyspaceSettings(
         String name,
@@ -32,7 +32,7 @@ public record KeyspaceSettings(
         int maxSiblings,
         KeyspaceStorage storage) {
 
-    /** The {@code mode} of a linearizable keyspace, as configurations write it. */
+    /** The {@code mode} of a linearizable keyspace in configuration files. */
     public static final String LINEARIZABLE = "linearizable";
 
     /**
@@ -46,16 +46,15 @@ public record KeyspaceSettings(
     /** Largest key in bytes; the smallest is 1. */
     public static final int MAX_KEY_BYTES = 1024;
 
-    /** Largest value in bytes where nothing else is set. */
+    /** The default limit on the size of a value. */
     public static final int DEFAULT_MAX_VALUE_BYTES = 1 << 20;
 
     /**
-     * Largest value that a keyspace may allow, in bytes: when each of three owners takes one at once, their join still fits
-     * into one message and one entry of the log.
+     * The highest limit on the size of a value. Three concurrent values of this size still fit into one message and one commit log entry.
      */
     public static final int MAX_VALUE_BYTES = 4 << 20;
 
-    /** Greatest N. */
+    /** The maximum replication factor N. */
     public static final int MAX_COPIES = 16;
 
     private static final int DEFAULT_MAX_SIBLINGS = 64;
@@ -120,7 +119,7 @@ public record KeyspaceSettings(
         return maxSiblings == BY_CONSENSUS;
     }
 
-    /** The {@code mode} as configurations write it. */
+    /** The {@code mode} as in configuration files. */
     public String modeText() {
         return kind().text();
     }
@@ -141,30 +140,30 @@ public record KeyspaceSettings(
                 KeyspaceStorage.DEFAULT);
     }
 
-    /** These, with another durability. */
+    /** Returns a copy with another durability. */
     public KeyspaceSettings with(Durability other) {
         return with(storage.with(other));
     }
 
-    /** These, kept otherwise. */
+    /** Returns a copy with other storage settings. */
     public KeyspaceSettings with(KeyspaceStorage other) {
         return new KeyspaceSettings(
                 name, mode, copies, reads, writes, sloppy, timeoutMillis, maxValueBytes, maxSiblings, other);
     }
 
-    /** Whether others differ in nothing but compression, filters and tuning, which concern the storage engine alone. */
+    /** Whether other settings differ at most in compression, Bloom filters and tuning, which affect only the storage engine. */
     public boolean servesAs(KeyspaceSettings other) {
         return durability() == other.durability() && with(other.storage).equals(other);
     }
 
-    /** What must have become of a write on a replica before that acknowledges it; receipts name it. */
+    /** When a replica acknowledges a write. Receipts report it. */
     public Durability durability() {
         return storage.durability();
     }
 
     /**
-     * The table that holds its records: all who open it on one node name the same, and get the same. Expired values leave the disk as
-     * sorted tables are merged; what was seen of them stays.
+     * For the store: the keyspace's table, which is the same for all callers on a node. Compaction drops expired values and keeps their
+     * causal context.
      */
     public TableSpec table(Versioning versioning) {
         TableOptions options = new TableOptions(

@@ -6,16 +6,16 @@ import io.annulus.api.storage.TableOptions;
 import java.util.Objects;
 
 /**
- * How the replicas of a keyspace keep its records; nodes need not agree on it.
+ * How the replicas of a keyspace store its records. Nodes may differ.
  *
- * @param durability what must have become of a write on a replica before that acknowledges it; receipts name it
- * @param compression of sorted tables and large records
- * @param filterBits bits of filters for each key, 1 to 64
- * @param tuning trades reads against the writing of compaction, -8 to 8
+ * @param durability when a replica acknowledges a write; receipts report it
+ * @param compression the compression of SSTables and large records
+ * @param filterBits Bloom filter bits per key, 1 to 64
+ * @param tuning trades read cost against the write amplification of compaction, -8 to 8
  */
 public record KeyspaceStorage(Durability durability, Compression compression, int filterBits, int tuning) {
 
-    /** Synced, LZ4, and what suits most. */
+    /** Synced writes, LZ4, and the default Bloom filters and tuning. */
     public static final KeyspaceStorage DEFAULT = of(TableOptions.DEFAULT);
 
     public KeyspaceStorage {
@@ -28,7 +28,7 @@ public record KeyspaceStorage(Durability durability, Compression compression, in
         return new KeyspaceStorage(options.durability(), options.compression(), options.filterBits(), options.tuning());
     }
 
-    /** This, with another durability. */
+    /** Returns a copy with another durability. */
     public KeyspaceStorage with(Durability other) {
         return new KeyspaceStorage(other, compression, filterBits, tuning);
     }

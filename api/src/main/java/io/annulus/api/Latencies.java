@@ -4,15 +4,15 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How long things took, counted in buckets. Microseconds below 8 have a bucket each; from there on each power of two is cut into eight, as
- * in HdrHistogram (Tene), so that what is said of a time is at most an eighth too much.
+ * A latency histogram. Each microsecond below 8 has a bucket. Above that, each power of two has eight, as in HdrHistogram (Tene), so a
+ * reported latency is at most an eighth too high.
  *
- * @param counts how many fell into each bucket; those after the last are empty
- * @param totalMicros how long all took together
+ * @param counts the samples in each bucket; omitted buckets at the end are empty
+ * @param totalMicros the sum of all samples
  */
 public record Latencies(List<Long> counts, long totalMicros) {
 
-    /** How many buckets there are: the last ends after 17 minutes, and takes what took longer too. */
+    /** The number of buckets. The last ends at 17 minutes, and also counts longer samples. */
     public static final int BUCKETS = 224;
 
     private static final int PART_BITS = 3;
@@ -45,7 +45,7 @@ public record Latencies(List<Long> counts, long totalMicros) {
         return ((long) (PARTS + bucket % PARTS + 1) << shift) - 1;
     }
 
-    /** Those that came after an earlier look at the same ones. */
+    /** The samples added since an earlier snapshot of the same histogram. */
     public Latencies since(Latencies earlier) {
         List<Long> later = new ArrayList<>(counts);
         for (int i = 0; i < Math.min(later.size(), earlier.counts.size()); i++) {
@@ -54,12 +54,12 @@ public record Latencies(List<Long> counts, long totalMicros) {
         return new Latencies(later, Math.max(0, totalMicros - earlier.totalMicros));
     }
 
-    /** How many there were. */
+    /** The number of samples. */
     public long count() {
         return counts.stream().mapToLong(Long::longValue).sum();
     }
 
-    /** How many took no longer than some microseconds; of the bucket that these fall into, none are counted unless they end it. */
+    /** The number of samples up to a latency. Only buckets that end at or below it count. */
     public long within(long micros) {
         long sum = 0;
         for (int i = 0; i < counts.size() && longestOf(i) <= micros; i++) {
@@ -69,9 +69,9 @@ public record Latencies(List<Long> counts, long totalMicros) {
     }
 
     /**
-     * The time, in microseconds, within which a part of all ended; 0 where there were none.
+     * A percentile in microseconds, or 0 if there are no samples.
      *
-     * @param part more than 0 and at most 1, such as 0.99
+     * @param part above 0 and at most 1, such as 0.99 for p99
      */
     public long percentile(double part) {
         if (!(part > 0 && part <= 1)) {

@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** A limit on size or number was exceeded: refused before any effect. */
+/** A size or count is above its limit. The operation was not applied. */
 public final class LimitExceededException extends AnnulusException {
 
     private static final long serialVersionUID = 1L;

@@ -1,15 +1,15 @@
 package io.annulus.api;
 
 /**
- * How much a node has to do for those who read and write through it.
+ * The load of client operations on a node. Counts begin at the node's start.
  *
- * @param operations operations under way
- * @param limit how many may be at present; it falls when they get slow
- * @param bytes what their keys, values and contexts take
- * @param refused operations refused since the node started, all of them before any effect
- * @param reads reads begun since then, and puts handed on to an owner
- * @param extraReads requests sent beyond those that these needed, against slow replicas
- * @param discarded writes acknowledged through this node whose value was replaced already, as {@link WriteResult#discarded()} tells
+ * @param operations operations in flight
+ * @param limit the current limit on operations in flight; it falls when latency rises
+ * @param bytes the size of their keys, values and contexts
+ * @param refused operations rejected, none of which was applied
+ * @param reads reads started, and puts forwarded to an owner
+ * @param extraReads hedged requests, sent in addition because a replica was slow
+ * @param discarded writes acknowledged through this node that were already superseded; see {@link WriteResult#discarded()}
  */
 public record LoadStatus(
         int operations, int limit, long bytes, long refused, long reads, long extraReads, long discarded) {}

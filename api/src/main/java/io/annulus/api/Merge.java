@@ -4,7 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
-/** Makes the next value of a key out of those it has; called on an executor of the store, perhaps more than once. */
+/** Computes the next value of a key from its current values. It runs on a callback thread, possibly more than once. */
 @FunctionalInterface
 @ConsumerType
 public interface Merge {

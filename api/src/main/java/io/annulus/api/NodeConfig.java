@@ -1,8 +1,8 @@
 package io.annulus.api;
 
 /**
- * What a node in a plain Java process is made of, for {@link Annulus#start}: {@code AnnulusConfig} of the module {@code
- * annulus-embedded}. In Karaf nobody needs one: there the node is a service.
+ * The configuration of an embedded node, for {@link Annulus#start}. {@code AnnulusConfig} of the module {@code annulus-embedded} implements
+ * it. Karaf needs none, because the node is a service there.
  *
  * @param <N> the running node
  */

@@ -9,14 +9,14 @@ import java.util.Objects;
 import java.util.TreeMap;
 
 /**
- * What a node says of itself, and what it believes of the nodes that it has heard of. Two nodes may well differ.
+ * A node's state, and its view of the nodes that it knows. The views of two nodes may differ.
  *
- * @param ringEpoch epoch of the ring that it uses, 0 when it has none
- * @param ringHash hash of that ring
- * @param standing its standing in that ring
- * @param serving whether it takes requests
- * @param hints what it keeps for owners that are down
- * @param beliefs its opinion of each node, itself included, in order of name
+ * @param ringEpoch the epoch of its ring, or 0 if it has none
+ * @param ringHash the hash of that ring
+ * @param standing its ring state
+ * @param serving whether it accepts requests
+ * @param hints the hints that it stores
+ * @param beliefs the status of each node in its view, including itself, sorted by name
  */
 public record NodeOpinion(
         long ringEpoch,

@@ -5,15 +5,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * What a node tells of itself when it is asked. The names are no closed set: a node of another version may tell more, or less.
+ * The settings and statistics that a node reports. A node of another version may report more or fewer names.
  *
- * @param settings what it uses of settings that must be the same on all nodes, by configuration and key, such as
+ * @param settings its values of the settings that must match on all nodes, by file and key, such as
  *     {@code annulus.transport/max.message.bytes}
- * @param figures how it fares, by names such as {@code storage.disk.bytes}
+ * @param figures its statistics, by names such as {@code storage.disk.bytes}
  */
 public record NodeReport(Map<String, String> settings, Map<String, Long> figures) {
 
-    /** Most settings, and most figures. */
+    /** The maximum number of settings, and of statistics. */
     public static final int MOST = 4_096;
 
     public NodeReport {
@@ -25,7 +25,7 @@ public record NodeReport(Map<String, String> settings, Map<String, Long> figures
         }
     }
 
-    /** A figure; 0 when the node does not tell it. */
+    /** One statistic, or 0 if the node does not report it. */
     public long figure(String name) {
         return figures.getOrDefault(name, 0L);
     }

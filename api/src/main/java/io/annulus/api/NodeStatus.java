@@ -6,16 +6,16 @@ import io.annulus.api.storage.StorageStatus;
 import java.util.Objects;
 
 /**
- * How a node fares.
+ * The health and load of a node.
  *
  * @param self the node
- * @param ring its ring and standing
- * @param storage its storage
- * @param membersUp members believed up, itself included
- * @param members members heard of
- * @param hints what it keeps for owners that are down
+ * @param ring its ring and ring state
+ * @param storage the status of its storage engine
+ * @param membersUp the members that it sees as up, including itself
+ * @param members the members that it knows
+ * @param hints the hints that it stores
  * @param load its load
- * @param serving whether it takes requests and can answer them; {@link Annulus#problems} says why not
+ * @param serving whether it accepts requests and can answer them; {@link Annulus#problems} says why not
  */
 public record NodeStatus(
         Member self,

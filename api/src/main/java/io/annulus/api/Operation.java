@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** What consumers ask a keyspace for. */
+/** The kinds of client operation in statistics. */
 public enum Operation {
     /** Reads. */
     GET,
@@ -8,8 +8,8 @@ public enum Operation {
     PUT,
     /** Deletes. */
     DELETE,
-    /** Questions for what has become of a write. */
+    /** Calls of {@link Keyspace#outcome}. */
     OUTCOME,
-    /** Questions for what each owner of a key holds. */
+    /** Calls of {@link Annulus#endpoints}. */
     ENDPOINTS,
 }

@@ -4,14 +4,14 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * How operations of one kind went that consumers on this node asked a keyspace for, since the node started. What was refused because the
- * node had too much to do is not among them: {@link LoadStatus#refused()} counts it.
+ * Statistics of one kind of client operation in one keyspace, since this node started. They exclude operations rejected for overload, which
+ * {@link LoadStatus#refused()} counts.
  *
- * @param keyspace name of the keyspace
- * @param operation what was asked for
- * @param succeeded how long those took that were answered as asked
- * @param failed how long the others took
- * @param failures how many failed with each exception, by its simple name, such as {@code OutcomeUnknownException}
+ * @param keyspace the keyspace's name
+ * @param operation the kind of operation
+ * @param succeeded the latencies of successful operations
+ * @param failed the latencies of failed operations
+ * @param failures the number of failures by the exception's simple name, such as {@code OutcomeUnknownException}
  */
 public record OperationFigures(
         String keyspace, Operation operation, Latencies succeeded, Latencies failed, Map<String, Long> failures) {

@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** A queue, memory or the disk is full: refused before any effect. Try again after {@link #retryAfterMillis()}. */
+/** A queue, memory or the disk is full. The operation was not applied; retry after {@link #retryAfterMillis()}. */
 public final class OverloadedException extends AnnulusException {
 
     private static final long serialVersionUID = 2L;
@@ -9,18 +9,18 @@ public final class OverloadedException extends AnnulusException {
 
     private final long retryAfterMillis;
 
-    /** A refusal by something of which nobody knows when it has room again. */
+    /** For an overload whose duration is unknown. */
     public OverloadedException(String message, Receipt receipt) {
         this(message, receipt, USUAL_RETRY_MILLIS);
     }
 
-    /** @param retryAfterMillis after how long another try may fare better */
+    /** @param retryAfterMillis the time after which a retry may succeed */
     public OverloadedException(String message, Receipt receipt, long retryAfterMillis) {
         super(message, Effect.NOT_APPLIED, receipt, null);
         this.retryAfterMillis = retryAfterMillis;
     }
 
-    /** How long to wait before another try, in milliseconds; who tries earlier is most likely refused again. */
+    /** How long to wait before a retry. An earlier one is likely to be rejected too. */
     public long retryAfterMillis() {
         return retryAfterMillis;
     }

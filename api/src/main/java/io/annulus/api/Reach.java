@@ -1,9 +1,9 @@
 package io.annulus.api;
 
 /**
- * Whether datagrams of full size pass between this node and another, which answers small ones.
+ * Whether full-size datagrams pass between this node and a peer that replies to small ones.
  *
- * @param there whether one arrived at the other node
- * @param back whether one came from there
+ * @param there whether one reached the peer
+ * @param back whether one arrived from the peer
  */
 public record Reach(boolean there, boolean back) {}

@@ -4,14 +4,15 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a read is done. Immutable.
+ * The consistency level and other options of a read. Immutable.
  *
- * @param level how many replicas must answer
- * @param replicas R where the level is {@link Level#COUNT}, else 0
- * @param staleMillis how old the answer may be where the level is {@link Level#BOUNDED}, else 0; negative for a bound in {@linkplain #versionsBehind versions}
- * @param timeoutMillis deadline in milliseconds, 0 for the keyspace's
- * @param session what the client must be shown at least
- * @param fallback how it is done when it fails so
+ * @param level how many replicas must reply
+ * @param replicas R if the level is {@link Level#COUNT}, otherwise 0
+ * @param staleMillis the maximum age of the result if the level is {@link Level#BOUNDED}, otherwise 0; negative for a bound in
+ *     {@linkplain #versionsBehind versions}
+ * @param timeoutMillis the timeout, or 0 for the keyspace's default
+ * @param session the session whose guarantees apply
+ * @param fallback the options to try if these fail
  */
 public record ReadOptions(
         Level level,
@@ -21,25 +22,25 @@ public record ReadOptions(
         Optional<Session> session,
         Optional<ReadOptions> fallback) {
 
-    /** The greatest age that a read may ask for: a day. */
+    /** The maximum age that a bounded read may allow: one day. */
     public static final int MOST_STALE_MILLIS = 86_400_000;
 
     /** The greatest number of versions that a read may be behind. */
     public static final int MOST_VERSIONS_BEHIND = 250;
 
-    /** How many replicas must answer. */
+    /** The consistency level: how many replicas must reply. */
     public enum Level {
-        /** The keyspace's own R. */
+        /** The keyspace's default R. */
         KEYSPACE,
-        /** A number that the options name. */
+        /** The number in {@link ReadOptions#replicas()}. */
         COUNT,
         /** More than half of N. */
         QUORUM,
         /** All N. */
         ALL,
-        /** More than half of N, and a majority of the owners holds what was found before it is returned. */
+        /** More than half of N, with blocking read repair: a majority of the owners stores the result before it is returned. */
         ATOMIC,
-        /** As many as it takes to meet the keyspace's W; or none, where this node has asked them not long ago. */
+        /** Enough replicas to overlap the keyspace's W, or none if this node has a recent enough result. */
         BOUNDED,
     }
 
@@ -67,7 +68,7 @@ public record ReadOptions(
         }
     }
 
-    /** The keyspace's own R. */
+    /** The keyspace's default R. */
     public static ReadOptions defaults() {
         return at(Level.KEYSPACE, 0);
     }
@@ -92,14 +93,14 @@ public record ReadOptions(
         return at(Level.COUNT, replicas);
     }
 
-    /** A quorum, and no later atomic read sees less than this one returned. */
+    /** A quorum with blocking read repair, so that no later atomic read returns an older result. */
     public static ReadOptions atomic() {
         return at(Level.ATOMIC, 0);
     }
 
     /**
-     * An answer that misses no write that was acknowledged to meet reads ({@link Guarantee#OVERLAP}) more than so long ago. What this
-     * node has read of the key so since is returned without asking anybody.
+     * Bounded staleness: the result includes every {@link Guarantee#OVERLAP} write that was acknowledged more than the given time ago. If
+     * this node has the result of a bounded read of the key within that time, it asks no replica.
      *
      * @param staleMillis 1 to {@link #MOST_STALE_MILLIS}
      */
@@ -108,8 +109,8 @@ public record ReadOptions(
     }
 
     /**
-     * An answer that misses at most so many successive acknowledged writes of the key. It asks one replica if the keyspace's
-     * {@code maxVersionsBehind} is set and no greater, and otherwise enough replicas to miss none.
+     * Bounded staleness: the result misses at most the given number of successive acknowledged writes of the key. It asks one replica if
+     * the keyspace's {@code maxVersionsBehind} is set and no greater, and otherwise enough replicas to miss none.
      *
      * @param versions 0 to {@link #MOST_VERSIONS_BEHIND}
      */
@@ -134,21 +135,21 @@ public record ReadOptions(
         return staleMillis < 0 ? staleMillis - Integer.MIN_VALUE : 0;
     }
 
-    /** The same with a deadline of its own, 1 to 600000 ms. */
+    /** Returns a copy with a timeout of 1 to 600000 ms. */
     public ReadOptions withTimeoutMillis(int millis) {
         return new ReadOptions(level, replicas, staleMillis, millis, session, fallback);
     }
 
-    /** The same; the answer shows no less than the session has seen, and the session has seen it then. */
+    /** Returns a copy that reads in a session. The result is no older than what the session has seen, and the session records it. */
     public ReadOptions withSession(Session seen) {
         return new ReadOptions(level, replicas, staleMillis, timeoutMillis, Optional.of(seen), fallback);
     }
 
     /**
-     * The same, and if that fails, another level; the receipt says so. All share the deadline, of which each but the last gets an
-     * equal part, and the session.
+     * Returns a copy that falls back to another level if it fails; the receipt counts the fallbacks. All levels share the session and the
+     * timeout, of which each but the last gets an equal part.
      *
-     * @throws IllegalArgumentException when {@code other} names a deadline or a session
+     * @throws IllegalArgumentException if {@code other} has a timeout or a session
      */
     public ReadOptions orElse(ReadOptions other) {
         if (other.timeoutMillis != 0 || other.session.isPresent()) {
@@ -159,7 +160,7 @@ public record ReadOptions(
         return new ReadOptions(level, replicas, staleMillis, timeoutMillis, session, Optional.of(last));
     }
 
-    /** What is done when this fails, with the deadline and session of this. */
+    /** The fallback, with the timeout and session of these options. */
     public Optional<ReadOptions> next() {
         return fallback.map(next ->
                 new ReadOptions(next.level, next.replicas, next.staleMillis, timeoutMillis, session, next.fallback));

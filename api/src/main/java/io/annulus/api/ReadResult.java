@@ -6,13 +6,13 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 
-/** What a read found. */
+/** The result of a read: {@link Found}, {@link Tombstone} or {@link Absent}. */
 public sealed interface ReadResult {
 
-    /** What was seen; goes along with a put or delete that is to replace it. */
+    /** The causal context. Pass it to a put or delete to replace the versions that were read. */
     Context context();
 
-    /** What the answer rests on. */
+    /** The replicas that replied, and the guarantee that was met. */
     Receipt receipt();
 
     /**
@@ -44,12 +44,12 @@ public sealed interface ReadResult {
     }
 
     /**
-     * The key has a value, or several that were written concurrently.
+     * The key has one value, or several siblings that were written concurrently.
      *
-     * @param siblings at least one, in order of their dots
-     * @param context what was seen
-     * @param receipt what the answer rests on
-     * @param unmerged why there are several though the keyspace names a merge function; empty text otherwise
+     * @param siblings at least one, sorted by dot
+     * @param context the causal context
+     * @param receipt the replicas that replied, and the guarantee that was met
+     * @param unmerged why there are siblings although the keyspace has a merge function; otherwise empty
      */
     record Found(List<Sibling> siblings, Context context, Receipt receipt, String unmerged) implements ReadResult {
 
@@ -70,7 +70,7 @@ public sealed interface ReadResult {
         /**
          * The only value.
          *
-         * @throws IllegalStateException when there are siblings: merge them and put the merge with this context
+         * @throws IllegalStateException if there are siblings; merge them, and put the result with this context
          */
         public byte[] single() {
             if (siblings.size() > 1) {
@@ -83,10 +83,10 @@ public sealed interface ReadResult {
     }
 
     /**
-     * The key was deleted, and the replicas that answered still know it.
+     * The key was deleted or has expired, and the replicas that replied still have its tombstone.
      *
-     * @param context what was seen
-     * @param receipt what the answer rests on
+     * @param context the causal context
+     * @param receipt the replicas that replied, and the guarantee that was met
      */
     record Tombstone(Context context, Receipt receipt) implements ReadResult {
 
@@ -97,10 +97,10 @@ public sealed interface ReadResult {
     }
 
     /**
-     * The replicas that answered hold nothing of the key.
+     * The replicas that replied have no record of the key. A linearizable keyspace also reports deleted keys in this way.
      *
-     * @param context what was seen
-     * @param receipt what the answer rests on
+     * @param context the causal context
+     * @param receipt the replicas that replied, and the guarantee that was met
      */
     record Absent(Context context, Receipt receipt) implements ReadResult {
 

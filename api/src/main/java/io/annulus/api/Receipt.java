@@ -7,17 +7,17 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * What an operation rests on. It never overstates: sloppy acknowledgements and answers to reads of replicas that are not
- * admitted count toward no overlap.
+ * The replicas that took part in an operation, and the guarantee that follows from their replies. It never overstates: stand-ins
+ * (sloppy-quorum replicas) and replicas that are not {@linkplain ReplicaAnswer#admitted admitted} do not count toward an overlap.
  *
- * @param guarantee what the answers add up to
- * @param ringEpoch epoch of the ring that named the replicas, 0 when there was none
- * @param copies N that was in effect: the keyspace's, or the number of members that own arcs where that is less
- * @param required how many answers were asked for (R or W)
- * @param received how many of them came
- * @param replicas each replica's part, owners first
- * @param fallbacks how many of the options that were preferred had failed, 0 when those asked for first did
- * @param ageMillis how long before this read the replicas were asked, 0 when they were asked for it
+ * @param guarantee the guarantee that was met
+ * @param ringEpoch the epoch of the ring that chose the replicas, or 0 if there was none
+ * @param copies the effective N: the keyspace's, or the number of members that own data if that is less
+ * @param required the number of replies required (R or W)
+ * @param received how many of them arrived
+ * @param replicas each replica's reply, owners first
+ * @param fallbacks the number of preferred options that failed; 0 if the first succeeded
+ * @param ageMillis the age of a cached result; 0 if the replicas were asked for this read
  */
 public record Receipt(
         Guarantee guarantee,
@@ -34,18 +34,18 @@ public record Receipt(
         replicas = List.copyOf(replicas);
     }
 
-    /** The receipt of an operation that was done as asked for first. */
+    /** The receipt of an operation that needed no fallback. */
     public Receipt(
             Guarantee guarantee, long ringEpoch, int copies, int required, int received, List<ReplicaAnswer> replicas) {
         this(guarantee, ringEpoch, copies, required, received, replicas, 0, 0);
     }
 
-    /** The receipt of an operation that asked nobody. */
+    /** The receipt of an operation that contacted no replica. */
     public static Receipt none(int required) {
         return new Receipt(Guarantee.EVENTUAL, 0, 0, required, 0, List.of());
     }
 
-    /** Each replica with its part, for a sentence: {@code node1 acknowledged, node2 not asked}. */
+    /** Each replica with its outcome, for messages: {@code node1 acknowledged, node2 not asked}. */
     public String summary() {
         return replicas.isEmpty()
                 ? "no replica was asked"
@@ -58,27 +58,27 @@ public record Receipt(
                         .collect(Collectors.joining(", "));
     }
 
-    /** The same after so many preferred options had failed. */
+    /** Returns a copy with the given number of fallbacks. */
     public Receipt afterFallbacks(int number) {
         return new Receipt(guarantee, ringEpoch, copies, required, received, replicas, number, ageMillis);
     }
 
-    /** The same with the weakest guarantee. */
+    /** Returns a copy with the guarantee {@link Guarantee#EVENTUAL}. */
     public Receipt promisingNothing() {
         return new Receipt(Guarantee.EVENTUAL, ringEpoch, copies, required, received, replicas, fallbacks, ageMillis);
     }
 
-    /** The same for a read that was answered with what an earlier one had found, which had met the keyspace's writes. */
+    /** Returns a copy for a read that is served from an earlier result, whose quorum overlapped the keyspace's W. */
     public Receipt bounded(long age) {
         return new Receipt(Guarantee.BOUNDED, ringEpoch, copies, required, received, replicas, fallbacks, age);
     }
 
-    /** How many owners did what was asked and are sure to hold all that they ever acknowledged. */
+    /** The number of owners that succeeded and are known to hold every write that they have acknowledged. */
     public int admittedOwners() {
         return count(answer -> answer.role() == ReplicaAnswer.Role.OWNER && answer.admitted());
     }
 
-    /** How many owners did what was asked and may have lost, or not copied yet, what was written before. */
+    /** The number of owners that succeeded, but may have lost or not yet streamed earlier writes. */
     public int otherOwners() {
         return count(answer -> answer.role() == ReplicaAnswer.Role.OWNER && !answer.admitted());
     }
@@ -88,7 +88,7 @@ public record Receipt(
         return count(answer -> answer.role() == ReplicaAnswer.Role.STAND_IN);
     }
 
-    /** In how many failure domains some replica did what was asked. */
+    /** The number of failure domains (racks) in which a replica succeeded. */
     public int domains() {
         return (int) replicas.stream()
                 .filter(answer -> answer.isDone() && !answer.rack().isEmpty())

@@ -3,15 +3,14 @@ package io.annulus.api;
 import java.util.Objects;
 
 /**
- * One replica's part in an operation.
+ * One replica's reply in a {@link Receipt}.
  *
- * @param node name of the replica
- * @param role whether it is one of the key's own
+ * @param node the replica's name
+ * @param role whether it owns the key
  * @param outcome what it did
- * @param durability what a write that it acknowledged rests on; empty string for reads and refusals, else the name of a
- *     {@link io.annulus.api.storage.Durability}
- * @param rack its failure domain, empty string where it is not known
- * @param admitted whether its answers to reads count: it did not lose what it had acknowledged, and is not about to copy it
+ * @param durability the name of the {@link io.annulus.api.storage.Durability} of an acknowledged write; empty for reads and refusals
+ * @param rack its failure domain, or empty if that is unknown
+ * @param admitted whether it counts toward read quorums: it has lost no acknowledged write, and is not waiting for streamed data
  */
 public record ReplicaAnswer(String node, Role role, Outcome outcome, String durability, String rack, boolean admitted) {
 
@@ -19,21 +18,21 @@ public record ReplicaAnswer(String node, Role role, Outcome outcome, String dura
     public enum Role {
         /** One of the key's N owners. */
         OWNER,
-        /** It stands in for an owner that is believed down, and keeps a hint. */
+        /** A sloppy-quorum replica, which stores a hint for an owner that is marked down. */
         STAND_IN,
     }
 
     /** What a replica did. */
     public enum Outcome {
-        /** It did what was asked. */
+        /** It carried out the request. */
         ACKNOWLEDGED,
-        /** It answered a read, but may have lost what it acknowledged before: counts toward no overlap. */
+        /** It replied to a read, but may have lost acknowledged writes, so it does not count toward an overlap. */
         NOT_ADMITTED,
-        /** It refused before any effect. */
+        /** It refused the request and applied nothing. */
         REFUSED,
         /** It failed, or did not answer in time; its effect is unknown. */
         UNKNOWN,
-        /** It was not asked, because it is believed down or the request could not be sent. */
+        /** It was not asked, because it is marked down or the request could not be sent. */
         NOT_ASKED,
     }
 
@@ -45,12 +44,12 @@ public record ReplicaAnswer(String node, Role role, Outcome outcome, String dura
         Objects.requireNonNull(rack, "rack");
     }
 
-    /** An answer of which no more is known. */
+    /** A reply without details of the rack and admission. */
     public ReplicaAnswer(String node, Role role, Outcome outcome, String durability) {
         this(node, role, outcome, durability, "", role == Role.OWNER && outcome == Outcome.ACKNOWLEDGED);
     }
 
-    /** Whether it did what was asked, counted or not. */
+    /** Whether it carried out the request, even if that does not count toward an overlap. */
     public boolean isDone() {
         return outcome == Outcome.ACKNOWLEDGED || outcome == Outcome.NOT_ADMITTED;
     }

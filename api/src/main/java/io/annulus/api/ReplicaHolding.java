@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What one replica of a key holds itself.
+ * What one replica stores for a key.
  *
- * @param node name of the replica
- * @param endpoint where it is reached
+ * @param node the replica's name
+ * @param endpoint its address
  * @param rack its failure domain
- * @param role whether it is one of the key's own
- * @param state what it said
- * @param siblings the values that it holds; empty when it holds none
- * @param digest digest of its record, 0 when it holds none; replicas that agree have the same
- * @param micros after how many microseconds it had answered, 0 when it did not
- * @param where where it looked for the record, such as {@code memtable, 000012.sst}; empty text when it does not say
+ * @param role whether it owns the key
+ * @param state its reply
+ * @param siblings its values, if any
+ * @param digest the digest of its record, or 0 if it has none; replicas that agree have the same
+ * @param micros the latency of its reply, or 0 if it was silent
+ * @param where where it looked for the record, such as {@code memtable, 000012.sst}; empty if it does not report that
  */
 public record ReplicaHolding(
         String node,
@@ -28,7 +28,7 @@ public record ReplicaHolding(
         long micros,
         String where) {
 
-    /** What a replica said. */
+    /** The reply of a replica. */
     public enum State {
         /** It holds at least one value. */
         VALUE,

@@ -6,14 +6,13 @@ import io.annulus.spi.version.SessionLog;
 import java.util.concurrent.atomic.AtomicReference;
 
 /**
- * What one client has seen and written, so that every node shows it no less. Operations whose options name a session have these
- * guarantees for it (Terry et al., "Session Guarantees for Weakly Consistent Replicated Data", 1994), at any R and W, through any
- * node: it reads its own writes; later reads show no less than earlier ones; whoever sees a write of it sees what it had written and
- * read of that key before. A read whose replicas lack something asks others, waits for as long as its deadline allows, and then
- * fails with a {@link GuaranteeNotMetException}.
+ * Tracks what one client has read and written. Operations with a session have read-your-writes, monotonic reads, monotonic writes and
+ * writes-follow-reads for each key, at any R and W and through any node (Terry et al., "Session Guarantees for Weakly Consistent Replicated
+ * Data", 1994). A read whose replicas are behind the session asks others and waits. At its timeout it fails with a
+ * {@link GuaranteeNotMetException}.
  *
- * <p>The state is a value, the token: hand it to another process, and go on there. It holds some dozens of keys. Once it is full,
- * operations on further keys are slower, since a majority of the owners must hold what they return. Any thread.
+ * <p>Pass the {@link #token} to another process to continue the session there. It tracks up to about 90 keys. Once it is full, operations
+ * on further keys are slower, because a majority of the owners must store their result. Thread-safe.
  */
 public final class Session implements SessionLog {
 
@@ -23,7 +22,7 @@ public final class Session implements SessionLog {
         this.floors = new AtomicReference<>(floors);
     }
 
-    /** A session that has seen nothing. */
+    /** Starts an empty session. */
     public static Session begin() {
         return new Session(Floors.NONE);
     }
@@ -40,25 +39,25 @@ public final class Session implements SessionLog {
     }
 
     /**
-     * A session that goes on from a token.
+     * Continues a session from its token.
      *
-     * @throws IllegalArgumentException when the token is damaged, or of a newer release
+     * @throws IllegalArgumentException if the token is corrupt or from a newer release
      */
     public static Session of(byte[] token) {
         return new Session(Floors.of(token));
     }
 
-    /** What was seen up to now, in at most 1024 bytes, or 1028 after the use of a keyspace that is linked to other regions. */
+    /** The current state of the session, in at most 1024 bytes, or 1028 after the use of a keyspace that is linked to other regions. */
     public byte[] token() {
         return floors.get().toBytes();
     }
 
     /**
-     * From now on this session has also seen what another one had. It is {@linkplain #causal causal} if either was; that guarantee
-     * does not cover what a plain session saw before.
+     * Adds everything that another session has seen. The result is {@linkplain #causal causal} if either was; that guarantee does not cover
+     * what a plain session saw before.
      *
-     * @throws IllegalArgumentException when the token is damaged, or of a newer release
-     * @throws IllegalStateException when both together have seen more than one token can tell; this session is as it was
+     * @throws IllegalArgumentException if the token is corrupt or from a newer release
+     * @throws IllegalStateException if the result does not fit into one token; this session is then unchanged
      */
     public void merge(byte[] token) {
         Floors others = Floors.of(token);

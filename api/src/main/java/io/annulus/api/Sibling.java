@@ -4,11 +4,11 @@ import io.annulus.api.version.Dot;
 import java.util.Objects;
 
 /**
- * One of the values of a key.
+ * One of the concurrent values of a key.
  *
- * @param value the bytes; they belong to the receiver
- * @param dot name of its version
- * @param writtenMillis wall milliseconds of the coordinator that wrote it, for display only
+ * @param value the bytes, which the caller may keep or modify
+ * @param dot its version id
+ * @param writtenMillis the coordinator's wall time at the write, only for display
  */
 public record Sibling(byte[] value, Dot dot, long writtenMillis) {
 

@@ -1,14 +1,14 @@
 package io.annulus.api;
 
 /**
- * What a write asks of its acknowledgements beyond their number.
+ * Requirements on the acknowledgements of a write, in addition to W.
  *
- * @param domains in how many distinct racks they must be, 0 for any
- * @param synced how many of them must be of a log that was synced, 0 for any
+ * @param domains the minimum number of distinct racks, or 0
+ * @param synced the minimum number of replicas that have synced their commit log, or 0
  */
 public record Spread(int domains, int synced) {
 
-    /** Any will do. */
+    /** No further requirement. */
     public static final Spread ANY = new Spread(0, 0);
 
     public Spread {
@@ -21,7 +21,7 @@ public record Spread(int domains, int synced) {
         }
     }
 
-    /** For a sentence, after the number of acknowledgements; empty when there is nothing to say. */
+    /** The text that follows the number of acknowledgements in a message; empty if there is no requirement. */
     @Override
     public String toString() {
         return (domains == 0 ? "" : " in " + domains + " racks")

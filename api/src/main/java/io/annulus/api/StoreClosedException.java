@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** The node does not serve: it is starting, stopping or has no ring. Refused before any effect. */
+/** The node is starting, is stopping or has no ring. The operation was not applied. */
 public final class StoreClosedException extends AnnulusException {
 
     private static final long serialVersionUID = 1L;

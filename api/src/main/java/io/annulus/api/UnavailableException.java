@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** Too few replicas can be asked, or a read was answered by too few: nothing was changed. */
+/** Too few replicas are reachable, or too few replied to a read. The operation was not applied. */
 public final class UnavailableException extends AnnulusException {
 
     private static final long serialVersionUID = 1L;

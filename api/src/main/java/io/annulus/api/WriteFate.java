@@ -1,11 +1,11 @@
 package io.annulus.api;
 
-/** What became of a write whose outcome was unknown. */
+/** The result of {@link Keyspace#outcome}. */
 public enum WriteFate {
-    /** It is done: W owners hold it, or what has replaced it since. Final. */
+    /** W owners store the write, or a later one that has replaced it. This is final. */
     APPLIED,
-    /** It never took effect, and never will: no owner takes it any more, and a further try with its id is refused. Final. */
+    /** The write was not applied and never will be: all owners refuse it, including a retry with its id. This is final. */
     NOT_APPLIED,
-    /** It cannot be told yet: ask again later, or write again with the same id. */
+    /** The outcome is still unknown. Ask again later, or retry the write with the same id. */
     UNKNOWN,
 }

@@ -4,13 +4,13 @@ import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 
 /**
- * The name of one write of one key, known before it is written: however often a put or delete is tried with it, through whichever
- * node, it takes effect once. Keep it as bytes or text beside what is written, and never use it for another key, value or context.
+ * The id of one write of one key, created in advance. A put or delete with it takes effect once, however often and through whichever node
+ * it is retried. Store it as bytes or text with the pending write, and never use it for another key, value or context.
  *
- * @param origin who issued it, for this key
- * @param sequence number among those of the origin, 1 or more
- * @param timestamp hybrid time of the write where the later one wins, 0 for the time at which it is coordinated
- * @param ringEpoch epoch of the ring in which it was issued: once there is another one, nobody can tell for sure that it was not applied
+ * @param origin the id of its issuer for this key
+ * @param sequence its number within the origin, from 1
+ * @param timestamp the hybrid timestamp for last-write-wins, or 0 to use the time at which the write is coordinated
+ * @param ringEpoch the epoch in which it was issued; in a later one, the write can no longer be resolved as not applied
  */
 public record WriteId(long origin, long sequence, long timestamp, long ringEpoch) {
 
@@ -26,7 +26,7 @@ public record WriteId(long origin, long sequence, long timestamp, long ringEpoch
     /**
      * An id from the bytes of {@link #toBytes()}.
      *
-     * @throws IllegalArgumentException when they are none
+     * @throws IllegalArgumentException if they are not a write id
      */
     public static WriteId of(byte[] bytes) {
         try {
@@ -44,7 +44,7 @@ public record WriteId(long origin, long sequence, long timestamp, long ringEpoch
     /**
      * An id from the text of {@link #toString()}.
      *
-     * @throws IllegalArgumentException when it is none
+     * @throws IllegalArgumentException if it is not a write id
      */
     public static WriteId parse(String text) {
         String[] parts = text.split("-", -1);
@@ -76,7 +76,7 @@ public record WriteId(long origin, long sequence, long timestamp, long ringEpoch
                 .array();
     }
 
-    /** Four hexadecimal numbers with hyphens between. */
+    /** Four hexadecimal numbers, separated by hyphens. */
     @Override
     public String toString() {
         return Long.toHexString(origin) + "-" + Long.toHexString(sequence) + "-" + Long.toHexString(timestamp) + "-"

@@ -4,18 +4,18 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * How a put or delete is done. Immutable.
+ * The consistency level and other options of a put or delete. Immutable.
  *
  * @param level how many replicas must acknowledge
- * @param acks W where the level is {@link Level#COUNT}, else 0
- * @param context what the client had seen, {@link Context#NONE} for a blind put
- * @param sloppy whether stand-ins may acknowledge, empty for the keyspace's
- * @param timeoutMillis deadline in milliseconds, 0 for the keyspace's
- * @param ttlMillis how long the value lives in milliseconds, 0 for ever; a put only
- * @param spread what is asked of the acknowledgements beyond their number
- * @param session what the client has seen
- * @param fallback how it is done when it is refused so
- * @param writeId name of the write, empty when it is tried once
+ * @param acks W if the level is {@link Level#COUNT}, otherwise 0
+ * @param context the versions to replace, or {@link Context#NONE} for a blind put
+ * @param sloppy whether to allow a sloppy quorum; empty for the keyspace's default
+ * @param timeoutMillis the timeout, or 0 for the keyspace's default
+ * @param ttlMillis the time to live of a put's value; with 0 it expires only if the keyspace has {@code defaultTtlMillis}
+ * @param spread requirements on the acknowledgements in addition to W
+ * @param session the session whose guarantees apply
+ * @param fallback the options to try if these are refused
+ * @param writeId the id that makes retries idempotent, if any
  */
 public record WriteOptions(
         Level level,
@@ -29,11 +29,11 @@ public record WriteOptions(
         Optional<WriteOptions> fallback,
         Optional<WriteId> writeId) {
 
-    /** How many replicas must acknowledge. */
+    /** The consistency level: how many replicas must acknowledge. */
     public enum Level {
-        /** The keyspace's own W. */
+        /** The keyspace's default W. */
         KEYSPACE,
-        /** A number that the options name. */
+        /** The number in {@link WriteOptions#acks()}. */
         COUNT,
         /** More than half of N, whatever N is. */
         QUORUM,
@@ -73,7 +73,7 @@ public record WriteOptions(
         }
     }
 
-    /** The keyspace's own W, blind. */
+    /** The keyspace's default W, without a context. */
     public static WriteOptions defaults() {
         return new WriteOptions(
                 Level.KEYSPACE,
@@ -122,25 +122,25 @@ public record WriteOptions(
         return context.equals(Context.CURRENT);
     }
 
-    /** The same with W named. */
+    /** Returns a copy with the given W. */
     public WriteOptions withAcks(int replicas) {
         return new WriteOptions(
                 Level.COUNT, replicas, context, sloppy, timeoutMillis, ttlMillis, spread, session, fallback, writeId);
     }
 
-    /** The same at another level than {@link Level#COUNT}. */
+    /** Returns a copy with another level, which must not be {@link Level#COUNT}. */
     public WriteOptions withLevel(Level other) {
         return new WriteOptions(
                 other, 0, context, sloppy, timeoutMillis, ttlMillis, spread, session, fallback, writeId);
     }
 
-    /** The same, replacing what a context covers. */
+    /** Returns a copy that replaces the versions that a context covers. */
     public WriteOptions withContext(Context seen) {
         return new WriteOptions(
                 level, acks, seen, sloppy, timeoutMillis, ttlMillis, spread, session, fallback, writeId);
     }
 
-    /** The same; stand-ins may acknowledge, or may not. */
+    /** Returns a copy that allows or forbids a sloppy quorum, in which stand-ins acknowledge for owners that are down. */
     public WriteOptions withSloppy(boolean allowed) {
         return new WriteOptions(
                 level,
@@ -155,20 +155,20 @@ public record WriteOptions(
                 writeId);
     }
 
-    /** The same with a deadline of its own, 1 to 600000 ms. */
+    /** Returns a copy with a timeout of 1 to 600000 ms. */
     public WriteOptions withTimeoutMillis(int millis) {
         return new WriteOptions(level, acks, context, sloppy, millis, ttlMillis, spread, session, fallback, writeId);
     }
 
-    /** The same with a time to live in milliseconds. */
+    /** Returns a copy with a time to live (TTL). */
     public WriteOptions withTtlMillis(long millis) {
         return new WriteOptions(
                 level, acks, context, sloppy, timeoutMillis, millis, spread, session, fallback, writeId);
     }
 
     /**
-     * The same; it is acknowledged once replicas in so many distinct racks hold it. Refused before any effect when there are fewer
-     * racks that can be reached.
+     * Returns a copy that needs acknowledgements from this many distinct racks. If fewer are reachable, the write is refused and not
+     * applied.
      */
     public WriteOptions withDomains(int racks) {
         return new WriteOptions(
@@ -185,8 +185,8 @@ public record WriteOptions(
     }
 
     /**
-     * The same; it is acknowledged once so many replicas have it on a disk that a power cut does not empty. Refused before any effect
-     * in a keyspace that does not sync its writes.
+     * Returns a copy that needs this many replicas to sync the write to disk, so that it survives a power loss. In an unsynced keyspace,
+     * the write is refused and not applied.
      */
     public WriteOptions withSyncedAcks(int replicas) {
         return new WriteOptions(
@@ -202,17 +202,20 @@ public record WriteOptions(
                 writeId);
     }
 
-    /** The same; whoever sees the write sees what the session had seen of the key before, and the session has seen the write then. */
+    /**
+     * Returns a copy that writes in a session. A reader that sees the write also sees what the session had seen of the key, and the session
+     * records the write.
+     */
     public WriteOptions withSession(Session seen) {
         return new WriteOptions(
                 level, acks, context, sloppy, timeoutMillis, ttlMillis, spread, Optional.of(seen), fallback, writeId);
     }
 
     /**
-     * The same, and if that is refused before any effect, other demands on its acknowledgements; the receipt says so. A write whose
-     * outcome is unknown is not tried again. All share the deadline, the context, the time to live and the session.
+     * Returns a copy that falls back to other requirements if the write is refused and not applied; the receipt counts the fallbacks. A
+     * write with an unknown outcome is not retried. All attempts share the timeout, context, TTL and session.
      *
-     * @throws IllegalArgumentException when {@code other} names one of these
+     * @throws IllegalArgumentException if {@code other} sets one of these
      */
     public WriteOptions orElse(WriteOptions other) {
         if (!other.context.isNone()
@@ -228,7 +231,7 @@ public record WriteOptions(
                 level, acks, context, sloppy, timeoutMillis, ttlMillis, spread, session, Optional.of(last), writeId);
     }
 
-    /** What is done when this is refused, with the deadline, context, time to live and session of this. */
+    /** The fallback, with the timeout, context, TTL and session of these options. */
     public Optional<WriteOptions> next() {
         return fallback.map(next -> new WriteOptions(
                 next.level,
@@ -244,8 +247,8 @@ public record WriteOptions(
     }
 
     /**
-     * The same write under a name of its own ({@link Keyspace#newWriteId}): tried again with the same name, value and context, it has one
-     * effect. An error tells of that try alone. Stand-ins do not acknowledge it.
+     * Returns a copy with a {@linkplain Keyspace#newWriteId write id}. Retries with the same id, value and context take effect once. An
+     * error describes only its own attempt. Such a write never uses a sloppy quorum.
      */
     public WriteOptions withWriteId(WriteId id) {
         return new WriteOptions(

@@ -4,15 +4,15 @@ import io.annulus.api.version.Dot;
 import java.util.Objects;
 
 /**
- * A write that enough replicas acknowledged.
+ * The result of a write that enough replicas acknowledged.
  *
- * @param dot name of the version that was written; combined {@linkplain Keyspace#update updates} share one
- * @param siblings how many live values the key has now, as far as the coordinator knows; 0 after a delete of all
- * @param context what the coordinator knew after the write: a put with it replaces all of that. An update that was
- *     combined with a later one gets the context of its read
- * @param discarded whether, where the last write wins, a replica that acknowledged the value held a later one already: reads show that one,
- *     and nobody may ever have seen this one
- * @param receipt what the acknowledgement rests on
+ * @param dot the id of the written version; combined {@linkplain Keyspace#update updates} share one
+ * @param siblings the number of live values that the coordinator knows of; 0 if all were deleted
+ * @param context the coordinator's causal context after the write; a put with it replaces all those values. An update that was combined
+ *     with a later one gets the context of its read
+ * @param discarded whether an acknowledging replica of a last-write-wins keyspace already had a later value. Reads return that one, and may
+ *     never have returned this one
+ * @param receipt the replicas that acknowledged, and the guarantee that was met
  */
 public record WriteResult(Dot dot, int siblings, Context context, boolean discarded, Receipt receipt) {
 

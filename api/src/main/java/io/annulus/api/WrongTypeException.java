@@ -1,6 +1,6 @@
 package io.annulus.api;
 
-/** The key holds something else than the data type that was asked for: refused before any effect. */
+/** The key does not hold the requested CRDT, or is reserved for a lease. The operation was not applied. */
 public final class WrongTypeException extends AnnulusException {
 
     private static final long serialVersionUID = 1L;

@@ -31,22 +31,24 @@ import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
 /**
- * What a node in this process is made of. {@link #in} has a default for everything but the directory: a cluster of this node alone
- * on 127.0.0.1:7800, with the keyspace {@code default}, as the feature for Karaf has it. Immutable: each {@code with} gives another.
- * {@link #with(String, String)} and {@link #withFiles} reach every setting of the {@code .cfg} files. Of two calls that set the same
- * thing, the later wins. To change a part of a configuration, use {@link #toBuilder}. The constructor keeps the settings by key, the
- * merge functions and the listeners only if it gets {@link #keyspaces()} unchanged.
+ * The configuration of an embedded node. {@link #in} needs only a directory, and has the defaults of the Karaf feature: a single-node
+ * cluster on 127.0.0.1:7800 with the keyspace {@code default}. It is immutable, so each {@code with} method returns a copy.
+ * {@link #with(String, String)} and {@link #withFiles} cover every setting of the {@code .cfg} files. If two calls set the same thing, the
+ * later wins.
  *
- * @param node name, address, rack, weight, seeds and data directory
- * @param clusterKey file of the cluster's key, the same on all its nodes; without one only loopback addresses are bound
- * @param keyspaces the keyspaces that are open from the start, the same on all nodes
- * @param limits what the node may take
+ * <p>To change a part of a configuration, use {@link #toBuilder}. The constructor keeps the settings by key, the merge functions and the
+ * listeners only if it gets {@link #keyspaces()} unchanged.
+ *
+ * @param node the name, address, rack, weight, seeds and data directory
+ * @param clusterKey the file of the cluster key, the same on all nodes; without one, the node binds only to loopback addresses
+ * @param keyspaces the keyspaces to open at the start, the same on all nodes
+ * @param limits the memory and disk limits
  */
 public record AnnulusConfig(
         NodeSettings node, Optional<Path> clusterKey, List<KeyspaceSettings> keyspaces, NodeLimits limits)
         implements NodeConfig<AnnulusNode> {
 
-    /** Where a node listens that says nothing else. */
+    /** The default address of a node. */
     public static final Endpoint DEFAULT_ENDPOINT =
             new Endpoint(NodeKeys.HOST.defaultValue(), NodeKeys.PORT.defaultValue());
 
@@ -59,7 +61,7 @@ public record AnnulusConfig(
         Objects.requireNonNull(limits, "limits");
     }
 
-    /** The defaults, with all that the node keeps in a directory of its own; it is made when it is not there. */
+    /** The default configuration. The node needs the data directory for itself, and creates it if necessary. */
     public static AnnulusConfig in(Path dataDirectory) {
         return of(new NodeSettings(
                 nameOf(DEFAULT_ENDPOINT),
@@ -70,7 +72,7 @@ public record AnnulusConfig(
                 dataDirectory.toAbsolutePath().normalize()));
     }
 
-    /** The defaults for a node that is described already. */
+    /** The default configuration for a node with the given identity. */
     public static AnnulusConfig of(NodeSettings node) {
         return new AnnulusConfig(
                 node,
@@ -89,16 +91,19 @@ public record AnnulusConfig(
         return new AnnulusConfigBuilder(this);
     }
 
-    /** Another name, unique in the cluster; without it the name is made of the first host and port. It cannot change once there is data. */
+    /**
+     * Sets the name, which must be unique in the cluster and cannot change once the node has data. The default is derived from its first
+     * host and port.
+     */
     public AnnulusConfig withName(String name) {
         return with(new NodeId(name), node.endpoint(), node.rack(), node.seeds());
     }
 
     /**
-     * Another address.
+     * Sets the advertised address.
      *
-     * @param host under which other nodes reach this one
-     * @param port UDP port, 1 to 65535
+     * @param host the host at which other nodes reach this one
+     * @param port the UDP port, 1 to 65535
      */
     public AnnulusConfig withAddress(String host, int port) {
         Endpoint endpoint = new Endpoint(host, port);
@@ -106,14 +111,14 @@ public record AnnulusConfig(
         return with(named ? node.node() : nameOf(endpoint), endpoint, node.rack(), node.seeds());
     }
 
-    /** Another failure domain: copies go to different ones where there are enough; {@code zone/rack} names a larger one too. */
+    /** Sets the failure domain. Replicas go to different racks if there are enough; {@code zone/rack} also names a zone. */
     public AnnulusConfig withRack(String rack) {
         return with(node.node(), node.endpoint(), rack, node.seeds());
     }
 
     /**
-     * The founding members of a cluster, the same on each of them and this node among them; or, for a node that joins later, any
-     * members.
+     * Sets the seeds. For a new cluster, list all initial members including this node, identically on each. A node that joins later lists
+     * any members.
      *
      * @param seeds each as {@code host:port}, or as {@code host} for port 7800
      */
@@ -127,18 +132,18 @@ public record AnnulusConfig(
                         .toList());
     }
 
-    /** The file of the cluster's key, which {@code kv:cluster-key} or {@link #createClusterKey} has made. */
+    /** Sets the file of the cluster key, from {@code kv:cluster-key} or {@link #createClusterKey}. */
     public AnnulusConfig withClusterKey(Path file) {
         return new AnnulusConfig(node, Optional.of(file), keyspaces, limits);
     }
 
-    /** Other keyspaces, instead of all there were and of their settings by key. */
+    /** Replaces all configured keyspaces, including their settings by key. */
     public AnnulusConfig withKeyspaces(KeyspaceSettings... settings) {
         Extended.Extras extras = extras().with(extras().configuration().without(KeyspaceKeys.FILE));
         return new AnnulusConfig(node, clusterKey, new Extended(List.of(settings), extras), limits);
     }
 
-    /** Other limits. */
+    /** Sets the memory and disk limits. */
     public AnnulusConfig withLimits(NodeLimits other) {
         return new AnnulusConfig(node, clusterKey, keyspaces, other);
     }
@@ -155,7 +160,7 @@ public record AnnulusConfig(
     }
 
     /**
-     * The same, with the file named apart.
+     * As {@link #with(String, String)}, with the file as a separate argument.
      *
      * @param pid the name of the file without {@code .cfg}, such as {@code annulus.keyspace-carts}
      */
@@ -212,9 +217,9 @@ public record AnnulusConfig(
     }
 
     /**
-     * Makes the file of a new cluster key; copy it to every node. Whoever has it can read and change all data.
+     * Creates a cluster key file; copy it to every node. Anyone who has it can read and change all data.
      *
-     * @throws UncheckedIOException when it is there already or cannot be written
+     * @throws UncheckedIOException if the file exists or cannot be written
      */
     public static void createClusterKey(Path file) {
         try {
@@ -228,7 +233,7 @@ public record AnnulusConfig(
         }
     }
 
-    /** Starts the node; the same as {@code Annulus.start(config)}, which says more. */
+    /** Starts the node; see {@link io.annulus.api.Annulus#start}. */
     @Override
     public AnnulusNode start() {
         return AnnulusNode.start(this, new SystemTime());
@@ -250,7 +255,7 @@ public record AnnulusConfig(
         return new AnnulusConfig(other, clusterKey, keyspaces, limits);
     }
 
-    /** The name of a node that is given none. */
+    /** The default name of a node with this address. */
     public static NodeId nameOf(Endpoint endpoint) {
         return new NodeId(NodeSettingsParser.nameOf(endpoint));
     }

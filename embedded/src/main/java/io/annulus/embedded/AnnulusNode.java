@@ -72,9 +72,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * A running node of the store in this process, wired from the same cores as in Karaf; {@link Annulus#start} makes one. Any thread but
- * the node's loop may start, use and close it. Closing ends what is under way, brings others what was kept for them and tells them that the
- * node goes, which takes some seconds at most; closing twice is as good as once.
+ * A running embedded node, from {@link Annulus#start}. It runs the same code as a Karaf node. Any thread except the event loop may start,
+ * use and close it. Closing finishes operations in flight, delivers hints and announces the shutdown, within a few seconds. It is
+ * idempotent.
  */
 public final class AnnulusNode implements AutoCloseable {
 
@@ -330,7 +330,7 @@ public final class AnnulusNode implements AutoCloseable {
         return regions.service();
     }
 
-    /** Changes of the ring. */
+    /** Plans, commits and follows topology changes. */
     public Topology topology() {
         return rings.topology();
     }
@@ -348,10 +348,10 @@ public final class AnnulusNode implements AutoCloseable {
     }
 
     /**
-     * Waits until the node has a ring, and so serves: alone within a second, else once the founding members have met. If the
-     * cluster has yet to vote on a keyspace of this node, it waits a few seconds for that too.
+     * Waits until the node has a ring and serves. A single node does so within a second, and a new cluster once its initial members have
+     * reached each other. If the cluster has yet to vote on a keyspace of this node, it waits a few seconds for that too.
      *
-     * @throws IllegalStateException when it has none by then; the message says what it waits for
+     * @throws IllegalStateException if the node has no ring in time; the message says what it is waiting for
      */
     public void awaitServing(int seconds) {
         awaitThat("has no ring", seconds, () -> rings.service().state().ring().isPresent());
@@ -368,7 +368,7 @@ public final class AnnulusNode implements AutoCloseable {
         LoopThread.await(met);
     }
 
-    /** Waits until so many members, this one included, are believed up and have said that they use a ring. */
+    /** Waits until the given number of members, including this one, are up and have announced a ring. */
     public void awaitMembersUp(int count, int seconds) {
         awaitThat(
                 "does not see " + count + " members up",

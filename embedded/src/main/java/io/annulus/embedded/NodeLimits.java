@@ -10,15 +10,14 @@ import io.annulus.support.config.keys.StorageKeys;
 import java.nio.file.Path;
 
 /**
- * What a node may take of its process and its disk; {@link AnnulusConfig#with(String, String)} sets these and all other
- * limits by key.
+ * The main memory and disk limits of a node. {@link AnnulusConfig#with(String, String)} sets these and all others by key.
  *
- * @param memtableBytes records in memory at which they are written to sorted tables; three times as much may be in memory at once
- * @param blockCacheBytes unpacked blocks of sorted tables kept in memory; 0 keeps none
- * @param reserveBytes when fewer bytes are free on the disk, writes are refused
- * @param maxInFlight operations that this node coordinates at a time, 1 to 1000000; beyond: refused
- * @param maxInFlightBytes what their keys, values and contexts may take, from 8 MiB on; beyond: refused
- * @param maxHintBytes kept on disk for owners that are down; beyond: left to repair
+ * @param memtableBytes the size at which memtables are flushed to SSTables; three times as much may be in memory
+ * @param blockCacheBytes the size of the cache of decompressed SSTable blocks; 0 disables it
+ * @param reserveBytes the free disk space below which writes are rejected
+ * @param maxInFlight the maximum number of operations that this node coordinates at a time, 1 to 1000000; further ones are rejected
+ * @param maxInFlightBytes the same limit for the size of their keys, values and contexts; at least 8 MiB
+ * @param maxHintBytes the disk space for hints; the journal or anti-entropy repairs the writes beyond it
  */
 public record NodeLimits(
         long memtableBytes,
@@ -43,17 +42,17 @@ public record NodeLimits(
                 ReplicationKeys.MAX_HINT_BYTES.defaultValue());
     }
 
-    /** These, with other bounds of memory: three memtables and the cache must fit into the heap. */
+    /** Returns a copy with other memory limits. Three memtables and the cache must fit into the heap. */
     public NodeLimits withMemory(long memtable, long blockCache) {
         return new NodeLimits(memtable, blockCache, reserveBytes, maxInFlight, maxInFlightBytes, maxHintBytes);
     }
 
-    /** These, with another reserve on the disk. */
+    /** Returns a copy with another disk reserve. */
     public NodeLimits withReserve(long bytes) {
         return new NodeLimits(memtableBytes, blockCacheBytes, bytes, maxInFlight, maxInFlightBytes, maxHintBytes);
     }
 
-    /** These, with other bounds of operations under way. */
+    /** Returns a copy with other limits on operations in flight. */
     public NodeLimits withInFlight(int operations, long bytes) {
         return new NodeLimits(memtableBytes, blockCacheBytes, reserveBytes, operations, bytes, maxHintBytes);
     }

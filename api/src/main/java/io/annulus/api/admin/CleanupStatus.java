@@ -3,7 +3,7 @@ package io.annulus.api.admin;
 import java.util.Objects;
 
 /**
- * How far a node is with dropping the data of arcs that it no longer owns. An arc counts once for each keyspace.
+ * A node's progress in dropping the data of arcs that it no longer owns. An arc counts once for each keyspace.
  *
  * @param dropped arcs dropped since the node started; compaction frees their disk space shortly afterwards
  * @param pending arcs that were found to hold such data and are not dropped yet

@@ -27,7 +27,7 @@ public record Problem(String kind, Impact impact, String message) {
     public static final String STOPPING = "stopping";
     /** Too few owners are up and admitted for default reads. */
     public static final String READS = "reads";
-    /** The storage refuses writes or lacks something. */
+    /** The storage rejects writes or lacks a resource, such as disk space. */
     public static final String STORAGE = "storage";
     /** Ranges of the disk are corrupt and not yet repaired. */
     public static final String CORRUPTION = "corruption";
@@ -37,7 +37,7 @@ public record Problem(String kind, Impact impact, String message) {
     public static final String JOB = "job";
     /** No majority of the voters can be reached, so the ring cannot change. */
     public static final String VOTERS = "voters";
-    /** Gossip has found something, such as a second node of this name or a wrong clock. */
+    /** Gossip has found a fault, such as a duplicate node name or a wrong clock. */
     public static final String MEMBERSHIP = "membership";
 
     /** A link to another region is down, paused, refused or far behind. */

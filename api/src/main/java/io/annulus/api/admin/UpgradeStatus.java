@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * How far a rolling upgrade is.
+ * The progress of a rolling upgrade.
  *
  * @param level the {@link FeatureLevel} of the ring
  * @param target the highest level that the asked node supports

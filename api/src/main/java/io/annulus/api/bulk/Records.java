@@ -72,6 +72,6 @@ public interface Records {
      */
     StoredRecord open(byte[] key, byte[] record);
 
-    /** For how long a delete is remembered at least; zero if for ever. Older records may hold values whose tombstones are gone. */
+    /** The minimum time that a tombstone is kept; zero means forever. Older records may hold values whose tombstones were purged. */
     Duration tombstoneRetention();
 }

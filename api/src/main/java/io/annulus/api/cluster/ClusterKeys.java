@@ -5,35 +5,35 @@ import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * The secret keys with which the nodes of a cluster seal their messages, in a file that is the same on all of them. There whether the
- * node runs or not. Any thread; every method reads or writes the file.
+ * The secret keys that encrypt and authenticate traffic between nodes, in a file that is the same on all of them. The service is available
+ * even if the node is not running. Thread-safe; every method reads or writes the file.
  */
 @ProviderType
 public interface ClusterKeys {
 
-    /** Where the file of this node is, or would be. */
+    /** The path of this node's key file, which need not exist. */
     String file();
 
     /**
-     * Names of the keys, which tell nothing of them, that in use first. None: messages are not sealed.
+     * The ids of the keys, the one in use first. They reveal nothing about the keys. If there are none, traffic is unencrypted.
      *
-     * @throws IOException when the file cannot be used; the message names the mend
+     * @throws IOException if the file is unusable; the message says how to fix that
      */
     List<String> names() throws IOException;
 
     /**
-     * Makes a new key. One that is in use stays good until it is {@linkplain #forgetOld forgotten}.
+     * Creates a new key. The current key stays valid until it is {@linkplain #forgetOld removed}.
      *
-     * @return names of all keys
-     * @throws IOException when the file cannot be used, or holds an old key already
+     * @return the ids of all keys
+     * @throws IOException if the file is unusable or already holds an old key
      */
     List<String> renew() throws IOException;
 
     /**
-     * Forgets the old key: nodes that do not have the new one are shut out.
+     * Removes the old key. Nodes that lack the new one lose access.
      *
-     * @return names of the keys left
-     * @throws IOException when the file cannot be used, or holds no old key
+     * @return the ids of the remaining keys
+     * @throws IOException if the file is unusable or holds no old key
      */
     List<String> forgetOld() throws IOException;
 }

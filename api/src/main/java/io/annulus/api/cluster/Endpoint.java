@@ -3,9 +3,9 @@ package io.annulus.api.cluster;
 import java.util.Objects;
 
 /**
- * Where a node receives messages.
+ * The address at which a node receives messages.
  *
- * @param host an IP address or a name
+ * @param host an IP address or a host name
  * @param port UDP port, 1 to 65535
  */
 public record Endpoint(String host, int port) implements Comparable<Endpoint> {
@@ -23,9 +23,9 @@ public record Endpoint(String host, int port) implements Comparable<Endpoint> {
     }
 
     /**
-     * Reads {@code host:port}; an IPv6 address stands in brackets.
+     * Parses {@code host:port}, with an IPv6 address in brackets.
      *
-     * @throws IllegalArgumentException naming the text, when it is not of that form
+     * @throws IllegalArgumentException if the text has another form; the message quotes it
      */
     public static Endpoint parse(String text) {
         int colon = text.lastIndexOf(':');

@@ -4,18 +4,18 @@ import io.annulus.spi.membership.Presence;
 import java.util.Objects;
 
 /**
- * A node as gossip knows it.
+ * The gossip state of a node.
  *
  * @param node its name
- * @param endpoint where it receives messages
- * @param storeId id of its data directory; another id under the same name is a node that lost its data
+ * @param endpoint its address
+ * @param storeId the id of its data directory; a new id under the same name means that the node lost its data
  * @param rack its failure domain
- * @param weight its share of arcs
- * @param generation grows with each start of the node
- * @param heartbeat grows with each thing that the node says anew: its ring, that it has none yet, that it lives after all
- * @param ringEpoch epoch of the ring it uses, 0 when it has none
- * @param ringHash hash of that ring
- * @param maintenanceUntil until when it is in maintenance, in milliseconds since 1970; 0, or a time that is over, when it is not
+ * @param weight its relative share of the arcs
+ * @param generation rises with each start of the node
+ * @param heartbeat rises with each announcement: a new ring, the lack of one, or a refutation of its failure
+ * @param ringEpoch the epoch of its ring, or 0 if it has none
+ * @param ringHash the hash of that ring
+ * @param maintenanceUntil the end of its maintenance in epoch milliseconds; 0 or a past time if it is not in maintenance
  */
 public record Member(
         NodeId node,

@@ -1,11 +1,11 @@
 package io.annulus.api.cluster;
 
-/** What this node believes of a member. */
+/** The status of a member according to this node's failure detector. */
 public enum MemberStatus {
-    /** It was heard of lately. */
+    /** It has replied recently. */
     UP,
-    /** It has been silent for longer than is usual; requests still go there, but last. */
+    /** It has been silent for longer than usual. Requests try it last. */
     SUSPECT,
-    /** It is believed dead: stand-ins take its writes. */
+    /** It is marked down, and stand-ins accept its writes. */
     DOWN,
 }

@@ -3,11 +3,11 @@ package io.annulus.api.cluster;
 import java.util.Objects;
 
 /**
- * A member and what this node believes of it.
+ * A member as this node sees it.
  *
  * @param member its last known state
- * @param status this node's opinion
- * @param silentMillis milliseconds since it was last believed up, or since this node started; 0 while it is up
+ * @param status its status in this node's view
+ * @param silentMillis the time since it was last seen as up, or since this node started; 0 while it is up
  */
 public record MemberView(Member member, MemberStatus status, long silentMillis) {
 

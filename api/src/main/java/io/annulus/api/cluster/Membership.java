@@ -7,46 +7,44 @@ import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
-/**
- * Who is there, and who is believed up. Lists are snapshots that any thread may take; the rest is for the event loop.
- */
+/** The known nodes and their liveness. Any thread may get the lists, which are snapshots. Call other methods on the event loop. */
 @ProviderType
 public interface Membership extends Reporting {
 
     /** This node. */
     Member self();
 
-    /** All members heard of, this node included, in order of name. */
+    /** All known members, including this node, sorted by name. */
     List<MemberView> members();
 
     /** One member. */
     Optional<MemberView> member(NodeId node);
 
-    /** What is believed of a node; a node never heard of is {@link MemberStatus#DOWN}. */
+    /** The status of a node. An unknown node is {@link MemberStatus#DOWN}. */
     MemberStatus statusOf(NodeId node);
 
-    /** Tells others which ring this node uses: those it has to do with at once, the rest of a large cluster within a minute. */
+    /** Gossips which ring this node uses. Its neighbours learn that at once, and the rest of a large cluster within minutes. */
     void announceRing(long epoch, long hash);
 
     /** Notes whether this node is the only member of its ring. Former members are still listed as down. */
     default void noteSoleMember(boolean isSole) {}
 
-    /** Tells others until when this node is in maintenance, in milliseconds since 1970; 0 when it is no more. */
+    /** Gossips the end of this node's maintenance, in epoch milliseconds; 0 ends it now. */
     void announceMaintenance(long until);
 
-    /** Tells others that this node runs under another store id from now on. */
+    /** Gossips that this node has a new store id. */
     default void announceStoreId(long storeId) {
         throw new UnsupportedOperationException(getClass() + " does not support changing the store id.");
     }
 
-    /** What an operator must mend, such as a second node of this name; empty when all is well. Any thread. */
+    /** The problems that an operator must fix, such as a duplicate node name; empty if there are none. Any thread may call. */
     default List<String> problems() {
         return List.of();
     }
 
     /**
-     * Whether this node may trust its ring. It may not after a pause so long that others went on without it, until one of them
-     * has said which ring it uses.
+     * Whether this node can trust its ring. After a pause so long that others marked it down, this is false until one of them has reported
+     * its ring.
      */
     default boolean isCurrent() {
         return true;

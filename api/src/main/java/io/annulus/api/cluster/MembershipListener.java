@@ -1,9 +1,9 @@
 package io.annulus.api.cluster;
 
-/** Told, on the event loop, when the opinion of a member changes or a member is first heard of. */
+/** Called on the event loop when a member is discovered or its status changes. */
 @FunctionalInterface
 public interface MembershipListener {
 
-    /** A member has a new status, or a new generation or store under its old status. */
+    /** A member has a new status, generation or store id. */
     void onChange(MemberView view);
 }

@@ -5,15 +5,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What the operator says of this node (configuration {@code annulus.node}); one service of this type per node.
+ * The identity of this node, from the configuration {@code annulus.node}. There is one such service per node.
  *
- * @param node name of the node
- * @param endpoint where the node receives messages
- * @param rack failure domain; {@code zone/rack} names a larger one too
- * @param weight share of arcs relative to other members, 1 to 1000; 0 serves clients and owns nothing
- * @param seeds the founding members of the cluster, this node among them, each written as that node's own endpoint is; or, of a
- *     node that joins later, any members, also by a host name that stands for several; empty means a cluster of this node alone
- * @param dataDirectory absolute directory of everything that the node keeps
+ * @param node its name
+ * @param endpoint its address
+ * @param rack its failure domain; {@code zone/rack} also names a zone
+ * @param weight its share of the arcs relative to other members, 1 to 1000; with 0 it serves clients and owns no data
+ * @param seeds the cluster's initial members including this node, each written exactly as its own endpoint. A node that joins later lists
+ *     any members, or a host name that resolves to several. Empty for a single-node cluster
+ * @param dataDirectory the absolute path of all the node's data
  */
 public record NodeSettings(
         NodeId node, Endpoint endpoint, String rack, int weight, List<Endpoint> seeds, Path dataDirectory) {
@@ -35,7 +35,7 @@ public record NodeSettings(
         }
     }
 
-    /** The founding members; this node alone when no seed is configured. */
+    /** The initial members; only this node if it has no seeds. */
     public List<Endpoint> founders() {
         return seeds.isEmpty() ? List.of(endpoint) : seeds;
     }

@@ -5,17 +5,17 @@ import java.util.List;
 import java.util.Map;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Figures of what goes between this node and others. One service of this type per node. */
+/** Statistics of the traffic between this node and others. There is one such service per node. */
 @ProviderType
 public interface Network {
 
-    /** Counts since the node's start, by names such as {@code transport.sent.bytes}, in an order that stays. Any thread. */
+    /** Counters since the node's start, by names such as {@code transport.sent.bytes}, in a stable order. Any thread may call. */
     Map<String, Long> counters();
 
-    /** What went to and came from each peer that was heard or sent to lately, by kind of message. On the event loop only. */
+    /** The traffic of each recently active peer, by traffic class. Call it on the event loop. */
     List<PeerTraffic> peers();
 
-    /** Where messages of each kind wait for their peers. On the event loop only. */
+    /** The send queues of each traffic class. Call it on the event loop. */
     default List<Stage> stages() {
         return List.of();
     }

@@ -6,17 +6,17 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * What went between this node and a peer since their present connections were opened.
+ * The traffic between this node and a peer since their current connections were opened.
  *
- * @param peer where it receives
- * @param kind {@code control}, {@code request} or {@code bulk}
- * @param sentMessages messages that went
- * @param sentBytes their bytes
- * @param receivedMessages messages that came
- * @param receivedBytes their bytes
- * @param waitingBytes bytes that the peer has not taken yet
- * @param refused messages that were not sent since too much waited
- * @param roundTripMicros how long the way there and back takes; -1 when it was not measured
+ * @param peer its address
+ * @param kind the traffic class: {@code control}, {@code request} or {@code bulk}
+ * @param sentMessages messages sent
+ * @param sentBytes bytes sent
+ * @param receivedMessages messages received
+ * @param receivedBytes bytes received
+ * @param waitingBytes bytes queued for the peer
+ * @param refused messages rejected because the queue was full
+ * @param roundTripMicros the round-trip time, or -1 if it was not measured
  */
 public record PeerTraffic(
         Endpoint peer,
@@ -34,7 +34,7 @@ public record PeerTraffic(
         Objects.requireNonNull(kind, "kind");
     }
 
-    /** The numbers by their names, in the order of the components. */
+    /** The statistics by name, in the order of the components. */
     public Map<String, Long> figures() {
         Map<String, Long> figures = new LinkedHashMap<>();
         figures.put("sentMessages", sentMessages);

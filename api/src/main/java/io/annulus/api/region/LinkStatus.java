@@ -21,7 +21,7 @@ public record LinkStatus(
         long sentBytes,
         String problem) {
 
-    /** The best first. */
+    /** The states of a link, the best first. */
     public enum State {
         UP,
         /** A full sync is running. Writes are sent meanwhile. */

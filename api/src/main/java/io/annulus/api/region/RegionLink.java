@@ -108,12 +108,12 @@ public record RegionLink(
         return new RegionLink(region, gateways, keyspaces, Direction.BOTH, 0);
     }
 
-    /** The same with another direction for the keyspaces that have none of their own. */
+    /** Returns a copy with another direction for the keyspaces that have none of their own. */
     public RegionLink with(Direction other) {
         return new RegionLink(region, gateways, keyspaces, other, bytesPerSecond);
     }
 
-    /** The same with another direction for one of its keyspaces. */
+    /** Returns a copy with another direction for one of its keyspaces. */
     public RegionLink with(String keyspace, Direction other) {
         Map<String, Direction> changed = new TreeMap<>(keyspaceDirections());
         changed.put(keyspace, other);

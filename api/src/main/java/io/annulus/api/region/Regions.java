@@ -13,8 +13,8 @@ import org.osgi.annotation.versioning.ProviderType;
 /**
  * The links of this node's ring to other regions. One OSGi service per node, from the feature {@code annulus-regions}. Any thread.
  *
- * <p>A change is voted on and holds for the whole ring. If it makes no sense, its stage fails with an {@link IllegalArgumentException} or {@link
- * IllegalStateException}, and nothing has changed.
+ * <p>A change is voted on and holds for the whole ring. If it is invalid, its stage fails with an {@link IllegalArgumentException} or
+ * {@link IllegalStateException}, and nothing has changed.
  */
 @ProviderType
 public interface Regions {

@@ -4,12 +4,12 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What repair has come to on one node since it started.
+ * The status of repair on one node since it started.
  *
- * @param continuous the comparison that goes on all the time, or the last one; empty where none has begun
- * @param requested the last one that somebody asked for
- * @param healed damaged ranges that were made good
- * @param problem why corruption cannot be repaired now, or else why anti-entropy is failing or behind; empty when neither is the case
+ * @param continuous the current or last background round of anti-entropy; empty if none has begun
+ * @param requested the last round that was requested
+ * @param healed the number of corrupt ranges repaired
+ * @param problem why corruption cannot be repaired now, or else why anti-entropy is failing or behind; otherwise empty
  */
 public record RepairStatus(
         Optional<RepairRound> continuous, Optional<RepairRound> requested, long healed, String problem) {

@@ -8,45 +8,43 @@ import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Keeps what a node holds the same as what the other owners hold. It compares all the time by itself, and heals what the node cannot
- * read any more. One service a node, used on the event loop.
+ * Anti-entropy and the repair of corrupt ranges, both of which run automatically. There is one service per node. Call it on the event loop.
  */
 @ProviderType
 public interface Repairs {
 
-    /** What this node reads for others that copy from it; on the loop. */
+    /** The queues of the reads that this node serves for other nodes' streaming and repair. */
     default List<Stage> stages() {
         return List.of();
     }
 
-    /** What was found and done since the node started. */
+    /** The progress and results since the node started. */
     RepairStatus status();
 
     /**
-     * Compares all that this node holds with what each other owner holds, now. One that was asked for before and is under way is gone on
-     * with.
+     * Starts a round of anti-entropy against all other owners. If a requested round is already running, that one continues.
      *
-     * @param copies whether it copies what this node lacks; otherwise it counts alone
-     * @throws IllegalStateException when the node knows no ring yet
+     * @param copies whether to fetch missing records, or only count the differences
+     * @throws IllegalStateException if the node has no ring yet
      */
     RepairRound compare(boolean copies);
 
     /**
-     * Stops what was asked for; what was copied stays.
+     * Stops the requested round. Records that it has fetched stay.
      *
-     * @throws IllegalStateException when nothing is under way
+     * @throws IllegalStateException if none is running
      */
     RepairRound stop();
 
-    /** How far this node is with dropping the arcs that it no longer owns. */
+    /** The progress of dropping the arcs that this node no longer owns. */
     default CleanupStatus cleanup() {
         return CleanupStatus.NONE;
     }
 
     /**
-     * Asks every member of the ring for its ranges in doubt: ranges that repair could not prove complete. They are served, but
-     * receipts that rest on them claim no overlap. The arcs of a linearizable keyspace that lost a majority of their owners are listed
-     * for every member; operations on their keys fail. Completes within a few seconds.
+     * Asks every member of the ring for its ranges in doubt: ranges that repair could not prove complete. They are served, but receipts
+     * that depend on them claim no overlap. The arcs of a linearizable keyspace that lost a majority of their owners are listed for every
+     * member; operations on their keys fail. Completes within a few seconds.
      *
      * @throws IllegalStateException when the node has no ring yet, or the cluster is below feature level 2
      */

@@ -4,12 +4,12 @@ import io.annulus.api.KeyspaceSettings;
 import java.util.Objects;
 
 /**
- * N, R and W of a keyspace where the ring says them; they hold instead of the configured ones.
+ * N, R and W of a keyspace as the ring records them. They override the configured values.
  *
  * @param keyspace its name
- * @param copies N, 1 to 16
- * @param reads R of a read that names none, 1 to N
- * @param writes W of a write that names none, 1 to N
+ * @param copies the replication factor N, 1 to 16
+ * @param reads the default R, 1 to N
+ * @param writes the default W, 1 to N
  */
 public record KeyspaceQuorum(String keyspace, int copies, int reads, int writes) {
 

@@ -3,20 +3,20 @@ package io.annulus.api.ring;
 import java.util.Objects;
 
 /**
- * A change of who owns what, under way.
+ * A running change of ownership.
  *
- * @param id the id of its job: the epoch of the ring with which that first began
- * @param phase how far it is
- * @param paused whether nobody copies for the time being
- * @param bytesPerSecond how much each node may take in a second at most
+ * @param id the id of its job, which is the ring epoch at which that first began
+ * @param phase its phase
+ * @param paused whether streaming is paused
+ * @param bytesPerSecond the streaming rate limit of each receiving node
  */
 public record Movement(long id, Phase phase, boolean paused, long bytesPerSecond) {
 
-    /** The phases in their order; each begins with an epoch of its own. */
+    /** The phases, in order. Each begins with a new epoch. */
     public enum Phase {
-        /** Writes go to old and new owners, reads to the old; the new ones copy what was written before. */
+        /** The new owners stream the existing data. Writes go to old and new owners, and reads to the old. */
         COPYING,
-        /** The new owners hold all: reads go to them, writes still to both, until no reader asks the old ones any more. */
+        /** The new owners have all data and serve reads. Writes go to both until no node reads from the old owners. */
         SWITCHED,
     }
 

@@ -4,13 +4,13 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * A range of tokens that a new owner must copy. It holds what was acknowledged there once it has copied the whole range from
- * {@code enough} of the old owners; it copies from all that it can reach, so that nothing is left behind that only one of them has.
+ * A token range that a new owner must stream. It has every acknowledged write once it has streamed the whole range from {@code enough} old
+ * owners. It also streams from all other reachable ones, because a write may exist on only one.
  *
- * @param first first token, inclusive
- * @param last last token, inclusive
- * @param sources the old owners, this node never among them
- * @param enough how many of them must have been copied from, at most as many as there are
+ * @param first the first token, inclusive
+ * @param last the last token, inclusive
+ * @param sources the old owners, without this node
+ * @param enough the number of sources required, at most all
  */
 public record RangeCopy(Token first, Token last, List<RingMember> sources, int enough) {
 

@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * The owners of a key in one layout of the ring, and how many of them operations need.
+ * The owners of a key in one layout of the ring, and their quorums.
  *
- * @param copies N in effect: that of the keyspace, or how many members own arcs where that is less
- * @param reads R of a read that names none, cut down to {@code copies}
- * @param writes W of a write that names none, cut down to {@code copies}
- * @param list owners and stand-ins
+ * @param copies the effective N: the keyspace's, or the number of members that own arcs if that is less
+ * @param reads the default R, capped at {@code copies}
+ * @param writes the default W, capped at {@code copies}
+ * @param list the owners and stand-ins
  */
 public record ReplicaSet(int copies, int reads, int writes, PreferenceList list) {
 
@@ -18,7 +18,7 @@ public record ReplicaSet(int copies, int reads, int writes, PreferenceList list)
         Objects.requireNonNull(list, "list");
     }
 
-    /** The smallest number of owners of which any two sets meet. */
+    /** The smallest number of owners for which any two quorums overlap. */
     public int majority() {
         return copies / 2 + 1;
     }

@@ -5,18 +5,17 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Where the copies of one key are, for one keyspace, at one epoch. While the key's arc moves, writes go to two sets of owners, and
- * each must reach its own W in both; reads ask the old set until the new one holds all, then the new one.
+ * The replicas of one key in one keyspace, at one epoch. While the key's arc moves, a write must reach W in both the old and the new set of
+ * owners. Reads use the old set until the new one has all data.
  *
- * <p>A replica refuses a coordinator that is too old to know of a change that concerns it: its reads when its ring is older than
- * {@code readsSince}, its writes when it is older than {@code writesSince}. A newer ring than the replica's own is no reason to
- * refuse, but one to ask for it.
+ * <p>A replica refuses a coordinator whose ring predates a change that affects the key. It accepts a coordinator with a newer ring than its
+ * own, and fetches that ring.
  *
- * @param epoch epoch of the ring that says this
- * @param read whom reads ask, and who coordinates causal writes
- * @param write the sets that a write must reach, 1 or 2
- * @param readsSince least epoch of a coordinator whose reads are answered
- * @param writesSince least epoch of a coordinator whose writes are taken
+ * @param epoch the epoch of the ring
+ * @param read the owners that serve reads and coordinate causal writes
+ * @param write the one or two sets that a write must reach
+ * @param readsSince the lowest coordinator epoch for which reads are accepted
+ * @param writesSince the lowest coordinator epoch for which writes are accepted
  */
 public record Replicas(long epoch, ReplicaSet read, List<ReplicaSet> write, long readsSince, long writesSince) {
 
@@ -28,7 +27,7 @@ public record Replicas(long epoch, ReplicaSet read, List<ReplicaSet> write, long
         }
     }
 
-    /** Whether a member keeps a copy now, or is to keep one. */
+    /** Whether a member is a current or pending owner. */
     public boolean takesWrites(NodeId node) {
         for (int i = 0; i < write.size(); i++) {
             if (write.get(i).isOwner(node)) {

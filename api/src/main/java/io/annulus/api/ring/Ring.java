@@ -8,11 +8,11 @@ import java.util.List;
 import java.util.Optional;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** An immutable ring: which member owns which arc, at one epoch. Any thread. */
+/** The assignment of arcs (vnode token ranges) to members, at one epoch. Immutable. */
 @ProviderType
 public interface Ring {
 
-    /** Number of this ring; a later ring has a greater one. */
+    /** The version number of this ring, which rises with each change. */
     long epoch();
 
     /** Hash of everything in the ring; two rings of one epoch must have the same. */
@@ -41,7 +41,7 @@ public interface Ring {
         return false;
     }
 
-    /** The circle is cut into {@code 2^arcBits} arcs. */
+    /** The token space is divided into {@code 2^arcBits} arcs. */
     int arcBits();
 
     /** As {@link #arcBits}, but with the arcs of a movement's target if those are finer. All tokens of such an arc have the same owners. */
@@ -53,10 +53,10 @@ public interface Ring {
     RingMember ownerOf(int arc);
 
     /**
-     * Where the copies of a key are.
+     * The replicas of a key.
      *
-     * @param settings what the configuration says of its keyspace; where the ring says otherwise, the ring holds
-     * @throws IllegalStateException when no member owns arcs
+     * @param settings the keyspace's configuration; values in the ring override it
+     * @throws IllegalStateException if no member owns arcs
      */
     Replicas replicas(Token token, KeyspaceSettings settings);
 
@@ -65,7 +65,7 @@ public interface Ring {
         return members();
     }
 
-    /** How many members own arcs: the greatest number of copies that this ring can keep. */
+    /** The number of members that own arcs, which limits the number of replicas. */
     int owningMembers();
 
     /** The epoch at which the last finished movement began; 0 if there was none. */
@@ -73,7 +73,7 @@ public interface Ring {
         return 0;
     }
 
-    /** The change under way. */
+    /** The running topology change, if any. */
     Optional<Movement> movement();
 
     /** The epoch since which writes reach the present target of the movement, or 0 if there is none. Later than its id if it was extended or interrupted. */
@@ -82,15 +82,15 @@ public interface Ring {
     }
 
     /**
-     * What a node must copy of a keyspace before the change under way can go on, in order of token; empty when that is nothing.
+     * The ranges of a keyspace that a node must stream for the running change, in token order; possibly none.
      *
      * @param settings as for {@link #replicas}
      */
     List<RangeCopy> copiesFor(NodeId node, KeyspaceSettings settings);
 
     /**
-     * What a node keeps copies of, arc by arc in order of token, each with the other owners that are read from. Whoever has the arc
-     * from {@link RangeCopy#enough} of these has all that was acknowledged there, unless it was to fewer owners than W.
+     * The arcs of which a node has replicas, in token order, each with the other owners that serve reads. Streaming an arc from
+     * {@link RangeCopy#enough} of them yields every write that at least W owners acknowledged.
      *
      * @param settings as for {@link #replicas}
      */

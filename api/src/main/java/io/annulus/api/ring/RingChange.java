@@ -3,13 +3,13 @@ package io.annulus.api.ring;
 import io.annulus.api.cluster.NodeId;
 import java.util.Objects;
 
-/** One change of the ring that an operator asks for. */
+/** One topology change that an operator requests. */
 public sealed interface RingChange {
 
     /**
-     * A node becomes an owner.
+     * Adds a node as an owner.
      *
-     * @param member the node as it says it is, with the weight it is to have
+     * @param member the node's identity as it reports it, with the desired weight
      */
     record Join(RingMember member) implements RingChange {
 
@@ -23,7 +23,7 @@ public sealed interface RingChange {
         }
     }
 
-    /** A member gives its arcs to the others and leaves. */
+    /** Decommissions a member: it streams its arcs to the others and leaves. */
     record Leave(NodeId node) implements RingChange {
 
         public Leave {
@@ -36,7 +36,7 @@ public sealed interface RingChange {
         }
     }
 
-    /** The others take the arcs of a member that is dead for ever, and copy them from each other; it is waited for no more. */
+    /** Removes a permanently dead member. The others take over its arcs, stream them from each other, and stop waiting for it. */
     record Remove(NodeId dead) implements RingChange {
 
         public Remove {
@@ -50,10 +50,10 @@ public sealed interface RingChange {
     }
 
     /**
-     * A node takes the arcs of a member that is dead for ever; that member is waited for no more.
+     * Gives the arcs of a permanently dead member to another node. The cluster stops waiting for the dead member.
      *
      * @param dead the member
-     * @param by the node that takes its place
+     * @param by its replacement
      */
     record Replace(NodeId dead, RingMember by) implements RingChange {
 
@@ -69,7 +69,7 @@ public sealed interface RingChange {
     }
 
     /**
-     * A member gets another weight or rack.
+     * Changes a member's weight or rack.
      *
      * @param node the member
      * @param weight its new weight, 0 to 1000
@@ -88,7 +88,7 @@ public sealed interface RingChange {
         }
     }
 
-    /** A keyspace gets another N, R or W. */
+    /** Changes a keyspace's N, R or W. */
     record Alter(KeyspaceQuorum quorum) implements RingChange {
 
         public Alter {

@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * Changes of the ring that were committed, and how far they are.
+ * Committed topology changes and their progress.
  *
- * @param id epoch of the ring with which they began; 0 while they wait for their turn
+ * @param id the ring epoch at which they began; 0 while they are queued
  * @param changes the changes
- * @param state how the job fares
- * @param bytesPerSecond how much each node may take in a second at most; 0 while the job waits, and after its end
- * @param progress what each node has copied, in order of name; empty when nobody was asked
- * @param explanation one sentence: what is done, or waited for
+ * @param state the job's state
+ * @param bytesPerSecond the streaming rate limit of each receiving node; 0 while the job is queued and after it has ended
+ * @param progress the progress of each node, sorted by name; empty if the nodes were not asked
+ * @param explanation one sentence on what the job is doing or waiting for
  */
 public record RingJob(
         long id,
@@ -22,35 +22,35 @@ public record RingJob(
         List<Progress> progress,
         String explanation) {
 
-    /** How a job fares. */
+    /** The state of a job. */
     public enum State {
-        /** Another job is under way. */
+        /** Another job is running. */
         WAITING,
-        /** New owners copy. */
+        /** The new owners stream data. */
         COPYING,
         /** It was paused by an operator. */
         PAUSED,
-        /** The new owners serve; the old ones are still written to. */
+        /** The new owners serve reads, and the old ones still receive writes. */
         FINISHING,
-        /** It is done. */
+        /** The job has finished. */
         DONE,
-        /** It was cancelled, and the ring is as it was. */
+        /** The job was cancelled, and ownership is unchanged. */
         CANCELLED;
 
-        /** Whether nothing more will happen. */
+        /** Whether the state is final. */
         public boolean isEnd() {
             return this == DONE || this == CANCELLED;
         }
     }
 
     /**
-     * How far one node is.
+     * The streaming progress of one node.
      *
      * @param node the node
-     * @param ranges how many ranges it has to copy, over all keyspaces
-     * @param done how many of them it has copied
-     * @param bytes how much it has taken
-     * @param problem what keeps it from going on, empty when nothing does
+     * @param ranges the number of ranges to stream, in all keyspaces
+     * @param done the number of finished ranges
+     * @param bytes the bytes received
+     * @param problem what blocks it, or empty
      */
     public record Progress(NodeId node, long ranges, long done, long bytes, String problem) {
 

@@ -8,10 +8,10 @@ import java.util.Objects;
  * A member of a ring.
  *
  * @param node its name
- * @param endpoint where it receives messages
- * @param storeId the data directory that was given the arcs; the same name on another directory has lost its data
- * @param rack its failure domain; {@code zone/rack} names a larger one too
- * @param weight its share of arcs, 0 for none
+ * @param endpoint its address
+ * @param storeId the id of the data directory that owns the arcs; a node with this name and another id has lost its data
+ * @param rack its failure domain; {@code zone/rack} also names a zone
+ * @param weight its relative share of the arcs, or 0 for none
  */
 public record RingMember(NodeId node, Endpoint endpoint, long storeId, String rack, int weight) {
 
@@ -21,7 +21,7 @@ public record RingMember(NodeId node, Endpoint endpoint, long storeId, String ra
         Objects.requireNonNull(rack, "rack");
     }
 
-    /** The larger failure domain that its rack lies in: what stands before the first slash, or the rack itself where there is none. */
+    /** The zone of its rack: the text before the first slash, or the whole rack if there is none. */
     public String zone() {
         int slash = rack.indexOf('/');
         return slash < 0 ? rack : rack.substring(0, slash);

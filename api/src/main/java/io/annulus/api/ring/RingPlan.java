@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Objects;
 
 /**
- * What changes would do to the ring.
+ * Planned topology changes and their effect.
  *
- * @param epoch epoch of the ring that they would change
- * @param changes the changes, in the order in which they were asked for
- * @param shares what each member holds before and after, in order of name
- * @param movedFraction how much of all copies moves, 0 to 1
- * @param movedBytes about how many bytes move, judged by what this node holds
- * @param warnings sentences that the operator should read before committing
- * @param refusals what breaks the placement, such as two copies in one rack; such a plan is committed only when that is accepted by
- *     name
+ * @param epoch the epoch of the ring that they would change
+ * @param changes the changes, in the order in which they were added
+ * @param shares each member's share before and after, sorted by name
+ * @param movedFraction the fraction of all replicas that moves, 0 to 1
+ * @param movedBytes the bytes that move, estimated from this node's data
+ * @param warnings what the operator should read before committing
+ * @param refusals violations of the placement rules, such as two replicas in one rack; a commit must override them explicitly
  */
 public record RingPlan(
         long epoch,
@@ -26,13 +25,13 @@ public record RingPlan(
         List<String> refusals) {
 
     /**
-     * One member's part.
+     * One member's share of the data.
      *
      * @param node the member
-     * @param before its fraction of all copies now, 0 to 1
-     * @param after the same afterwards
-     * @param fair what weights and racks make its due
-     * @param receives the fraction of all copies that it must take
+     * @param before its current fraction of all replicas, 0 to 1
+     * @param after its fraction after the changes
+     * @param fair its fair share according to weights and racks
+     * @param receives the fraction of all replicas that is streamed to it
      */
     public record Share(NodeId node, double before, double after, double fair, double receives) {
 

@@ -22,7 +22,10 @@ public interface RingService {
     /** Calls a listener on the event loop at each change, until it is cancelled. */
     Cancellable listen(Consumer<RingState> listener);
 
-    /** Asks a node for its ring, which is newer: it refused a request for that, or its own request names a later epoch. Asked again and again for one node, it asks every 50 ms at most. On the event loop. */
+    /**
+     * Fetches the ring of a node that has shown a later epoch in a refusal or a request. It asks each node at most every 50 ms. Call it on
+     * the event loop.
+     */
     void askFor(Endpoint node);
 
     /** Tells a replica when its data directory has been checked. */

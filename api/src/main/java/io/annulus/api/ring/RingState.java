@@ -4,26 +4,29 @@ import java.util.Objects;
 import java.util.Optional;
 
 /**
- * What a node knows of its ring.
+ * A node's ring and its state in it.
  *
- * @param ring the ring in use, empty while the founding members have not all been heard
- * @param standing this node's standing in it
- * @param explanation one sentence for the operator: what is waited for, or what is wrong and how it is mended
+ * @param ring the ring in use; empty until all initial members have been reached
+ * @param standing this node's ring state
+ * @param explanation one sentence for the operator: what the node is waiting for, or what is wrong and how to fix it
  */
 public record RingState(Optional<Ring> ring, Standing standing, String explanation) {
 
-    /** A node's standing in its ring. */
+    /** The ring state of a node. */
     public enum Standing {
         /** There is no ring yet. */
         FORMING,
         /** The node owns arcs and holds what it acknowledged. */
         OWNER,
-        /** The node copies what it is to own: it takes writes, and nobody reads from it yet. */
+        /** The node is streaming the arcs that it will own. It accepts writes, and serves no reads yet. */
         JOINING,
 
         /** The node serves clients and owns nothing. */
         CLIENT,
-        /** The ring names this node with another data directory: it takes writes, and its reads count for nothing. */
+        /**
+         * The node may have lost data, because the ring names another data directory for it. It accepts writes, but does not count toward
+         * read quorums.
+         */
         AMNESIAC,
         /** Another node uses a different ring of the same epoch: the node refuses to serve. */
         CONFLICT,

@@ -4,7 +4,7 @@ import java.util.Locale;
 import java.util.Objects;
 
 /**
- * A place on the circle of 2^128 tokens, compared as one unsigned number.
+ * A position on the ring of 2^128 tokens, compared as one unsigned number.
  *
  * @param high upper 64 bits
  * @param low lower 64 bits
@@ -18,7 +18,7 @@ public record Token(long high, long low) implements Comparable<Token> {
     }
 
     /**
-     * The arc that this token lies in when the circle is cut into {@code 2^arcBits} equal arcs.
+     * The arc that contains this token if the token space is divided into {@code 2^arcBits} equal arcs.
      *
      * @param arcBits 0 to 30
      */
@@ -32,7 +32,7 @@ public record Token(long high, long low) implements Comparable<Token> {
         return byHigh != 0 ? byHigh : Long.compareUnsigned(low, other.low);
     }
 
-    /** Written out: what a record gets by itself is made of method handles, which a young process takes long to link and run. */
+    /** Implemented explicitly, because the generated method uses method handles, which are slow in a JVM that has just started. */
     @Override
     public boolean equals(Object other) {
         return other instanceof Token that && high == that.high && low == that.low;

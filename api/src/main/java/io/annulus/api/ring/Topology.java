@@ -8,47 +8,48 @@ import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
- * Changes who owns what: first a plan, kept by this node alone, then a commit on which the cluster agrees, then a job. One service
- * a node; any thread. A request that makes no sense, or cannot be done now, fails its stage with an {@link IllegalArgumentException}
- * or {@link IllegalStateException} whose message names the mend; nothing has happened then. Where too few members voted in time, it
- * fails with an {@link io.annulus.api.UnavailableException}, or with an {@link io.annulus.api.OutcomeUnknownException} when the change
- * may yet come about: {@link #jobs} tells.
+ * Changes the topology in three steps: a plan that only this node holds, a commit on which the cluster votes, and a job that streams the
+ * data. There is one service per node. Thread-safe.
+ *
+ * <p>A request that is invalid or not possible now changes nothing. Its stage fails with an {@link IllegalArgumentException} or
+ * {@link IllegalStateException} that says how to fix it. If too few members vote in time, it fails with an
+ * {@link io.annulus.api.UnavailableException}, or with an {@link io.annulus.api.OutcomeUnknownException} if the change may still take
+ * effect; check {@link #jobs}.
  */
 @ProviderType
 public interface Topology {
 
-    /** Adds a change to this node's plan, and tells what the plan would do. */
+    /** Adds a change to this node's plan, and returns the plan with its effect. */
     CompletionStage<RingPlan> add(RingChange change);
 
-    /** What this node's plan would do; one without changes when nothing is planned. */
+    /** Returns this node's plan, which has no changes if nothing is planned. */
     CompletionStage<RingPlan> plan();
 
-    /** Drops this node's plan; completes with what it was. */
+    /** Discards this node's plan and returns it. */
     CompletionStage<RingPlan> discard();
 
     /**
-     * Has the cluster agree on this node's plan, which is empty afterwards. When another job is under way, the changes wait for its
-     * end. Fails when no majority of the electorate answers in time; the plan is kept then, and may or may not have been agreed
-     * on, which {@link #jobs} tells later.
+     * Has the cluster vote on this node's plan, and clears the plan. The changes may have to wait for a running job. If no majority of the
+     * voters replies in time, the call fails and keeps the plan; {@link #jobs} shows later whether it took effect.
      *
-     * @param despiteRefusals whether a plan may break the placement
+     * @param despiteRefusals whether the plan may violate the placement rules
      */
     CompletionStage<RingJob> commit(boolean despiteRefusals);
 
-    /** The jobs that wait, the one under way and the last that ended, eldest first; the nodes at work are asked how far they are. */
+    /** The queued jobs, the running one and the last that ended, oldest first. It asks the streaming nodes for their progress. */
     CompletionStage<List<RingJob>> jobs();
 
-    /** Lets nobody copy, or go on copying. */
+    /** Pauses or resumes the streaming of a job. */
     CompletionStage<RingJob> pause(long id, boolean paused);
 
     /**
-     * Sets how much each node may copy in a second.
+     * Sets the streaming rate limit of each node.
      *
      * @param bytesPerSecond 1024 or more
      */
     CompletionStage<RingJob> throttle(long id, long bytesPerSecond);
 
-    /** Takes a job back: the ring is as it was. Fails once the new owners serve, since it can only be finished then. */
+    /** Cancels a job and leaves ownership unchanged. It fails once the new owners serve reads, because the job can then only finish. */
     CompletionStage<RingJob> cancel(long id);
 
     /** Asks all nodes which feature level they support; takes up to two seconds when one is silent or older. */
@@ -67,8 +68,8 @@ public interface Topology {
     }
 
     /**
-     * What {@link #recover} would do and may lose. Refused while a majority of the voters is up, and on every node but the running
-     * member with the least name.
+     * What {@link #recover} would do and may lose. Refused while a majority of the voters is up, and on every node but the running member
+     * whose name sorts first.
      */
     default CompletionStage<RecoveryPlan> planRecovery() {
         return CompletableFuture.failedStage(

@@ -3,14 +3,14 @@ package io.annulus.api.runtime;
 import java.util.Objects;
 
 /**
- * A place in a node where work waits, with its bound.
+ * Statistics of one work queue of a node.
  *
  * @param name such as {@code log.writes}
- * @param unit what is counted there, in the plural
- * @param waiting how many are there now, those that are worked on included
- * @param bound most that there may be; 0 where what comes before bounds it
- * @param done how many went through since the start
- * @param refused how many were not let in, or were dropped, since there was no room
+ * @param unit what it counts, in the plural
+ * @param waiting its current length, including work in progress
+ * @param bound its limit, or 0 if an earlier stage limits it
+ * @param done the work completed since the start
+ * @param refused the work rejected or dropped because the queue was full
  */
 public record Stage(String name, String unit, long waiting, long bound, long done, long refused) {
 

@@ -1,11 +1,11 @@
 package io.annulus.api.storage;
 
-/** How the blocks and large records of a table are packed. What is packed says how, so that it may change at any time. */
+/** The compression of SSTable blocks and large records. Each of them records its codec, so the setting can change at any time. */
 public enum Compression {
-    /** Not at all. */
+    /** No compression. */
     NONE,
-    /** LZ4: cheap to pack, and to unpack at each read that finds no block in memory. */
+    /** LZ4: fast to compress, and to decompress on each block cache miss. */
     LZ4,
-    /** Zstandard: smaller, and several times dearer to pack and to unpack. */
+    /** Zstandard: smaller, but several times as expensive to compress and decompress. */
     ZSTD,
 }

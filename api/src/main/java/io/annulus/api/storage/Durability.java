@@ -1,11 +1,11 @@
 package io.annulus.api.storage;
 
-/** What had become of a write when it was acknowledged. */
+/** How durable a write is when a replica acknowledges it. */
 public enum Durability {
-    /** It was only in memory. */
+    /** It is only in memory. */
     MEMORY,
-    /** It was written to the commit log, which was not yet synced. */
+    /** It is in the commit log, which is not yet synced. */
     WRITTEN,
-    /** The commit log that holds it was synced to the disk. */
+    /** It is in the commit log, which is synced to disk. */
     SYNCED,
 }

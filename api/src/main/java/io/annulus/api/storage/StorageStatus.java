@@ -3,13 +3,13 @@ package io.annulus.api.storage;
 import java.util.Objects;
 
 /**
- * How the engine fares.
+ * The health of the storage engine.
  *
- * @param state whether it takes writes
- * @param cause one sentence; empty when all is well
- * @param diskBytes bytes of all files
- * @param memtableBytes bytes held in memory
- * @param sstables number of SSTables
+ * @param state whether it accepts writes
+ * @param cause one sentence on what is wrong; empty if it is healthy
+ * @param diskBytes the size of all files
+ * @param memtableBytes the size of the memtables
+ * @param sstables the number of SSTables
  */
 public record StorageStatus(State state, String cause, long diskBytes, long memtableBytes, int sstables) {
 
@@ -17,7 +17,7 @@ public record StorageStatus(State state, String cause, long diskBytes, long memt
     public enum State {
         /** Reads and writes. */
         OPEN,
-        /** The log failed: reads only, no write is acknowledged until the node has been restarted. */
+        /** The commit log has failed. Reads work, but no write is acknowledged until the node restarts. */
         FENCED,
         /** Closed. */
         CLOSED,

@@ -17,7 +17,7 @@ public interface FileFormat {
     /**
      * Where whole records come from.
      *
-     * @param mode of the keyspace, as configurations write it
+     * @param mode of the keyspace, as in configuration files
      * @param startMillis the wall time at which the export began
      */
     record Origin(String mode, long startMillis) {}

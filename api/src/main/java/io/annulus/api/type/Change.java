@@ -3,13 +3,13 @@ package io.annulus.api.type;
 import java.util.Objects;
 
 /**
- * One change of a typed key. Every type consists of fields, each with values or a count: a set has its elements for fields, and
- * a counter, register or flag the one field without a name. The views make these.
+ * One change of a CRDT, as the views create it. Every CRDT consists of fields with values or a count. The fields of a set are its elements,
+ * and a counter, register or flag has one field with an empty name.
  */
 public sealed interface Change {
 
     /**
-     * Gives a field a value in place of all those that it is seen to have.
+     * Replaces the observed values of a field.
      *
      * @param field name of the field
      * @param value the value
@@ -23,7 +23,7 @@ public sealed interface Change {
     }
 
     /**
-     * Removes what a field is seen to have, and sets its count to zero as far as it is seen.
+     * Removes the observed values and increments of a field.
      *
      * @param field name of the field
      */
@@ -48,10 +48,10 @@ public sealed interface Change {
     }
 
     /**
-     * Adds to the count of a field, once however often it is submitted.
+     * Adds to the count of a field idempotently.
      *
      * @param field name of the field
-     * @param increment what to add, with its name
+     * @param increment what to add, with its id
      */
     record AddOnce(byte[] field, Increment increment) implements Change {
 
@@ -61,6 +61,6 @@ public sealed interface Change {
         }
     }
 
-    /** Removes all fields as far as they are seen. */
+    /** Removes the observed values and increments of all fields. */
     record Clear() implements Change {}
 }

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A counter of 64 bits: increments of all nodes add up, and wrap where they are beyond that.
+ * A 64-bit CRDT counter. The increments of all nodes add up, and the sum wraps on overflow.
  *
- * <p>An increment that ends as <em>not applied</em> never counts. One whose outcome is unknown counts once or not at all;
- * repeating it may count it twice. Give it a name instead ({@link Increment}), and repeat it until it is done.
+ * <p>An increment that fails as <em>not applied</em> never counts. One with an unknown outcome counts at most once, so a retry may count it
+ * twice. Use an {@link Increment} to retry safely.
  */
 public final class Counter {
 
@@ -26,7 +26,7 @@ public final class Counter {
         this.key = key;
     }
 
-    /** The same counter, read and written otherwise. */
+    /** Returns a view of the same counter with other options. */
     public Counter with(ReadOptions reads, WriteOptions writes) {
         return new Counter(key.with(reads, writes));
     }
@@ -36,12 +36,12 @@ public final class Counter {
         return key.change(new Change.Add(TypedKey.ONLY, delta));
     }
 
-    /** Adds a number once, however often this is called with the same increment, here or at other nodes. */
+    /** Adds a number idempotently: the same increment counts once, however often and on whichever node it is submitted. */
     public CompletionStage<WriteResult> increment(Increment increment) {
         return key.change(new Change.AddOnce(TypedKey.ONLY, increment));
     }
 
-    /** Takes away what is counted now; increments that this has not seen go on counting. */
+    /** Subtracts the observed increments. Concurrent increments still count. */
     public CompletionStage<WriteResult> reset() {
         return key.change(new Change.Clear());
     }
@@ -51,7 +51,7 @@ public final class Counter {
         return read().thenApply(Reading::value);
     }
 
-    /** The sum, with what it rests on. */
+    /** The sum, with the receipt. */
     public CompletionStage<Reading<Long>> read() {
         return key.read(Counter::sum);
     }

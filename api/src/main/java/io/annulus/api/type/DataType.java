@@ -1,18 +1,18 @@
 package io.annulus.api.type;
 
 /**
- * What a typed key is. Its first change decides, and changes and reads of another type are refused from then on. Values on
- * disk name it by its place here, so new ones come last.
+ * The type of a CRDT. The first change of a key sets it, and changes and reads of another type are then refused. Stored values contain the
+ * ordinal, so new constants go last.
  */
 public enum DataType {
     /** A sum of increments. */
     COUNTER,
-    /** Elements, of which an addition wins over a removal that had not seen it. */
+    /** A set in which an addition wins over a concurrent removal. */
     SET,
     /** Fields with values or counts. */
     MAP,
     /** A value, or several that were written concurrently. */
     REGISTER,
-    /** On or off; being switched on wins over being switched off concurrently. */
+    /** A boolean in which enabling wins over concurrent disabling. */
     FLAG,
 }

@@ -7,7 +7,7 @@ import io.annulus.api.WriteResult;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** A flag that is off at first. Being switched on wins over being switched off by whoever had not seen that. */
+/** A CRDT flag that is initially off. Enabling wins over a disabling that had not seen it. */
 public final class Flag {
 
     private static final byte[] ON = {};
@@ -23,7 +23,7 @@ public final class Flag {
         this.key = key;
     }
 
-    /** The same flag, read and written otherwise. */
+    /** Returns a view of the same flag with other options. */
     public Flag with(ReadOptions reads, WriteOptions writes) {
         return new Flag(key.with(reads, writes));
     }
@@ -43,7 +43,7 @@ public final class Flag {
         return read().thenApply(Reading::value);
     }
 
-    /** Whether it is on, with what that rests on. */
+    /** Whether it is on, with the receipt. */
     public CompletionStage<Reading<Boolean>> read() {
         return key.read(Flag::isOn);
     }

@@ -1,16 +1,16 @@
 package io.annulus.api.type;
 
 /**
- * An increment with a name, which counts once however often, and at whatever nodes, it is submitted: so it can be repeated until
- * it is known to be done. The name belongs to one counter, and to one delta.
+ * An idempotent increment. It counts once, however often and on whichever node it is submitted, so it can be retried until it succeeds. Its
+ * id, the writer and sequence, belongs to one counter and one delta.
  *
- * <p>Each writer numbers its increments of a counter 1, 2, 3 and so on, as a consumer of a log does by nature. Where one is given
- * up, submit a delta of 0 under its number, unless it may have been done: the counter remembers each increment above a gap by
- * itself, and those below by their sum.
+ * <p>Each writer numbers its increments of a counter 1, 2, 3 and so on, like the offsets of a log. Avoid gaps: the counter stores each
+ * increment above a gap separately, and only the sum of those below. If you abandon an increment that was certainly not applied, submit a
+ * delta of 0 under its number.
  *
- * @param writer who increments: a random number, drawn once, that nobody else uses
- * @param sequence number of this increment among those of the writer to the counter, from 1
- * @param delta what to add, which may be negative
+ * @param writer the writer's id: a random number that is drawn once and not shared
+ * @param sequence the number of this increment among the writer's increments of the counter, from 1
+ * @param delta the amount to add, which may be negative
  */
 public record Increment(long writer, long sequence, long delta) {
 

@@ -12,8 +12,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A map whose fields hold values or counts. A put replaces the values that it sees, and those that were put concurrently stand
- * side by side; increments add up. A change of a field wins over a removal that had not seen it.
+ * A CRDT map whose fields hold values or counts. A put replaces the values that it has seen, concurrent puts are all kept, and increments
+ * add up. A change of a field wins over a removal that had not seen it.
  */
 public final class MapView {
 
@@ -28,22 +28,22 @@ public final class MapView {
         this.key = key;
     }
 
-    /** The same map, read and written otherwise. */
+    /** Returns a view of the same map with other options. */
     public MapView with(ReadOptions reads, WriteOptions writes) {
         return new MapView(key.with(reads, writes));
     }
 
-    /** Gives a field a value. */
+    /** Sets the value of a field. */
     public CompletionStage<WriteResult> put(String field, byte[] value) {
         return key.change(new Change.Put(bytes(field), value));
     }
 
-    /** Adds to the count of a field. What {@link Counter} says of increments holds here too. */
+    /** Adds to the count of a field. As with a {@link Counter}, a retry may count twice. */
     public CompletionStage<WriteResult> increment(String field, long delta) {
         return key.change(new Change.Add(bytes(field), delta));
     }
 
-    /** Adds to the count of a field, once however often it is submitted. */
+    /** Adds to the count of a field idempotently. */
     public CompletionStage<WriteResult> increment(String field, Increment increment) {
         return key.change(new Change.AddOnce(bytes(field), increment));
     }
@@ -63,7 +63,7 @@ public final class MapView {
         return read().thenApply(Reading::value);
     }
 
-    /** The fields by name, with what they rest on. */
+    /** The fields by name, with the receipt. */
     public CompletionStage<Reading<SortedMap<String, Field>>> read() {
         return key.read(MapView::byName);
     }

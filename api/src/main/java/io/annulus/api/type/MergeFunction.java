@@ -4,25 +4,25 @@ import java.util.random.RandomGenerator;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
- * Merges values that were written concurrently under one key into one, as reads of a causal keyspace that names it show them
- * ({@code merge=NAME} in {@code annulus.keyspace-*.cfg}). Offer it as an OSGi service on every node.
+ * Merges the siblings of a key on read, in a causal keyspace with {@code merge=NAME} in {@code annulus.keyspace-*.cfg}. Register it as an
+ * OSGi service on every node.
  *
- * <p>It must be pure, and it must not matter in which order, or how often, values are merged. {@link MergeLaws} checks that when the
- * service comes; one that breaks a law is not used. While there is none, reads return the siblings, and say why.
+ * <p>It must be pure, commutative, associative and idempotent. {@link MergeLaws} checks that at registration, and a function that fails is
+ * not used. Without a usable function, reads return the siblings and the reason.
  */
 @ConsumerType
 public interface MergeFunction {
 
-    /** The name that keyspaces choose it by. A function that merges otherwise needs another one, as {@code cart-2}. */
+    /** The name by which keyspaces select it. If its behaviour changes, give it a new name, such as {@code cart-2}. */
     String name();
 
     /**
-     * Merges two values, and changes neither. Called on threads of the store, by several at a time.
+     * Merges two values without modifying them. It is called concurrently on the store's threads.
      *
-     * @throws RuntimeException when one of them cannot be understood: the read then returns the siblings
+     * @throws RuntimeException if a value cannot be parsed; the read then returns the siblings
      */
     byte[] merge(byte[] left, byte[] right);
 
-    /** A random value such as the keyspace may hold, for the check of the laws. */
+    /** Returns a random valid value, as input for {@link MergeLaws}. */
     byte[] sample(RandomGenerator random);
 }

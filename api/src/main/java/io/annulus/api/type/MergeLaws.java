@@ -6,8 +6,8 @@ import java.util.SplittableRandom;
 import java.util.function.Supplier;
 
 /**
- * Checks with random values that a merge function is deterministic, commutative, associative and idempotent, byte by byte. The
- * store does so when the function is offered; call it in your own tests too. Pure; any thread.
+ * Checks with random values that a merge function is deterministic, commutative, associative and idempotent, byte by byte. The store does
+ * so when the function is registered; call it in your own tests too. Thread-safe.
  */
 public final class MergeLaws {
 
@@ -24,7 +24,7 @@ public final class MergeLaws {
     /**
      * Checks a function with 200 triples of its samples.
      *
-     * @throws IllegalArgumentException when it breaks a law; the text has the values in hexadecimal
+     * @throws IllegalArgumentException when it breaks a law; the message has the values in hexadecimal
      */
     public static void check(MergeFunction function) {
         check(function, 1, CASES);
@@ -35,7 +35,7 @@ public final class MergeLaws {
      *
      * @param seed of the random values
      * @param cases how many triples of its samples to try
-     * @throws IllegalArgumentException when it breaks a law; the text has the values in hexadecimal
+     * @throws IllegalArgumentException when it breaks a law; the message has the values in hexadecimal
      */
     public static void check(MergeFunction function, long seed, int cases) {
         MergeLaws laws = new MergeLaws(function, seed);

@@ -5,11 +5,11 @@ import java.util.Objects;
 import java.util.function.Function;
 
 /**
- * What was read of a typed key, merged.
+ * The result of reading a CRDT.
  *
- * @param value what it holds
- * @param receipt what the answer rests on
- * @param <T> its form
+ * @param value the merged value
+ * @param receipt the replicas that replied, and the guarantee that was met
+ * @param <T> the type of the value
  */
 public record Reading<T>(T value, Receipt receipt) {
 
@@ -18,7 +18,7 @@ public record Reading<T>(T value, Receipt receipt) {
         Objects.requireNonNull(receipt, "receipt");
     }
 
-    /** The same in another form. */
+    /** Converts the value and keeps the receipt. */
     <U> Reading<U> map(Function<? super T, ? extends U> form) {
         return new Reading<>(form.apply(value), receipt);
     }

@@ -7,7 +7,7 @@ import io.annulus.api.WriteResult;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 
-/** A value that each write replaces as it sees it; those that were written concurrently stand side by side. */
+/** A multi-value CRDT register. A write replaces the values that it has seen, and concurrent writes are all kept. */
 public final class Register {
 
     private final TypedKey key;
@@ -21,7 +21,7 @@ public final class Register {
         this.key = key;
     }
 
-    /** The same register, read and written otherwise. */
+    /** Returns a view of the same register with other options. */
     public Register with(ReadOptions reads, WriteOptions writes) {
         return new Register(key.with(reads, writes));
     }
@@ -41,7 +41,7 @@ public final class Register {
         return read().thenApply(Reading::value);
     }
 
-    /** The values, with what they rest on. */
+    /** The values, with the receipt. */
     public CompletionStage<Reading<List<byte[]>>> read() {
         return key.read(fields -> fields.isEmpty() ? List.of() : fields.get(0).values());
     }

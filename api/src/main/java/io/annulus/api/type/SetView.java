@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /**
- * A set of byte arrays. An addition wins over a removal that had not seen it: {@link #remove} takes away what a read sees
- * at that time, with the keyspace's R unless {@link #with} names another.
+ * An observed-remove CRDT set of byte arrays. An addition wins over a removal that had not seen it. {@link #remove} affects what a read
+ * sees at that time, with the keyspace's R unless {@link #with} sets another.
  */
 public final class SetView {
 
@@ -26,7 +26,7 @@ public final class SetView {
         this.key = key;
     }
 
-    /** The same set, read and written otherwise. */
+    /** Returns a view of the same set with other options. */
     public SetView with(ReadOptions reads, WriteOptions writes) {
         return new SetView(key.with(reads, writes));
     }
@@ -51,7 +51,7 @@ public final class SetView {
         return read().thenApply(Reading::value);
     }
 
-    /** The elements, with what they rest on. */
+    /** The elements, with the receipt. */
     public CompletionStage<Reading<List<byte[]>>> read() {
         return key.read(fields -> fields.stream().map(Field::name).toList());
     }

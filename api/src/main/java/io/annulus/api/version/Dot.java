@@ -1,9 +1,9 @@
 package io.annulus.api.version;
 
 /**
- * The name of one version of one key (Preguiça et al., "Dotted Version Vectors", 2010). A dot is never issued twice.
+ * The id of one version of one key (Preguiça et al., "Dotted Version Vectors", 2010). A dot is never issued twice.
  *
- * @param origin random id of one life of one data directory
+ * @param origin random id of one incarnation of one data directory
  * @param sequence counter of that origin, 1 or more
  */
 public record Dot(long origin, long sequence) implements Comparable<Dot> {

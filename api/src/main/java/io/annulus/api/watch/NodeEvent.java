@@ -6,12 +6,12 @@ import java.util.Map;
 import java.util.Objects;
 
 /**
- * Something that a node saw change.
+ * A state change that a node observed.
  *
- * @param wallMillis when it was seen
- * @param topic family and kind, as {@code member/down}; docs/monitoring.md lists them all
- * @param message one line for people
- * @param details the same for programs: texts and whole numbers by name
+ * @param wallMillis when it was observed
+ * @param topic the category and kind, such as {@code member/down}; docs/monitoring.md lists them all
+ * @param message one human-readable line
+ * @param details the properties for programs: strings and integers by name
  */
 public record NodeEvent(long wallMillis, String topic, String message, Map<String, Object> details) {
 

@@ -3,27 +3,33 @@ package io.annulus.api.watch;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Judges how a node fares, and remembers what changed. One service of this type, there whether the node has started or not. */
+/** The health checks and recent events of a node. There is one such service, even if the node has not started. */
 @ProviderType
 public interface NodeWatch {
 
-    /** What may be asked of a node. */
+    /** The health checks. */
     enum Question {
-        /** Does it live, or would a restart mend it? Never depends on other nodes: restarting one because another is down makes things worse. */
+        /**
+         * Liveness: fails if a restart would help. It never depends on other nodes, because restarting one while another is down makes an
+         * outage worse.
+         */
         LIVE,
-        /** Should it be sent work? */
+        /** Readiness: whether the node should receive traffic. */
         READY,
-        /** Is its storage sound? */
+        /** Whether its storage is healthy. */
         STORAGE,
-        /** Does the clock of its machine agree with those of most other nodes? */
+        /** Whether its clock agrees with those of most other nodes. */
         CLOCK,
-        /** Has it its place in the ring, are enough owners of every key up, and has it no problem that another question leaves out? */
+        /** Whether it has its place in the ring, every key has enough owners up, and there is no problem that the other checks omit. */
         RING,
     }
 
-    /** What speaks against a yes, one sentence each; empty when nothing does. Any thread but the event loop; waits for that, 5 seconds at most. */
+    /**
+     * The reasons why a check fails, one sentence each; empty if it passes. It waits up to 5 seconds for the event loop, so do not call it
+     * there.
+     */
     List<String> objections(Question question);
 
-    /** What has changed lately, the latest first; a bounded number. Any thread. */
+    /** A bounded list of recent events, newest first. Any thread may call. */
     List<NodeEvent> events();
 }
