@@ -6,18 +6,17 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
-import io.annulus.replication.client.Clients;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.definition.Definition;
 import io.annulus.replication.definition.DefinitionProblems;
 import io.annulus.replication.definition.KnownDefinitions;
 import io.annulus.replication.definition.Terms;
-import io.annulus.replication.keyspace.InForce;
-import io.annulus.replication.keyspace.MergeFunctions;
-import io.annulus.replication.keyspace.Merging;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.load.TailTimes;
+import io.annulus.replication.operation.InForce;
+import io.annulus.replication.operation.MergeFunctions;
+import io.annulus.replication.operation.Merging;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
 import java.util.ArrayList;
@@ -241,12 +240,7 @@ final class OpenKeyspace {
                     new Merging(wanted.merge(), means.merges()),
                     file.orElse(wanted).settings().copies());
             handle.ifPresent(served -> served.redefine(inForce));
-            handle = handle.or(() -> Optional.of(new StoreKeyspace(
-                            path.parts,
-                            inForce,
-                            path.writers,
-                            means.environment().config().maxInFlight())
-                    .namedFor(Clients.APPLICATION)));
+            handle = handle.or(() -> Optional.of(path.firstHandle(inForce)));
         }
         path.localReads.revoke();
         path.annulus.add(handle.orElseThrow(), wanted.source(), isListed);

@@ -13,7 +13,7 @@ import io.annulus.replication.definition.DefinitionKeeper;
 import io.annulus.replication.definition.KnownDefinitions;
 import io.annulus.replication.definition.LocalKeyspaces;
 import io.annulus.replication.definition.Terms;
-import io.annulus.replication.keyspace.MergeFunctions;
+import io.annulus.replication.operation.MergeFunctions;
 import io.annulus.spi.ring.Generation;
 import java.util.ArrayDeque;
 import java.util.Collection;

@@ -13,8 +13,10 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.Dot;
 import io.annulus.replication.admin.Drain;
 import io.annulus.replication.admin.StoreAnnulus;
+import io.annulus.replication.bulk.Pages;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.catchup.CatchUp;
+import io.annulus.replication.client.Access;
 import io.annulus.replication.client.Clients;
 import io.annulus.replication.context.Maintenance;
 import io.annulus.replication.context.NodeContext;
@@ -23,6 +25,7 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.definition.AgreedRetention;
 import io.annulus.replication.definition.UsedDefinitions;
 import io.annulus.replication.feed.FeedHandler;
+import io.annulus.replication.feed.Notifications;
 import io.annulus.replication.feed.OutlineHandler;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.fence.WriteIds;
@@ -33,18 +36,28 @@ import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.journal.ChangeLog;
 import io.annulus.replication.journal.Journal;
-import io.annulus.replication.keyspace.AwayKeys;
-import io.annulus.replication.keyspace.ClientReads;
-import io.annulus.replication.keyspace.ClientWrites;
-import io.annulus.replication.keyspace.Discards;
-import io.annulus.replication.keyspace.KeyspaceParts;
-import io.annulus.replication.keyspace.LocalReads;
-import io.annulus.replication.keyspace.Operations;
-import io.annulus.replication.keyspace.StoredKeys;
+import io.annulus.replication.keys.AwayKeys;
+import io.annulus.replication.keys.ByKind;
+import io.annulus.replication.keys.CheckedKeys;
+import io.annulus.replication.keys.ClientReads;
+import io.annulus.replication.keys.ClientWrites;
+import io.annulus.replication.keys.ConsensusKeys;
+import io.annulus.replication.keys.Discards;
+import io.annulus.replication.keys.KeyProtocol;
+import io.annulus.replication.keys.LocalReads;
+import io.annulus.replication.keys.QuorumKeys;
+import io.annulus.replication.keys.StoredKeys;
+import io.annulus.replication.keyspace.KeyspaceRecords;
+import io.annulus.replication.keyspace.StoreKeyspace;
+import io.annulus.replication.keyspace.TypedKeys;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.load.RecentReads;
+import io.annulus.replication.operation.ArgumentChecks;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.operation.InForce;
+import io.annulus.replication.operation.Operations;
 import io.annulus.replication.outcome.Outcomes;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.region.HostedKeyspace;
@@ -62,11 +75,13 @@ import io.annulus.replication.truncate.Generations;
 import io.annulus.replication.type.WriterStore;
 import io.annulus.replication.write.RecordComposer;
 import io.annulus.replication.write.Writes;
+import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.repair.MissedWrites;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.version.RecordFormat;
 import java.util.List;
 import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
 
 /** Constructs, starts and closes the areas of one node's request path. No area refers to it. Event loop only. */
@@ -82,12 +97,9 @@ final class RequestPath {
     final Writes writes;
     final Discards discards;
     final LocalReads localReads;
-    final Operations operations;
-    final WriterStore writers;
     final Drain drain;
     final StoreAnnulus annulus;
     final ChangeLog changes;
-    final KeyspaceParts parts;
     final Generations generations;
     final NodeHost regionHost;
     final Routes routes;
@@ -102,6 +114,11 @@ final class RequestPath {
     private final RecordComposer composer;
     private final Maintenance maintenance;
     private final Outcomes outcomes;
+    private final Operations operations;
+    private final WriterStore writers;
+    private final Pages pages;
+    private final ByKind<KeyProtocol> protocols;
+    private final Semaphore subscriptions = new Semaphore(Subscription.MOST);
     private final NodeLeases leases;
     final Consensus consensus;
     final PurgeHorizon horizon;
@@ -152,18 +169,14 @@ final class RequestPath {
 
         WriteIds writeIds = new WriteIds(runtime.time(), runtime.random().nextLong(), config.writeIdBytes());
         discards = new Discards(runtime);
-        ClientReads clientReads =
-                new ClientReads(node, versioning, reads, new RecentReads(config.maxRecentBytes(), runtime.time()));
-        ClientWrites clientWrites = new ClientWrites(node, versioning, reads, writes, writeIds, discards);
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         BallotFloors floors = new BallotFloors(storage.system());
         leases = new NodeLeases(node, environment.rings(), storage);
         consensus = new Consensus(node, versioning, local, floors, retention, leases);
-        StoredKeys stored = new StoredKeys(node, consensus, new AwayKeys(node, reads, versioning));
-        Operations.Resolvers resolvers = new Operations.Resolvers(outcomes, stored);
-        operations = new Operations(node, admission, clientReads, localReads, clientWrites, resolvers, writeIds);
+        operations = new Operations(node, admission, discards::count, writeIds);
+        pages = new Pages(node, reads, consensus, versioning);
+        protocols = newProtocols(writeIds);
 
-        parts = newParts(retention);
         writers = new WriterStore(storage, runtime.random(), retention::keepMillis);
         drain = new Drain(node, clients, writes, hints, storage, leases);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
@@ -172,9 +185,44 @@ final class RequestPath {
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
-        annulus.connect(forgetter::status, handoff.held());
+        annulus.connect(forgetter::status, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
+    }
+
+    private ByKind<KeyProtocol> newProtocols(WriteIds writeIds) {
+        RecordFormat versioning = environment.versioning();
+        RecentReads recent = new RecentReads(
+                environment.config().maxRecentBytes(), node.runtime().time());
+        ClientReads clientReads = new ClientReads(node, versioning, reads, recent);
+        ClientWrites clientWrites = new ClientWrites(node, versioning, reads, writes, writeIds, discards);
+        StoredKeys stored = new StoredKeys(node, consensus, new AwayKeys(node, reads, versioning));
+        return new ByKind<>(
+                new QuorumKeys(node, clientReads, localReads, clientWrites, outcomes, writeIds, pages),
+                new ConsensusKeys(node, stored, writeIds, leases, pages));
+    }
+
+    /** The application's handle of a keyspace. The changes of CRDTs are batched across consumers, so the node writes them in its own name. */
+    StoreKeyspace firstHandle(InForce first) {
+        String name = first.settings().name();
+        AtomicReference<InForce> inForce = new AtomicReference<>(first);
+        ArgumentChecks checks = new ArgumentChecks(node, environment.versioning(), inForce::get);
+        Caller own = new Caller(node, operations, inForce, checks, clients.own(name, Callbacks.NODE), false);
+        TypedKeys typed = new TypedKeys(
+                new CheckedKeys(own, protocols), writers, environment.config().maxInFlight());
+        return newHandle(own, typed, clients.own(name, Clients.APPLICATION));
+    }
+
+    /** Any thread. */
+    private StoreKeyspace newHandle(Caller own, TypedKeys typed, Access access) {
+        CheckedKeys keys = new CheckedKeys(own.with(access, true), protocols);
+        return new StoreKeyspace(
+                keys,
+                clients,
+                typed,
+                new KeyspaceRecords(keys, pages, agreedRetention.retention(), writes, leases),
+                new Notifications(keys, environment.versioning(), subscriptions),
+                other -> newHandle(own, typed, other));
     }
 
     private NodeHost newRegionHost(Retention retention, HintStore held) {
@@ -182,20 +230,6 @@ final class RequestPath {
                 node, environment.versioning(), local, reads, consensus, forgetter.newGuest(), purged);
         return new NodeHost(
                 hosted, changes.backlog(), age, retention, discards, annulus::mergeOf, List.of(hints, held));
-    }
-
-    private KeyspaceParts newParts(Retention retention) {
-        return new KeyspaceParts(
-                node,
-                operations,
-                clients,
-                environment.versioning(),
-                reads,
-                writes,
-                retention,
-                new Semaphore(Subscription.MOST),
-                leases,
-                consensus);
     }
 
     private Forgetter.Records newPurgeRecords(BallotFloors floors) {

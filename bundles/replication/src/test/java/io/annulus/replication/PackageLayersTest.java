@@ -6,8 +6,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -26,11 +29,13 @@ class PackageLayersTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("quorum", "load", "fence", "type"),
             Set.of("context", "client"),
-            Set.of("hint", "health", "journal", "lease"),
-            Set.of("replica", "truncate"),
+            Set.of("hint", "health", "journal", "lease", "operation"),
+            Set.of("replica", "truncate", "update"),
             Set.of("read", "tombstone", "cas"),
-            Set.of("write", "handoff", "catchup", "feed", "scan"),
-            Set.of("outcome", "retire", "definition"),
+            Set.of("write", "handoff", "catchup", "scan"),
+            Set.of("outcome", "retire", "definition", "bulk"),
+            Set.of("keys"),
+            Set.of("feed"),
             Set.of("keyspace"),
             Set.of("admin", "region"),
             Set.of(ROOT),
@@ -55,6 +60,25 @@ class PackageLayersTest {
             }
         }
         assertEquals(Set.of(), upward);
+    }
+
+    @Test
+    void classesOfTheHandleFormNoCycle() throws IOException {
+        for (String name : List.of("keyspace", "keys", "operation", "bulk")) {
+            Map<String, Set<String>> uses = new TreeMap<>();
+            try (Stream<Path> files = Files.list(SOURCES.resolve(name))) {
+                for (Path file : files.toList()) {
+                    String type = file.getFileName().toString().replace(".java", "");
+                    String code = Files.readString(file).replaceAll("(?s)/\\*.*?\\*/", "");
+                    uses.put(type, new TreeSet<>(List.of(code.split("\\W+"))));
+                    uses.get(type).remove(type);
+                }
+            }
+            for (int rounds = uses.size(); rounds > 0; rounds--) {
+                uses.values().removeIf(used -> Collections.disjoint(used, uses.keySet()));
+            }
+            assertEquals(Set.of(), uses.keySet(), "Classes of '" + name + "' that lead into a cycle");
+        }
     }
 
     private static int layerOf(String name) {

@@ -10,6 +10,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.NodeOpinion;
 import io.annulus.api.NodeReport;
 import io.annulus.api.NodeStatus;
+import io.annulus.api.Operation;
 import io.annulus.api.OperationFigures;
 import io.annulus.api.Reach;
 import io.annulus.api.ReadOptions;
@@ -36,9 +37,12 @@ import io.annulus.replication.definition.KeyspaceCommands;
 import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.health.HintProgress;
 import io.annulus.replication.health.NodeHealth;
-import io.annulus.replication.keyspace.Operations;
 import io.annulus.replication.keyspace.StoreKeyspace;
+import io.annulus.replication.operation.ArgumentChecks;
+import io.annulus.replication.operation.Asked;
+import io.annulus.replication.operation.Operations;
 import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.read.Reads;
 import io.annulus.replication.truncate.GenerationChange;
 import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.ring.Generation;
@@ -117,6 +121,7 @@ public final class StoreAnnulus implements Annulus {
     }
 
     private HeldHints held;
+    private Reads readPath;
     private GenerationChange.Starter generations;
     private KeyspaceCommands commands;
 
@@ -200,8 +205,7 @@ public final class StoreAnnulus implements Annulus {
 
     @Override
     public CompletionStage<List<ReplicaHolding>> endpoints(String keyspace, byte[] key, int timeoutMillis) {
-        Objects.requireNonNull(key, "key");
-        Operations.checkKey(key);
+        ArgumentChecks.checkKey(key);
         if (!keyspaces.containsKey(keyspace)) {
             throw new IllegalArgumentException(
                     "Keyspace '" + keyspace + "' does not exist. This node serves " + keyspaces.keySet() + ".");
@@ -209,11 +213,14 @@ public final class StoreAnnulus implements Annulus {
         checkTimeout(timeoutMillis);
         StoreStage<List<ReplicaHolding>> stage = newStage();
         byte[] own = key.clone();
-        operations.endpoints(
-                keyspace,
+        GetCommand command = new GetCommand(Token.of(own), own, ReadOptions.one(), timeoutMillis);
+        operations.submit(
+                new Asked(keyspace, Operation.ENDPOINTS, Optional.empty(), false),
                 administration.computeIfAbsent(keyspace, name -> clients.own(name, Callbacks.NODE)),
-                new GetCommand(Token.of(own), own, ReadOptions.one(), timeoutMillis),
-                stage);
+                own.length,
+                timeoutMillis,
+                stage,
+                (state, leftMillis, done) -> readPath.holdings(state, command, done));
         return stage;
     }
 
@@ -391,7 +398,8 @@ public final class StoreAnnulus implements Annulus {
     }
 
     /** Connects the parts that are created after this service. Call it before the service is published. */
-    public void connect(Supplier<TombstoneStatus> purge, HeldHints heldHints) {
+    public void connect(Supplier<TombstoneStatus> purge, HeldHints heldHints, Reads ownReads) {
+        readPath = ownReads;
         tombstones = purge;
         held = heldHints;
     }

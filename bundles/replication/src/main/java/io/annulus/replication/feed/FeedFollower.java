@@ -1,6 +1,5 @@
 package io.annulus.replication.feed;
 
-import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
@@ -8,6 +7,8 @@ import io.annulus.api.ring.Token;
 import io.annulus.replication.context.KeyspaceState;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -17,7 +18,7 @@ public final class FeedFollower extends Listening {
     private static final int IDLE_MILLIS = 100;
     private static final int REMEMBERED_KEYS = 4_096;
 
-    private final Keyspace keyspace;
+    private final Function<FeedCursor, CompletionStage<Changes>> feed;
     private final boolean dropsRepeats;
 
     /** Used by one callback at a time. */
@@ -26,9 +27,13 @@ public final class FeedFollower extends Listening {
     private FeedCursor cursor;
 
     /** @param dropsRepeats whether equal tags mean equal results, as without a merge function */
-    public FeedFollower(Subscriber subscriber, Keyspace keyspace, FeedCursor cursor, boolean dropsRepeats) {
+    public FeedFollower(
+            Subscriber subscriber,
+            Function<FeedCursor, CompletionStage<Changes>> feed,
+            FeedCursor cursor,
+            boolean dropsRepeats) {
         super(subscriber);
-        this.keyspace = keyspace;
+        this.feed = feed;
         this.cursor = cursor;
         this.dropsRepeats = dropsRepeats;
     }
@@ -36,7 +41,7 @@ public final class FeedFollower extends Listening {
     @Override
     void goOn(KeyspaceState state) {
         FeedCursor from = cursor;
-        deliver(keyspace.changes(from), changes -> tell(changes, from), changes -> {
+        deliver(feed.apply(from), changes -> tell(changes, from), changes -> {
             cursor = changes.map(Changes::next).orElse(from);
             node.after(changes.map(page -> page.hasMore() ? 0 : IDLE_MILLIS).orElse(RETRY_MILLIS), this::step);
         });

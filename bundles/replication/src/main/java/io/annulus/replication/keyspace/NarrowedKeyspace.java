@@ -5,15 +5,16 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.replication.keys.CheckedKeys;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
-/** Checks requests that use only the first owners, and passes them to a consumer's handle. Any thread. */
+/** Checks requests that use only the first owners, and passes them on. Any thread. */
 final class NarrowedKeyspace implements FirstOwners {
-    private final StoreKeyspace store;
+    private final CheckedKeys store;
     private final int owners;
 
-    NarrowedKeyspace(StoreKeyspace store, int owners) {
+    NarrowedKeyspace(CheckedKeys store, int owners) {
         this.store = store;
         this.owners = owners;
     }

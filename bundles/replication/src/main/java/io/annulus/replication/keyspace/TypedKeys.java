@@ -4,21 +4,21 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.keys.CheckedKeys;
+import io.annulus.replication.operation.Operations;
 import io.annulus.replication.type.TypedChanges;
 import io.annulus.replication.type.WriterStore;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.function.Consumer;
 
 /** Changes of the typed keys of a keyspace: checks what the consumer passes in, and says what is to be done on the loop. Any thread; never blocks. */
-final class TypedKeys {
+public final class TypedKeys {
 
-    private final StoreKeyspace store;
+    private final CheckedKeys store;
     private final NodeContext node;
     private final WriterStore writers;
     private final int mostWaiting;
@@ -32,9 +32,9 @@ final class TypedKeys {
      * @param store reads and writes values
      * @param mostWaiting changes that may wait at a time
      */
-    TypedKeys(StoreKeyspace store, NodeContext node, WriterStore writers, int mostWaiting) {
+    public TypedKeys(CheckedKeys store, WriterStore writers, int mostWaiting) {
         this.store = store;
-        this.node = node;
+        this.node = store.caller().node();
         this.writers = writers;
         this.mostWaiting = mostWaiting;
     }
@@ -45,7 +45,7 @@ final class TypedKeys {
      * @return carries it out, on the event loop
      * @throws IllegalArgumentException when it does not fit the type, the keyspace or the options
      */
-    Consumer<Completion<WriteResult>> change(
+    Operations.Body<WriteResult> change(
             byte[] key, DataType type, Change change, ReadOptions read, WriteOptions write) {
         checkType(type);
         if (!TypedChanges.fits(type, Objects.requireNonNull(change, "change"))) {
@@ -60,19 +60,17 @@ final class TypedKeys {
             throw new IllegalArgumentException("Changes to a " + type + " are batched, so they cannot use write id "
                     + write.writeId().get() + ". To make an increment idempotent, use Increment.");
         }
-        return done -> currentChanges().submit(key, type, change, read, write, done);
+        return (keyspace, leftMillis, done) ->
+                changesOf(keyspace.wireName()).submit(key, type, change, read, write, done);
     }
 
-    /** A truncation ends all that the node remembers of the keys. Changes are carried out only while the keyspace is served. */
-    private TypedChanges currentChanges() {
-        String generation =
-                node.keyspaces().find(store.settings().name()).orElseThrow().wireName();
+    /** A truncation ends all that the node remembers of the keys. */
+    private TypedChanges changesOf(String generation) {
         if (!changes.containsKey(generation)) {
             changes.clear();
             changes.put(
                     generation,
-                    new TypedChanges(
-                            store, new TypedWrites(store, node, generation), node.runtime(), writers, mostWaiting));
+                    new TypedChanges(new TypedWrites(store, generation), node.runtime(), writers, mostWaiting));
         }
         return changes.get(generation);
     }
@@ -84,10 +82,12 @@ final class TypedKeys {
      */
     void checkType(DataType type) {
         Objects.requireNonNull(type, "type");
-        if (store.settings().mode() != KeyspaceMode.CAUSAL || store.merging().isAsked()) {
-            throw new IllegalArgumentException("Keyspace '" + store.settings().name() + "' cannot hold a " + type
-                    + " because it is not causal or has a merge function."
-                    + " Use a causal keyspace without a merge function.");
+        if (store.caller().settings().mode() != KeyspaceMode.CAUSAL
+                || store.caller().merging().isAsked()) {
+            throw new IllegalArgumentException(
+                    "Keyspace '" + store.caller().settings().name() + "' cannot hold a " + type
+                            + " because it is not causal or has a merge function."
+                            + " Use a causal keyspace without a merge function.");
         }
     }
 }

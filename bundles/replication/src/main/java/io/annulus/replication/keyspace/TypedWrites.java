@@ -1,31 +1,45 @@
 package io.annulus.replication.keyspace;
 
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.keys.CheckedKeys;
+import io.annulus.replication.keys.PutRequest;
 import io.annulus.replication.type.DeltaStore;
 import io.annulus.replication.write.WriteIntent;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Writes the states and deltas of CRDTs. Any thread; never blocks.
+ * Reads and writes the states and deltas of CRDTs. Any thread; never blocks.
  *
  * @param generation the wire name of the only generation that takes these writes
  */
-record TypedWrites(StoreKeyspace store, NodeContext node, String generation) implements DeltaStore {
+record TypedWrites(CheckedKeys store, String generation) implements DeltaStore {
+    @Override
+    public KeyspaceSettings settings() {
+        return store.caller().settings();
+    }
+
+    @Override
+    public CompletionStage<ReadResult> get(byte[] key, ReadOptions options) {
+        return store.get(key, options);
+    }
+
     @Override
     public boolean takesDeltas() {
-        return node.ring().featureLevel() >= FeatureLevel.SECOND
-                && !store.rules().isBounded();
+        return store.caller().node().ring().featureLevel() >= FeatureLevel.SECOND
+                && !store.caller().rules().isBounded();
     }
 
     @Override
     public CompletionStage<WriteResult> putState(byte[] key, byte[] state, WriteOptions options) {
-        store.checks().checkWrite(key, options);
-        return state.length > store.settings().maxValueBytes()
-                ? store.refused(state, options)
+        store.caller().checks().checkWrite(key, options);
+        return state.length > settings().maxValueBytes()
+                ? store.caller().refused(state, options)
                 : store.write(request(key, state, options));
     }
 

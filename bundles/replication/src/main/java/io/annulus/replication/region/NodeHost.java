@@ -8,7 +8,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.hint.HintStore;
-import io.annulus.replication.keyspace.Discards;
+import io.annulus.replication.keys.Discards;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.spi.region.Backlog;
 import io.annulus.spi.region.LinkedKeyspace;

@@ -3,7 +3,6 @@ package io.annulus.replication.type;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.Context;
-import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
@@ -35,8 +34,7 @@ final class Batch {
 
     final List<WaitingChange> changes;
 
-    private final Keyspace store;
-    private final DeltaStore deltas;
+    private final DeltaStore store;
     private final NodeRuntime runtime;
     private final Executor steps;
     private final Capacity capacity;
@@ -54,9 +52,8 @@ final class Batch {
 
     private Optional<Outline> outline = Optional.empty();
 
-    Batch(Keyspace store, DeltaStore deltas, NodeRuntime runtime, KeyQueue queue, List<WaitingChange> changes) {
+    Batch(DeltaStore store, NodeRuntime runtime, KeyQueue queue, List<WaitingChange> changes) {
         this.store = store;
-        this.deltas = deltas;
         this.runtime = runtime;
         this.steps = runtime.callbacksOf(Callbacks.NODE);
         this.capacity = new Capacity(store.settings());
@@ -87,7 +84,7 @@ final class Batch {
 
     /** A session's write must carry all that the session has seen. The delta of a register would be as large as its value. */
     private boolean mayWriteDelta() {
-        return deltas.takesDeltas()
+        return store.takesDeltas()
                 && changes.get(0).type() != DataType.REGISTER
                 && changes.get(0).write().session().isEmpty()
                 && changes.stream().noneMatch(waiting -> waiting.change() instanceof Change.Clear);
@@ -144,7 +141,7 @@ final class Batch {
             return otherwise.get();
         }
         isWritten = true;
-        return deltas.putDelta(key, delta, changes.get(0).write().withTimeoutMillis((int) left))
+        return store.putDelta(key, delta, changes.get(0).write().withTimeoutMillis((int) left))
                 .handleAsync(
                         (result, failure) -> {
                             if (causeOf(failure) instanceof LimitExceededException) {
@@ -173,7 +170,7 @@ final class Batch {
         whole = Optional.of(new Latest(composition.state, replaced, size));
         outline = outlineOf(size);
         isWritten = true;
-        return deltas.putState(
+        return store.putState(
                 key, encoded, changes.get(0).write().withContext(replaced).withTimeoutMillis((int) left));
     }
 

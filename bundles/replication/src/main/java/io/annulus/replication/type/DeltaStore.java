@@ -1,12 +1,19 @@
 package io.annulus.replication.type;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import java.util.concurrent.CompletionStage;
 
-/** Writes CRDTs into one generation of a keyspace. After a truncation it refuses, because a state carries what was read before. Any thread. */
+/** Reads and writes the CRDTs of one generation of a keyspace. After a truncation it refuses writes, because a state carries what was read before. Any thread. */
 public interface DeltaStore {
+    KeyspaceSettings settings();
+
+    CompletionStage<ReadResult> get(byte[] key, ReadOptions options);
+
     /** Whether the cluster's feature level allows deltas. */
     boolean takesDeltas();
 

@@ -1,6 +1,5 @@
 package io.annulus.replication.type;
 
-import io.annulus.api.Keyspace;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
@@ -32,8 +31,7 @@ public final class TypedChanges {
     /** A key counts as one more for so many fields that its writer numbers. */
     private static final int FIELDS_PER_KEY = 32;
 
-    private final Keyspace store;
-    private final DeltaStore deltas;
+    private final DeltaStore store;
     private final Outlines outlines = new Outlines();
     private final NodeRuntime runtime;
     private final int mostWaiting;
@@ -47,11 +45,9 @@ public final class TypedChanges {
     /**
      * Nothing is waiting.
      *
-     * @param store reads values
      * @param mostWaiting changes that may wait at a time; more are refused
      */
-    public TypedChanges(Keyspace store, DeltaStore deltas, NodeRuntime runtime, WriterStore writers, int mostWaiting) {
-        this.deltas = deltas;
+    public TypedChanges(DeltaStore store, NodeRuntime runtime, WriterStore writers, int mostWaiting) {
         this.writers = writers;
         this.user = writers.newUser();
         this.store = store;
@@ -123,7 +119,7 @@ public final class TypedChanges {
         if (queue.isBusy) {
             queue.inDoubt =
                     queue.inDoubt.filter(delta -> runtime.time().nanos() - queue.doubtNanos < writers.doubtNanos());
-            Batch batch = new Batch(store, deltas, runtime, queue, changes);
+            Batch batch = new Batch(store, runtime, queue, changes);
             batch.start(
                     queue.latest, outlines.take(queue.key), (result, failure) -> ended(queue, batch, result, failure));
         } else {

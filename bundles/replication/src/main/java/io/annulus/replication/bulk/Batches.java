@@ -1,0 +1,65 @@
+package io.annulus.replication.bulk;
+
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.operation.ArgumentChecks;
+import io.annulus.replication.operation.Caller;
+import java.nio.ByteBuffer;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/** Runs the batches and other compound operations of a consumer. Any thread; never blocks. */
+public final class Batches {
+    private Batches() {}
+
+    /** Runs an operation for each key, which gets the key's index. */
+    public static <T> StoreStage<List<KeyResult<T>>> each(
+            Caller caller, List<byte[]> keys, int timeoutMillis, IntFunction<CompletionStage<T>> operation) {
+        return each(caller, keys, timeoutMillis, KeyResult.MOST_READ_BYTES, operation);
+    }
+
+    public static <T> StoreStage<List<KeyResult<T>>> each(
+            Caller caller,
+            List<byte[]> keys,
+            int timeoutMillis,
+            long mostReadBytes,
+            IntFunction<CompletionStage<T>> operation) {
+        checkKeys(keys);
+        return new PacedBatch<>(caller, keys, timeoutMillis, mostReadBytes, operation).start();
+    }
+
+    /** The stage of several steps, which ends even if their callbacks cannot run. */
+    public static <T> StoreStage<T> compound(Caller caller, CompletionStage<T> steps, int timeoutMillis) {
+        StoreStage<T> stage = caller.newStage();
+        long endNanos = caller.node().now() + TimeUnit.MILLISECONDS.toNanos(3L * caller.orDefault(timeoutMillis));
+        PacedBatch.failWhenStarved(stage, () -> caller.node().now() - endNanos > 0);
+        steps.whenComplete((result, failure) -> {
+            if (failure == null) {
+                stage.complete(result);
+            } else {
+                stage.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
+            }
+        });
+        return stage;
+    }
+
+    public static void checkKeys(List<byte[]> keys) {
+        if (keys.size() > KeyResult.MOST_KEYS) {
+            throw new IllegalArgumentException("The batch has " + keys.size() + " keys; the limit is "
+                    + KeyResult.MOST_KEYS + ". Nothing was applied. Split the batch.");
+        }
+        Set<ByteBuffer> distinct = new HashSet<>(2 * keys.size());
+        for (byte[] key : keys) {
+            ArgumentChecks.checkKey(key);
+            if (!distinct.add(ByteBuffer.wrap(key))) {
+                throw new IllegalArgumentException("The key at index " + distinct.size()
+                        + " of the batch repeats an earlier one. Nothing was applied. List each key once.");
+            }
+        }
+    }
+}

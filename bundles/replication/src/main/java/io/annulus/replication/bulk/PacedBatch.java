@@ -1,0 +1,216 @@
+package io.annulus.replication.bulk;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.LimitExceededException;
+import io.annulus.api.OutcomeUnknownException;
+import io.annulus.api.OverloadedException;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Underway;
+import io.annulus.replication.operation.Caller;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.BooleanSupplier;
+import java.util.function.IntFunction;
+
+/**
+ * Runs one operation for each of many keys. It keeps a window in flight that grows with each success, and shrinks to what the node admits. Any
+ * thread; the thread that ends an operation starts the next ones.
+ *
+ * @param <T> the result for one key
+ */
+final class PacedBatch<T> {
+    private static final int FIRST_WINDOW = 64;
+    private static final int MOST_WINDOW = 256;
+    private static final long MOST_PAUSE_MILLIS = 100;
+
+    private final NodeContext node;
+    private final List<byte[]> keys;
+    private final IntFunction<CompletionStage<T>> operation;
+    private final long patienceNanos;
+    private final long mostReadBytes;
+    private final StoreStage<List<KeyResult<T>>> stage;
+    private final AtomicInteger pumps = new AtomicInteger();
+
+    // Guarded by this.
+    private final List<KeyResult<T>> results;
+    private final Deque<Integer> refused = new ArrayDeque<>();
+    private int next;
+    private int inFlight;
+    private int unfinished;
+    private int window = FIRST_WINDOW;
+    private long successNanos;
+    private long readBytes;
+    private boolean isPaused;
+    private Optional<AnnulusException> lastFailure = Optional.empty();
+
+    /** @param operation starts the operation of the key with this index */
+    PacedBatch(
+            Caller caller,
+            List<byte[]> keys,
+            int timeoutMillis,
+            long mostReadBytes,
+            IntFunction<CompletionStage<T>> operation) {
+        this.mostReadBytes = mostReadBytes;
+        this.node = caller.node();
+        this.keys = keys;
+        this.operation = operation;
+        this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(caller.orDefault(timeoutMillis));
+        this.stage = caller.newStage();
+        this.results = new ArrayList<>(Collections.nCopies(keys.size(), null));
+        this.unfinished = keys.size();
+        this.successNanos = node.now();
+    }
+
+    StoreStage<List<KeyResult<T>>> start() {
+        failWhenStarved(stage, this::isOverdue);
+        pump();
+        return stage;
+    }
+
+    /** The steps of a compound operation need callback threads. A thread that waits for it must not wait for ever when all of those are blocked. */
+    static void failWhenStarved(StoreStage<?> stage, BooleanSupplier isOverdue) {
+        stage.whileStarved(() -> {
+            if (isOverdue.getAsBoolean()) {
+                stage.completeExceptionally(new OutcomeUnknownException(
+                        "All callback threads of this consumer are blocked, so the operation cannot go on. Some of its writes may be applied. Use thenCompose instead of waiting in callbacks.",
+                        Receipt.none(0)));
+            }
+        });
+    }
+
+    private synchronized boolean isOverdue() {
+        return node.now() - successNanos > 2 * patienceNanos;
+    }
+
+    /** One thread pumps at a time, so operations that end at once do not deepen the stack. */
+    private void pump() {
+        if (pumps.getAndIncrement() > 0) {
+            return;
+        }
+        do {
+            for (int index = take(); index >= 0; index = take()) {
+                begin(index);
+            }
+        } while (pumps.decrementAndGet() > 0);
+        finished().ifPresent(node.loop().onLoop() ? stage::deliver : stage::complete);
+    }
+
+    private void begin(int index) {
+        try {
+            operation.apply(index).whenComplete((result, failure) -> {
+                ended(index, result, failure instanceof CompletionException ? failure.getCause() : failure);
+                pump();
+            });
+        } catch (RuntimeException e) {
+            ended(index, null, e);
+        }
+    }
+
+    private synchronized Optional<List<KeyResult<T>>> finished() {
+        return unfinished == 0 ? Optional.of(List.copyOf(results)) : Optional.empty();
+    }
+
+    /** The index of the next key to begin, or -1. */
+    private synchronized int take() {
+        while (!isPaused && inFlight < window && (next < keys.size() || !refused.isEmpty())) {
+            int index = refused.isEmpty() ? next++ : refused.remove();
+            Optional<AnnulusException> refusal = refusal();
+            if (refusal.isEmpty()) {
+                inFlight++;
+                return index;
+            }
+            record(index, Optional.empty(), refusal);
+        }
+        return -1;
+    }
+
+    private Optional<AnnulusException> refusal() {
+        if (readBytes > mostReadBytes) {
+            return Optional.of(new LimitExceededException(
+                    "The batch has read more than " + mostReadBytes
+                            + " bytes, so this key was not read. Use smaller batches.",
+                    Receipt.none(0)));
+        }
+        return lastFailure
+                .filter(any -> node.now() - successNanos > patienceNanos)
+                .map(cause -> new UnavailableException(
+                        "No key of the batch succeeded within the timeout, so this one was not applied. The last failure was: "
+                                + cause.getMessage(),
+                        Receipt.none(0)));
+    }
+
+    private synchronized void ended(int index, T result, Throwable failure) {
+        inFlight--;
+        if (failure == null) {
+            successNanos = node.now();
+            lastFailure = Optional.empty();
+            window = Math.min(MOST_WINDOW, window + 1);
+            if (result instanceof ReadResult.Found found) {
+                found.siblings().forEach(sibling -> readBytes += sibling.value().length);
+            }
+            record(index, Optional.of(result), Optional.empty());
+            return;
+        }
+        lastFailure = Optional.of(Failures.notApplied(failure, Receipt.none(0)));
+        if (failure instanceof OverloadedException overload && (inFlight > 0 || pause(overload.retryAfterMillis()))) {
+            window = Math.max(1, inFlight / 2);
+            refused.add(index);
+        } else {
+            record(index, Optional.empty(), lastFailure);
+        }
+    }
+
+    private void record(int index, Optional<T> result, Optional<AnnulusException> failure) {
+        results.set(index, new KeyResult<>(keys.get(index), result, failure));
+        unfinished--;
+    }
+
+    private boolean pause(long millis) {
+        isPaused = node.loop().fault().isEmpty()
+                && node.loop().tryExecute(() -> new Pause().start(Math.max(1, Math.min(millis, MOST_PAUSE_MILLIS))));
+        return isPaused;
+    }
+
+    /** It also ends when the node stops, so that the remaining keys fail. Owned by the event loop. */
+    private final class Pause extends Underway {
+        private Cancellable timer = () -> {};
+        private Cancellable faults = () -> {};
+
+        void start(long millis) {
+            node.begin(this);
+            timer = node.after(millis, this::abandon);
+            faults = node.loop().onFault(fault -> resume());
+        }
+
+        @Override
+        public void abandon() {
+            timer.cancel();
+            faults.cancel();
+            node.ended(this);
+            resume();
+        }
+
+        /** Any thread. */
+        private void resume() {
+            synchronized (PacedBatch.this) {
+                isPaused = false;
+            }
+            pump();
+        }
+    }
+}

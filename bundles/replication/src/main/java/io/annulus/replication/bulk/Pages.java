@@ -1,0 +1,61 @@
+package io.annulus.replication.bulk;
+
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.operation.Merging;
+import io.annulus.replication.read.ReadResults;
+import io.annulus.replication.read.Reads;
+import io.annulus.replication.scan.DecidedScan;
+import io.annulus.replication.scan.PageScan;
+import io.annulus.replication.scan.ScanHandler;
+import io.annulus.spi.version.RecordFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Reads the pages of consumers' iterations, including the keys of leases. Any thread; never blocks. */
+public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFormat versioning) {
+
+    /** A page, and the time against which its values expire. */
+    public record Page(List<PageScan.Scanned> records, Optional<Cursor> next, long nowMillis) {}
+
+    /** The keys that have a live value. */
+    public StoreStage<Chunk<Item>> items(Caller caller, Cursor cursor, ReadOptions options) {
+        Merging merging = caller.merging();
+        return scan(caller, cursor, options, PageScan::start)
+                .mapped(page -> new Chunk<>(
+                        page.records().stream()
+                                .map(each -> new Item(
+                                        each.key(),
+                                        ReadResults.of(
+                                                versioning.view(each.record()), each.receipt(), page.nowMillis())))
+                                .filter(item -> item.result() instanceof ReadResult.Found)
+                                .map(item -> cursor.isKeysOnly()
+                                        ? item
+                                        : new Item(item.key(), merging.merged(item.result())))
+                                .toList(),
+                        page.next()));
+    }
+
+    public StoreStage<Page> scan(
+            Caller caller, Cursor cursor, ReadOptions options, BiConsumer<PageScan, Cursor> start) {
+        return caller.run(Operation.GET, ScanHandler.PAGE_BYTES, options.timeoutMillis(), (keyspace, left, done) -> {
+            Completion<Chunk<PageScan.Scanned>> timed = Completion.of(
+                    page -> done.onResult(
+                            new Page(page.items(), page.next(), node.clock().millis())),
+                    done::onFailure);
+            DecidedScan decided = new DecidedScan(node, consensus, versioning, keyspace, cursor, left, timed);
+            start.accept(
+                    new PageScan(node, reads, versioning, keyspace, options.withTimeoutMillis(left), decided), cursor);
+        });
+    }
+}

@@ -1,0 +1,129 @@
+package io.annulus.replication.feed;
+
+import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Session;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.feed.Changes;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.feed.Subscription;
+import io.annulus.api.ring.Token;
+import io.annulus.api.storage.Durability;
+import io.annulus.api.version.Floor;
+import io.annulus.replication.bulk.Batches;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.keys.CheckedKeys;
+import io.annulus.replication.keys.SessionKey;
+import io.annulus.replication.operation.Caller;
+import io.annulus.spi.version.RecordFormat;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
+
+/** The watches and feeds of one consumer's handle. Any thread; never blocks. */
+public final class Notifications {
+    private final CheckedKeys keys;
+    private final Caller caller;
+    private final RecordFormat versioning;
+    private final Semaphore subscriptions;
+
+    /** @param subscriptions one permit for each further watch or feed of the node */
+    public Notifications(CheckedKeys keys, RecordFormat versioning, Semaphore subscriptions) {
+        this.keys = keys;
+        this.caller = keys.caller();
+        this.versioning = versioning;
+        this.subscriptions = subscriptions;
+    }
+
+    /** Without syncs there are no atomic reads, so a session keeps the watch from going back, until a crash undoes what it saw. */
+    public Subscription watch(byte[] key, KeyListener listener) {
+        AtomicReference<Session> session = new AtomicReference<>(Session.begin());
+        Supplier<CompletionStage<ReadResult>> read = isSynced()
+                ? () -> keys.protocol().getUnmerged(caller, key, ReadOptions.atomic())
+                : () -> keys.protocol()
+                        .getUnmerged(caller, key, ReadOptions.quorum().withSession(session.get()))
+                        .whenComplete((result, failure) -> {
+                            if (failure instanceof GuaranteeNotMetException) {
+                                session.set(Session.begin());
+                            }
+                        });
+        return new KeyWatch(subscriber(listener), versioning, key, read, result -> caller.merging()
+                        .merged(result))
+                .start();
+    }
+
+    public Subscription follow(FeedCursor cursor, KeyListener listener) {
+        requireFeed(cursor);
+        return new FeedFollower(
+                        subscriber(listener),
+                        this::changes,
+                        cursor,
+                        !caller.merging().isAsked())
+                .start();
+    }
+
+    public CompletionStage<Changes> changes(FeedCursor cursor) {
+        requireFeed(cursor);
+        StoreStage<FeedPoll.Polled> polled =
+                caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> new FeedPoll(
+                                caller.node(), versioning, keyspace, cursor, done)
+                        .start(leftMillis));
+        return Batches.compound(caller, polled.thenCompose(this::read), 0);
+    }
+
+    private CompletionStage<Changes> read(FeedPoll.Polled page) {
+        List<byte[]> changed =
+                page.floors().keySet().stream().map(ByteBuffer::array).toList();
+        return Batches.each(
+                        caller,
+                        changed,
+                        0,
+                        Long.MAX_VALUE,
+                        index -> keys.get(
+                                changed.get(index),
+                                atLeast(changed.get(index), page.floors().get(ByteBuffer.wrap(changed.get(index))))))
+                .thenApply(results -> new Changes(
+                        results.stream()
+                                .map(each -> new Item(each.key(), each.orElseThrow()))
+                                .toList(),
+                        page.next(),
+                        page.hasMore(),
+                        page.gap()));
+    }
+
+    /** The member that logged a write may be the only one that has it yet. */
+    private ReadOptions atLeast(byte[] key, Floor floor) {
+        Session session = SessionKey.sessionAfter(caller.settings().name(), Token.of(key), floor);
+        return (isSynced() ? ReadOptions.atomic() : ReadOptions.quorum()).withSession(session);
+    }
+
+    private boolean isSynced() {
+        return caller.settings().durability() == Durability.SYNCED;
+    }
+
+    private void requireFeed(FeedCursor cursor) {
+        Objects.requireNonNull(cursor, "cursor");
+        if (!caller.rules().hasFeed()) {
+            throw new IllegalArgumentException("Keyspace '" + caller.settings().name()
+                    + "' has no change feed. Set feed = true in annulus.keyspace-"
+                    + caller.settings().name() + ".cfg on every node, or with kv:keyspace-set.");
+        }
+    }
+
+    private Subscriber subscriber(KeyListener listener) {
+        return new Subscriber(
+                caller.node(),
+                caller.settings().name(),
+                caller.access().callbacks(),
+                caller.access()::isClosed,
+                subscriptions,
+                Objects.requireNonNull(listener, "listener"));
+    }
+}

@@ -1,0 +1,80 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.cas.KeyOutcome;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.read.Reads;
+import io.annulus.spi.consensus.AcceptorState;
+import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.version.RecordFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.IntConsumer;
+
+/** The operations of a linearizable keyspace outside its home region, where it is a read-only copy that may lag. Owned by the event loop. */
+public final class AwayKeys {
+    private final NodeContext node;
+    private final Reads reads;
+    private final RecordFormat versioning;
+
+    public AwayKeys(NodeContext node, Reads reads, RecordFormat versioning) {
+        this.node = node;
+        this.reads = reads;
+        this.versioning = versioning;
+    }
+
+    /** The region of whose keyspace this is a copy, if any. */
+    Optional<String> homeOf(KeyspaceState keyspace) {
+        return node.ring().links().homeOf(keyspace.name());
+    }
+
+    /** Tokens list no keys of such a keyspace, so a read with a session waits until this region has caught up. */
+    void submit(KeyspaceState keyspace, KeyCommand command, int leftMillis, Completion<KeyOutcome> done) {
+        if (command.writes() || command.writeId().isPresent()) {
+            throw new GuaranteeNotMetException(
+                    "Keyspace '" + keyspace.name()
+                            + "' is linearizable and read-only outside its home region. The operation was not applied. Use a node of region "
+                            + homeOf(keyspace).orElseThrow()
+                            + ". If that is lost, detach it and run kv:region promote " + keyspace.name() + " here.",
+                    AnnulusException.Effect.NOT_APPLIED,
+                    Receipt.none(0));
+        }
+        IntConsumer read = left -> reads.get(
+                keyspace,
+                new GetCommand(Token.of(command.key()), command.key(), ReadOptions.quorum(), left),
+                Completion.of(
+                        outcome -> {
+                            KeyValue value = outcome.record()
+                                    .map(versioning::decode)
+                                    .orElse(AcceptorState.NONE)
+                                    .value();
+                            done.onResult(new KeyOutcome(
+                                    OptionalLong.empty(),
+                                    value.at(node.clock().millis()),
+                                    outcome.receipt().promisingNothing()));
+                        },
+                        done::onFailure));
+        String home = homeOf(keyspace).orElseThrow();
+        if (command.hasSession()
+                && node.ring()
+                        .links()
+                        .to(home)
+                        .filter(link -> link.receives(keyspace.name()))
+                        .isEmpty()) {
+            throw Arrivals.unreachable();
+        } else if (command.hasSession()) {
+            Arrivals.afterCatchingUp(node, List.of(home), leftMillis, done, read);
+        } else {
+            read.accept(leftMillis);
+        }
+    }
+}

@@ -1,0 +1,79 @@
+package io.annulus.replication.keys;
+
+import static io.annulus.replication.operation.ArgumentChecks.ownKey;
+
+import io.annulus.api.ConditionalResult;
+import io.annulus.api.Expected;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.update.UpdateStore;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+
+/**
+ * Checks one consumer's reads and writes of single keys, and passes them to the keyspace's protocol. Batches, updates, imports and CRDTs are
+ * made of these. Any thread; never blocks.
+ */
+public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) implements UpdateStore {
+
+    public KeyProtocol protocol() {
+        return protocols.of(caller);
+    }
+
+    public CheckedKeys withoutDefaultTtl() {
+        return new CheckedKeys(caller.with(caller.access(), false), protocols);
+    }
+
+    @Override
+    public StoreStage<ReadResult> get(byte[] key, ReadOptions options) {
+        return get(key, options, 0);
+    }
+
+    /** @param firstOwners the number of owners to use, 0 for all */
+    public StoreStage<ReadResult> get(byte[] key, ReadOptions options, int firstOwners) {
+        return protocol().get(caller, ownKey(key), Objects.requireNonNull(options, "options"), firstOwners);
+    }
+
+    @Override
+    public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
+        return put(key, value, options, 0);
+    }
+
+    public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options, int firstOwners) {
+        byte[] own = ownKey(key);
+        Objects.requireNonNull(value, "value");
+        caller.checks().checkWrite(own, options);
+        return value.length > caller.settings().maxValueBytes()
+                ? caller.refused(value, options)
+                : write(new PutRequest(own, Optional.of(value), caller.effective(options, true), firstOwners));
+    }
+
+    public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options, int firstOwners) {
+        byte[] own = ownKey(key);
+        caller.checks().checkDelete(own, options);
+        return write(new PutRequest(own, Optional.empty(), caller.effective(options, false), firstOwners));
+    }
+
+    @Override
+    public CompletionStage<WriteResult> deleteSeen(byte[] key, WriteOptions options) {
+        return write(new PutRequest(key.clone(), Optional.empty(), options, 0));
+    }
+
+    public CompletionStage<ConditionalResult> compareAndSet(
+            byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        byte[] own = ownKey(key);
+        Objects.requireNonNull(expected, "expected");
+        caller.checks().checkWrite(own, options);
+        return protocol().compareAndSet(caller, own, expected, value, options);
+    }
+
+    /** Runs a request that was checked. */
+    public CompletionStage<WriteResult> write(PutRequest request) {
+        return protocol().write(caller, request);
+    }
+}

@@ -1,0 +1,276 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.AnnulusException.Effect;
+import io.annulus.api.Context;
+import io.annulus.api.DiscardedWrite;
+import io.annulus.api.Guarantee;
+import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.WriteId;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Floor;
+import io.annulus.api.version.Stamp;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.fence.WriteIds;
+import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.read.ReadOutcome;
+import io.annulus.replication.read.Reads;
+import io.annulus.replication.write.PutOutcome;
+import io.annulus.replication.write.WriteIntent;
+import io.annulus.replication.write.Writes;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.version.StampedContexts;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/**
+ * Runs clients' puts and deletes. A write tries its levels in order within one deadline, and follows everything that
+ * its session has seen of the key. Owned by the event loop.
+ */
+public final class ClientWrites {
+
+    private final NodeContext node;
+    private final RecordFormat versioning;
+    private final Reads reads;
+    private final Writes writes;
+    private final WriteIds writeIds;
+    private final Discards discards;
+
+    public ClientWrites(
+            NodeContext node,
+            RecordFormat versioning,
+            Reads reads,
+            Writes writes,
+            WriteIds writeIds,
+            Discards discards) {
+        this.node = node;
+        this.versioning = versioning;
+        this.reads = reads;
+        this.writes = writes;
+        this.writeIds = writeIds;
+        this.discards = discards;
+    }
+
+    /** Starts a write. The completion fails with an {@link AnnulusException}. */
+    void put(KeyspaceState keyspace, PutRequest request, int leftMillis, Completion<WriteResult> completion) {
+        if (request.generation().orElse(keyspace.wireName()).equals(keyspace.wireName())) {
+            new Write(keyspace, request, leftMillis, completion).start();
+        } else {
+            completion.onFailure(new UnavailableException(
+                    "Keyspace '" + keyspace.name()
+                            + "' was truncated during the change. The change was not applied; retry.",
+                    Receipt.none(0)));
+        }
+    }
+
+    private static GuaranteeNotMetException unnoted(PutOutcome outcome, Throwable cause) {
+        return new GuaranteeNotMetException(
+                "The write was acknowledged, but the session is causal or its token is full, so a majority of the owners"
+                        + " must hold the write, and that could not be confirmed."
+                        + " Read the key before you rely on the write, or start a new session. Cause: "
+                        + cause.getMessage(),
+                Effect.UNKNOWN,
+                outcome.receipt());
+    }
+
+    /** One client write. */
+    private final class Write implements Completion<PutOutcome> {
+
+        private final KeyspaceState keyspace;
+
+        private final Completion<WriteResult> completion;
+        private final Optional<SessionKey> session;
+        private final long deadlineNanos;
+        private final long expiryMillis;
+        private PutRequest request;
+        private WriteOptions level;
+        private Floor floor;
+        private int fallbacks;
+
+        /** Whether an overwrite could not read a quorum. */
+        private boolean isPartlyBlind;
+
+        Write(KeyspaceState keyspace, PutRequest request, int leftMillis, Completion<WriteResult> completion) {
+            this.keyspace = keyspace;
+            this.request = request;
+            this.completion = completion;
+            this.level = request.options();
+            this.session = SessionKey.of(level.session(), node, keyspace.name(), request.token());
+            this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
+            this.expiryMillis = level.ttlMillis() == 0 ? 0 : node.clock().millis() + level.ttlMillis();
+            this.floor = session.isPresent() ? session.get().floor() : Floor.NONE;
+        }
+
+        void start() {
+            if (keyspace.rules().isBounded()) {
+                node.ring().requireSecondLevel("A keyspace with maxVersionsBehind");
+            }
+            if (request.intent() == WriteIntent.OVERWRITE) {
+                readContext(ReadOptions.quorum(), this::withoutQuorum);
+            } else {
+                followSession();
+            }
+        }
+
+        private void readContext(ReadOptions replicas, Consumer<Throwable> failure) {
+            GetCommand read =
+                    new GetCommand(request.token(), request.key(), replicas, (int) Math.max(1, leftMillis() / 3));
+            reads.get(keyspace, read.outlined(), Completion.of(outcome -> overwrite(outcome.record()), failure));
+        }
+
+        /** A put without any context still stores its value. A delete would do nothing, so it fails. */
+        private void withoutQuorum(Throwable cause) {
+            if (!Failures.mayAskLess(cause) || node.isClosed()) {
+                completion.onFailure(cause);
+            } else if (!isPartlyBlind) {
+                isPartlyBlind = true;
+                fallbacks++;
+                readContext(ReadOptions.one(), this::withoutQuorum);
+            } else if (request.value().isPresent()) {
+                overwrite(Optional.empty());
+            } else {
+                completion.onFailure(cause);
+            }
+        }
+
+        private void overwrite(Optional<byte[]> outline) {
+            byte[] seen = outline.map(versioning::contextOf).orElse(new byte[0]);
+            request = request.with(
+                    node.ring().featureLevel() >= FeatureLevel.SECOND ? WriteIntent.OVERWRITE : WriteIntent.REPLACE,
+                    seen);
+            followSession();
+        }
+
+        private void followSession() {
+            if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
+                readAtomically(
+                        outcome -> {
+                            floor = outcome.record().map(versioning::floor).orElse(Floor.NONE);
+                            write();
+                        },
+                        completion::onFailure);
+            } else {
+                write();
+            }
+        }
+
+        /** A majority holds what a causal session has seen. Only a last-write-wins timestamp must be chosen after it. */
+        private boolean followsByItself() {
+            return session.orElseThrow().isCausal()
+                    && keyspace.isSynced()
+                    && keyspace.settings().mode() == KeyspaceMode.CAUSAL;
+        }
+
+        /** While the key moves, a receipt describes only one of its two sets of owners. */
+        private boolean isHeldByMajority(Receipt receipt) {
+            return node.sure(receipt).guarantee() == Guarantee.OVERLAP
+                    && 2 * receipt.admittedOwners() > receipt.copies()
+                    && node.ring()
+                            .placeAgain(keyspace, request.token())
+                            .filter(now -> now.epoch() == receipt.ringEpoch() && !now.isMoving())
+                            .isPresent();
+        }
+
+        @Override
+        public void onResult(PutOutcome outcome) {
+            if (session.isEmpty()) {
+                deliver(outcome);
+                return;
+            }
+            floor = floorAfter(outcome);
+            if (session.get().saw(floor, session.get().isCausal() && isHeldByMajority(outcome.receipt()))) {
+                deliver(outcome);
+            } else {
+                readAtomically(
+                        held -> {
+                            session.get().saw(floor, true);
+                            deliver(outcome);
+                        },
+                        cause -> completion.onFailure(unnoted(outcome, cause)));
+            }
+        }
+
+        /**
+         * A causal write's context covers all that the session saw. Its dot alone would not, because a replica can get the dot before the
+         * rest, as with a record that was split. Under last-write-wins, a retry with a write id may be older than the floor.
+         */
+        private Floor floorAfter(PutOutcome outcome) {
+            if (keyspace.settings().mode() == KeyspaceMode.CAUSAL) {
+                return versioning.floor(
+                        versioning.named(outcome.context(), new Stamp(outcome.dot(), 0, 0), Optional.empty()));
+            }
+            return floor.join(new Floor(outcome.timestamp(), List.of(outcome.dot())));
+        }
+
+        @Override
+        public void onFailure(Throwable cause) {
+            Optional<WriteOptions> next = level.next();
+            if (next.isPresent() && Failures.mayAskLess(cause) && leftMillis() > 0 && !node.isClosed()) {
+                fallbacks++;
+                level = next.get();
+                write();
+            } else {
+                completion.onFailure(cause);
+            }
+        }
+
+        private void write() {
+            writes.put(keyspace, request.command(keyspace, level, leftMillis(), expiryMillis, floor), this);
+        }
+
+        /** Completes once a majority of the owners holds a record that covers the floor. */
+        private void readAtomically(Consumer<ReadOutcome> receiver, Consumer<Throwable> failure) {
+            int left = (int) Math.max(1, leftMillis());
+            GetCommand read = new GetCommand(request.token(), request.key(), ReadOptions.atomic(), left).after(floor);
+            reads.get(keyspace, read, Completion.of(receiver, failure));
+        }
+
+        private void deliver(PutOutcome outcome) {
+            if (outcome.discarded()) {
+                discards.tell(new DiscardedWrite(keyspace.name(), request.key(), request.value(), outcome.dot()));
+            }
+            if (level.writeId().isPresent()) {
+                settle(level.writeId().get(), outcome);
+            }
+            Receipt receipt = node.sure(
+                    fallbacks == 0 ? outcome.receipt() : outcome.receipt().afterFallbacks(fallbacks));
+            if (isPartlyBlind && receipt.guarantee() == Guarantee.OVERLAP) {
+                receipt = receipt.promisingNothing();
+            }
+            completion.onResult(new WriteResult(
+                    outcome.dot(),
+                    outcome.siblings(),
+                    outcome.context().length == 0 && outcome.timestamp() != 0
+                            ? StampedContexts.of(outcome.timestamp())
+                            : Context.of(outcome.context()),
+                    outcome.discarded(),
+                    receipt));
+        }
+
+        /** Only a write that leaves no other sibling returns the whole context of the record. */
+        private void settle(WriteId id, PutOutcome outcome) {
+            writeIds.settled(keyspace.name(), request.key(), id);
+            Floor firstOfOrigin = new Floor(0, List.of(new Dot(id.origin(), 1)));
+            if (keyspace.settings().mode() == KeyspaceMode.CAUSAL
+                    && outcome.siblings() <= 1
+                    && !versioning.covers(Optional.empty(), outcome.context(), firstOfOrigin)) {
+                writeIds.abandonOrigin(keyspace.name(), request.key(), id);
+            }
+        }
+
+        private long leftMillis() {
+            return (deadlineNanos - node.now()) / 1_000_000;
+        }
+    }
+}

@@ -1,0 +1,262 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.ConditionalResult;
+import io.annulus.api.Context;
+import io.annulus.api.Expected;
+import io.annulus.api.Leases;
+import io.annulus.api.Merge;
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Receipt;
+import io.annulus.api.Sibling;
+import io.annulus.api.Spread;
+import io.annulus.api.WriteFate;
+import io.annulus.api.WriteId;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.version.Dot;
+import io.annulus.replication.bulk.Batches;
+import io.annulus.replication.bulk.Pages;
+import io.annulus.replication.cas.Deadline;
+import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.cas.KeyOutcome;
+import io.annulus.replication.client.Access;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.fence.WriteIds;
+import io.annulus.replication.lease.Claims;
+import io.annulus.replication.lease.NodeLeases;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.update.Updates;
+import io.annulus.spi.consensus.KeyValue;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The protocol of linearizable keyspaces: each operation is one command that the key's owners decide. Any thread; never blocks. */
+public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeIds, NodeLeases nodeLeases, Pages pages)
+        implements KeyProtocol {
+
+    @Override
+    public StoreStage<ReadResult> get(Caller caller, byte[] key, ReadOptions options, int firstOwners) {
+        check(caller, options);
+        return decide(
+                caller,
+                caller.newStage(),
+                KeyCommand.read(key, Optional.empty())
+                        .withSession(options.session().isPresent()),
+                Operation.GET,
+                options.timeoutMillis(),
+                ConsensusKeys::readResult);
+    }
+
+    @Override
+    public CompletionStage<ReadResult> getUnmerged(Caller caller, byte[] key, ReadOptions options) {
+        return get(caller, key, options, 0);
+    }
+
+    @Override
+    public Optional<CompletionStage<ReadResult>> outline(Caller caller, byte[] key, ReadOptions options) {
+        return Optional.empty();
+    }
+
+    @Override
+    public CompletionStage<WriteResult> write(Caller caller, PutRequest request) {
+        Optional<byte[]> value = request.value();
+        WriteOptions options = request.options();
+        return decide(
+                caller,
+                caller.newStage(),
+                command(caller, request.key(), Optional.empty(), value, options),
+                operationOf(value),
+                options.timeoutMillis(),
+                outcome -> writeResult(outcome.applied().orElseThrow(), value, outcome.receipt()));
+    }
+
+    @Override
+    public CompletionStage<ConditionalResult> compareAndSet(
+            Caller caller, byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        if (value.isPresent() && value.get().length > caller.settings().maxValueBytes()) {
+            return caller.refused(value.get(), options);
+        }
+        return decide(
+                caller,
+                caller.newStage(),
+                command(caller, key, Optional.of(expected), value, caller.effective(options, value.isPresent())),
+                operationOf(value),
+                options.timeoutMillis(),
+                outcome -> {
+                    Optional<byte[]> current = outcome.seen().value().map(byte[]::clone);
+                    return outcome.applied().isPresent()
+                            ? new ConditionalResult(
+                                    true, outcome.applied().getAsLong(), Optional.empty(), outcome.receipt())
+                            : new ConditionalResult(
+                                    false,
+                                    current.isPresent() ? outcome.seen().version() : 0,
+                                    current,
+                                    outcome.receipt());
+                });
+    }
+
+    /** The id is not dated, because consensus refuses one without a trusted time. */
+    @Override
+    public WriteId newWriteId(Caller caller, byte[] key) {
+        return writeIds.next(caller.settings().name(), key);
+    }
+
+    /** A write that the key does not list may be older than the list, or still be retried by its node, so its fate stays unknown. */
+    @Override
+    public CompletionStage<WriteFate> outcome(Caller caller, byte[] key, WriteId id) {
+        return decide(
+                caller,
+                caller.newStage(),
+                KeyCommand.read(key, Optional.of(id)),
+                Operation.OUTCOME,
+                0,
+                outcome -> outcome.applied().isPresent() ? WriteFate.APPLIED : WriteFate.UNKNOWN);
+    }
+
+    /** One command, which waits in the key's queue like any other. A failed function is a read, and is reported once that is decided. */
+    @Override
+    public CompletionStage<WriteResult> update(
+            Caller caller, Updates rounds, byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
+        Access access = caller.access();
+        check(caller, write);
+        check(caller, read);
+        StoreStage<KeyOutcome> decided = caller.newStage();
+        Consumer<byte[]> checkSize = value -> {
+            caller.checks().checkSize(value, write);
+            access.checkSize((long) key.length + value.length);
+        };
+        UpdateFunction function = new UpdateFunction(merge, checkSize, access, node.loop(), decided);
+        StoreStage<WriteResult> stage = decided.mapped(outcome -> {
+            Optional<byte[]> value = function.value();
+            return writeResult(outcome.applied().orElseThrow(), value, outcome.receipt());
+        });
+        decide(
+                caller,
+                decided,
+                KeyCommand.update(key, function, caller.effective(write, true).ttlMillis()),
+                Operation.PUT,
+                write.timeoutMillis(),
+                outcome -> {
+                    access.moved(function.bytes(), 0);
+                    return outcome;
+                });
+        return stage;
+    }
+
+    @Override
+    public CompletionStage<Chunk<Item>> iterate(Caller caller, Cursor cursor, ReadOptions options) {
+        StoredLeases leases = new StoredLeases(caller, stored, pages);
+        int millis = options.timeoutMillis();
+        return Batches.compound(
+                caller,
+                pages.items(caller, cursor, options).thenCompose(page -> leases.hiddenFrom(page, cursor, millis)),
+                millis);
+    }
+
+    @Override
+    public Leases leases(Caller caller) {
+        return new StoredLeases(caller, stored, pages).open(nodeLeases);
+    }
+
+    @Override
+    public void checkFirstOwners(Caller caller, int n) {
+        throw new IllegalArgumentException("Keyspace '" + caller.settings().name()
+                + "' is linearizable and always uses a majority of all owners. Use the keyspace itself.");
+    }
+
+    /** Runs a command that neither sees nor changes a lease; {@code result} runs on the event loop. */
+    private <T> StoreStage<T> decide(
+            Caller caller,
+            StoreStage<T> stage,
+            KeyCommand command,
+            Operation operation,
+            int timeoutMillis,
+            Function<KeyOutcome, T> result) {
+        Deadline deadline = new Deadline(node.now(), caller.orDefault(timeoutMillis));
+        long bytes = command.bytes() + caller.operations().answerBytes();
+        return caller.submit(operation, command.writeId(), bytes, timeoutMillis, stage, (state, leftMillis, done) -> {
+            Completion<KeyOutcome> decided =
+                    Completion.of(outcome -> done.onResult(result.apply(outcome)), done::onFailure);
+            if (Claims.isLeaseKey(command.key())) {
+                new SharedKeyCommand(stored, state, command, deadline, decided).start();
+            } else {
+                stored.submit(state, command, deadline, decided);
+            }
+        });
+    }
+
+    private static KeyCommand command(
+            Caller caller, byte[] key, Optional<Expected> expected, Optional<byte[]> value, WriteOptions options) {
+        check(caller, options);
+        return new KeyCommand(
+                key,
+                true,
+                expected,
+                value,
+                value.isPresent() ? options.ttlMillis() : 0,
+                options.writeId(),
+                false,
+                Optional.empty(),
+                false);
+    }
+
+    private static void check(Caller caller, ReadOptions options) {
+        boolean isMajority = EnumSet.of(ReadOptions.Level.KEYSPACE, ReadOptions.Level.QUORUM, ReadOptions.Level.ATOMIC)
+                .contains(options.level());
+        refuseIf(
+                caller,
+                !isMajority || options.fallback().isPresent(),
+                "a read at level " + options.level()
+                        + options.fallback().map(any -> " with a fallback").orElse(""));
+    }
+
+    private static void check(Caller caller, WriteOptions options) {
+        refuseIf(
+                caller,
+                options.level() != WriteOptions.Level.KEYSPACE && options.level() != WriteOptions.Level.QUORUM,
+                "a write at level " + options.level());
+        refuseIf(caller, options.fallback().isPresent(), "a fallback");
+        refuseIf(caller, options.sloppy().orElse(false), "a sloppy quorum");
+        refuseIf(caller, !options.spread().equals(Spread.ANY), "a number of racks or synced replicas");
+        refuseIf(caller, !options.context().isNone(), "a causal context");
+    }
+
+    private static void refuseIf(Caller caller, boolean isAsked, String what) {
+        if (isAsked) {
+            throw new IllegalArgumentException("Keyspace '" + caller.settings().name()
+                    + "' is linearizable and always uses a majority of the owners, so it does not support " + what
+                    + ". Use the default options, or a causal or last-write-wins keyspace.");
+        }
+    }
+
+    private static Operation operationOf(Optional<byte[]> value) {
+        return value.isPresent() ? Operation.PUT : Operation.DELETE;
+    }
+
+    private static ReadResult readResult(KeyOutcome outcome) {
+        KeyValue seen = outcome.seen();
+        return seen.value()
+                .<ReadResult>map(value -> new ReadResult.Found(
+                        List.of(new Sibling(
+                                value.clone(), new Dot(0, seen.version()), HybridClock.millisOf(seen.timestamp()))),
+                        Context.NONE,
+                        outcome.receipt()))
+                .orElseGet(() -> new ReadResult.Absent(Context.NONE, outcome.receipt()));
+    }
+
+    private static WriteResult writeResult(long version, Optional<byte[]> value, Receipt receipt) {
+        return new WriteResult(new Dot(0, version), value.isPresent() ? 1 : 0, Context.NONE, false, receipt);
+    }
+}

@@ -1,0 +1,58 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.DiscardListener;
+import io.annulus.api.DiscardedWrite;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.spi.health.Callbacks;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+
+/** Counts the acknowledged writes that lost to a later one at once, and tells whoever wants to know. Any thread; told on the event loop. */
+public final class Discards {
+
+    /** Each has threads of its own, even beside another of its class. */
+    private record Registered(DiscardListener listener, Callbacks callbacks) {}
+
+    private final NodeRuntime runtime;
+    private final List<Registered> listeners = new CopyOnWriteArrayList<>();
+    private final AtomicInteger added = new AtomicInteger();
+
+    /** Written on the event loop, read by any thread. */
+    private volatile long count;
+
+    public Discards(NodeRuntime runtime) {
+        this.runtime = runtime;
+    }
+
+    public void add(DiscardListener listener) {
+        String name = "discard listener " + listener.getClass().getName() + " [" + added.incrementAndGet() + "]";
+        listeners.add(new Registered(listener, runtime.callbacksOf(name)));
+    }
+
+    public void remove(DiscardListener listener) {
+        listeners.stream()
+                .filter(each -> each.listener().equals(listener))
+                .findFirst()
+                .ifPresent(listeners::remove);
+    }
+
+    public boolean hasListeners() {
+        return !listeners.isEmpty();
+    }
+
+    public long count() {
+        return count;
+    }
+
+    /** Called on the event loop only. */
+    public void tell(DiscardedWrite write) {
+        count = count + 1;
+        for (Registered each : listeners) {
+            // A listener that falls behind misses writes; its lane reports that as a problem.
+            if (each.callbacks().refusal().isEmpty()) {
+                each.callbacks().execute(() -> each.listener().discarded(write));
+            }
+        }
+    }
+}

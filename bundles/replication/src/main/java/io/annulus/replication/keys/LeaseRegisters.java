@@ -1,0 +1,76 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.Expected;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.cas.Deadline;
+import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.cas.KeyOutcome;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.KeyspaceWait;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.lease.KeyRegisters;
+import java.util.Optional;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+
+/** The way of a keyspace's leases to consensus. Owned by the event loop. */
+final class LeaseRegisters implements KeyRegisters {
+    private final StoredKeys keys;
+    private final NodeContext node;
+    private final String keyspace;
+    private final Supplier<Deadline> deadlines;
+    private final BooleanSupplier isDraining;
+
+    /** A stopping node may close the keyspace before it drains. The other owners still accept a release. */
+    private Optional<KeyspaceState> lastServed = Optional.empty();
+
+    LeaseRegisters(StoredKeys keys, String keyspace, Supplier<Deadline> deadlines, BooleanSupplier isDraining) {
+        this.isDraining = isDraining;
+        this.keys = keys;
+        this.node = keys.node();
+        this.keyspace = keyspace;
+        this.deadlines = deadlines;
+    }
+
+    @Override
+    public void read(byte[] key, Completion<Decided> done) {
+        submit(KeyCommand.read(key, Optional.empty()), deadlines.get(), done);
+    }
+
+    @Override
+    public void replace(byte[] key, long version, Optional<byte[]> value, Completion<Decided> done) {
+        submit(
+                new KeyCommand(
+                        key,
+                        true,
+                        Optional.of(Expected.version(version)),
+                        value,
+                        0,
+                        Optional.empty(),
+                        false,
+                        Optional.empty(),
+                        true),
+                deadlines.get(),
+                done);
+    }
+
+    private void submit(KeyCommand command, Deadline deadline, Completion<Decided> done) {
+        long leftNanos = deadline.endNanos() - node.now();
+        Optional<KeyspaceState> served = node.keyspaces().find(keyspace);
+        if (served.isEmpty() && KeyspaceWait.delays(node, keyspace, leftNanos, () -> submit(command, deadline, done))) {
+            return;
+        }
+        lastServed = served.or(() -> lastServed);
+        boolean mayBeClosed = command.value().isEmpty()
+                && isDraining.getAsBoolean()
+                && node.keyspaces().configured(keyspace).isEmpty();
+        Completion<KeyOutcome> later = Completion.of(
+                outcome -> node.loop().execute(() -> done.onResult(new Decided(outcome.seen(), outcome.applied()))),
+                failure -> node.loop().execute(() -> done.onFailure(failure)));
+        (mayBeClosed ? lastServed : served)
+                .ifPresentOrElse(
+                        state -> keys.submit(state, command, deadline, later),
+                        () -> later.onFailure(Failures.notServed(node, keyspace)));
+    }
+}

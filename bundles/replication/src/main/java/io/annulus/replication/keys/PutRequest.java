@@ -1,0 +1,76 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.WriteOptions;
+import io.annulus.api.message.AckDemand;
+import io.annulus.api.ring.Token;
+import io.annulus.api.version.Floor;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.write.Acks;
+import io.annulus.replication.write.PutCommand;
+import io.annulus.replication.write.WriteIntent;
+import java.util.Optional;
+
+/**
+ * A validated put or delete, as the consumer requested it.
+ *
+ * @param token token of the key, computed on the consumer's thread
+ * @param key the key
+ * @param value the value, empty for a delete
+ * @param seen the context of the options; empty until an overwrite has read its own
+ * @param options the preferred options, with their fallbacks
+ * @param firstOwners the number of owners to use, 0 for all
+ * @param generation the keyspace's wire name at the time when the value was read, if the write must not outlast a truncation
+ */
+public record PutRequest(
+        Token token,
+        byte[] key,
+        Optional<byte[]> value,
+        WriteIntent intent,
+        byte[] seen,
+        WriteOptions options,
+        int firstOwners,
+        Optional<String> generation) {
+
+    public PutRequest(byte[] key, Optional<byte[]> value, WriteOptions options, int firstOwners) {
+        this(
+                Token.of(key),
+                key,
+                value,
+                options.isOverwriting() ? WriteIntent.OVERWRITE : WriteIntent.REPLACE,
+                options.isOverwriting() ? new byte[0] : options.context().toBytes(),
+                options,
+                firstOwners,
+                Optional.empty());
+    }
+
+    /**
+     * The command for one attempt.
+     *
+     * @param level the preferred options or one of their fallbacks
+     * @param expiryMillis wall time at which the value expires, 0 for never
+     */
+    PutCommand command(KeyspaceState keyspace, WriteOptions level, long leftMillis, long expiryMillis, Floor floor) {
+        boolean isCausal =
+                level.session().filter(session -> session.floors().isCausal()).isPresent();
+        boolean sloppy = level.writeId().isEmpty()
+                && firstOwners == 0
+                && !keyspace.rules().isBounded()
+                && level.sloppy().orElse(keyspace.settings().sloppy() && !isCausal);
+        AckDemand demand = new AckDemand(Acks.of(level), sloppy, level.spread());
+        return new PutCommand(
+                token, key, intent, seen, value, demand, (int) leftMillis, expiryMillis, floor, level.writeId());
+    }
+
+    public PutRequest with(WriteIntent other, byte[] context) {
+        return new PutRequest(token, key, value, other, context, options, firstOwners, generation);
+    }
+
+    public PutRequest onlyIn(String wireName) {
+        return new PutRequest(token, key, value, intent, seen, options, firstOwners, Optional.of(wireName));
+    }
+
+    /** The memory that the request holds. */
+    long bytes() {
+        return (long) key.length + intent.encodedBytes(seen) + (value.isPresent() ? value.get().length : 0);
+    }
+}

@@ -1,0 +1,183 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.ConditionalResult;
+import io.annulus.api.Expected;
+import io.annulus.api.Leases;
+import io.annulus.api.Merge;
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteFate;
+import io.annulus.api.WriteId;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.bulk.Pages;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.fence.WriteIds;
+import io.annulus.replication.operation.ArgumentChecks;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.operation.Merging;
+import io.annulus.replication.operation.Operations.Body;
+import io.annulus.replication.outcome.Outcomes;
+import io.annulus.replication.read.GetCommand;
+import io.annulus.replication.update.Updates;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
+import java.util.function.IntConsumer;
+
+/** The protocol of causal and last-write-wins keyspaces: reads ask R replicas, and writes wait for W. Any thread; never blocks. */
+public record QuorumKeys(
+        NodeContext node,
+        ClientReads reads,
+        LocalReads localReads,
+        ClientWrites writes,
+        Outcomes outcomes,
+        WriteIds writeIds,
+        Pages pages)
+        implements KeyProtocol {
+
+    @Override
+    public StoreStage<ReadResult> get(Caller caller, byte[] key, ReadOptions options, int firstOwners) {
+        GetCommand command = command(caller, key, options);
+        StoreStage<ReadResult> stage = caller.newStage();
+        Merging merging = caller.merging();
+        long beginNanos = node.now();
+        if (merging.isAsked()) {
+            // The merge function is another bundle's code, and must not run on the caller's thread.
+            StoreStage<ReadResult> merged = stage.mapped(merging::merged);
+            getOnLoop(caller, command, firstOwners, stage, beginNanos);
+            return merged;
+        }
+        String name = caller.settings().name();
+        Optional<ReadResult> local =
+                firstOwners > 0 ? Optional.empty() : localReads.read(name, caller.access(), command, beginNanos);
+        if (local.isEmpty()) {
+            return getOnLoop(caller, command, firstOwners, stage, beginNanos);
+        }
+        caller.operations().readLocally(name, caller.access(), node.now() - beginNanos, local.get());
+        stage.complete(local.get());
+        return stage;
+    }
+
+    @Override
+    public CompletionStage<ReadResult> getUnmerged(Caller caller, byte[] key, ReadOptions options) {
+        return getOnLoop(caller, command(caller, key, options), 0, caller.newStage(), node.now());
+    }
+
+    @Override
+    public Optional<CompletionStage<ReadResult>> outline(Caller caller, byte[] key, ReadOptions options) {
+        return Optional.of(command(caller, key, options).outlined())
+                .filter(GetCommand::outline)
+                .map(command -> getOnLoop(caller, command, 0, caller.newStage(), node.now()));
+    }
+
+    private static GetCommand command(Caller caller, byte[] key, ReadOptions options) {
+        caller.checks().checkLevels(options, key);
+        return new GetCommand(Token.of(key), key, options, caller.orDefault(options.timeoutMillis()));
+    }
+
+    private StoreStage<ReadResult> getOnLoop(
+            Caller caller, GetCommand command, int firstOwners, StoreStage<ReadResult> stage, long beginNanos) {
+        Body<ReadResult> body = (state, leftMillis, done) -> {
+            localReads.renew(state, command.options());
+            IntConsumer read = left -> reads.get(narrowed(state, firstOwners), command, beginNanos, left, done);
+            Arrivals.whenArrived(node, state, command.options().session(), leftMillis, done, read);
+        };
+        long bytes = command.key().length + caller.operations().answerBytes();
+        return caller.submit(Operation.GET, Optional.empty(), bytes, command.timeoutMillis(), stage, body);
+    }
+
+    @Override
+    public CompletionStage<WriteResult> write(Caller caller, PutRequest request) {
+        Body<WriteResult> body = (state, leftMillis, done) -> {
+            IntConsumer write = left -> writes.put(narrowed(state, request.firstOwners()), request, left, done);
+            Arrivals.whenArrived(node, state, request.options().session(), leftMillis, done, write);
+        };
+        WriteOptions options = request.options();
+        Operation kind = request.value().isEmpty() ? Operation.DELETE : Operation.PUT;
+        return caller.submit(
+                kind, options.writeId(), request.bytes(), options.timeoutMillis(), caller.newStage(), body);
+    }
+
+    private KeyspaceState narrowed(KeyspaceState keyspace, int firstOwners) {
+        Failures.requireMode(keyspace, false);
+        if (firstOwners > 0) {
+            node.ring().requireSecondLevel("Using only the first owners");
+        }
+        return keyspace.withFirstOwners(firstOwners);
+    }
+
+    @Override
+    public CompletionStage<WriteResult> update(
+            Caller caller, Updates rounds, byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
+        ArgumentChecks.checkFresh(read);
+        caller.checks().checkLevels(read, key);
+        return rounds.submit(key, merge, read, write);
+    }
+
+    @Override
+    public CompletionStage<ConditionalResult> compareAndSet(
+            Caller caller, byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        throw lacking(caller, "conditional writes");
+    }
+
+    @Override
+    public WriteId newWriteId(Caller caller, byte[] key) {
+        return writeIds.dated(writeIds.next(caller.settings().name(), key));
+    }
+
+    @Override
+    public CompletionStage<WriteFate> outcome(Caller caller, byte[] key, WriteId id) {
+        Body<WriteFate> body = (state, left, done) -> {
+            Consumer<WriteFate> resolved = fate -> {
+                if (fate != WriteFate.UNKNOWN) {
+                    writeIds.settled(state.name(), key, id);
+                }
+                done.onResult(fate);
+            };
+            GetCommand command = new GetCommand(Token.of(key), key, ReadOptions.defaults(), left);
+            outcomes.resolve(state, command, id, Completion.of(resolved, done::onFailure));
+        };
+        return caller.submit(Operation.OUTCOME, Optional.of(id), key.length, 0, caller.newStage(), body);
+    }
+
+    @Override
+    public CompletionStage<Chunk<Item>> iterate(Caller caller, Cursor cursor, ReadOptions options) {
+        return pages.items(caller, cursor, options);
+    }
+
+    @Override
+    public Leases leases(Caller caller) {
+        throw lacking(caller, "leases");
+    }
+
+    @Override
+    public void checkFirstOwners(Caller caller, int n) {
+        if (caller.rules().isBounded()) {
+            throw new IllegalArgumentException("Keyspace '" + caller.settings().name()
+                    + "' has maxVersionsBehind, so its requests use all owners. Use the keyspace itself.");
+        }
+        int copies = caller.checks().mostCopies(new byte[1]);
+        int most = Math.max(copies, caller.settings().copies());
+        if (n < 1 || n > most) {
+            throw new IllegalArgumentException("A request cannot use " + n + " owners, because keyspace '"
+                    + caller.settings().name() + "' has N = " + most + ". Request 1 to " + most
+                    + ", or raise N with kv:keyspace-alter.");
+        }
+    }
+
+    private static IllegalArgumentException lacking(Caller caller, String what) {
+        return new IllegalArgumentException("Keyspace '" + caller.settings().name() + "' has mode "
+                + caller.settings().modeText() + ", which has no " + what
+                + ". Use a keyspace with mode = linearizable.");
+    }
+}

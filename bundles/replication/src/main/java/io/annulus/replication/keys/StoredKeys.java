@@ -1,0 +1,36 @@
+package io.annulus.replication.keys;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.cas.Deadline;
+import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.cas.KeyOutcome;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import java.util.concurrent.TimeUnit;
+
+/** Runs the commands of linearizable keyspaces, by consensus or on a copy. One that cannot start fails at once, without effect. Event loop only. */
+public record StoredKeys(NodeContext node, Consensus consensus, AwayKeys away) {
+
+    /** Runs a command on the key as it is stored. */
+    void submit(KeyspaceState keyspace, KeyCommand command, Deadline deadline, Completion<KeyOutcome> done) {
+        try {
+            Failures.requireMode(keyspace, true);
+            if (node.isClosed()) {
+                done.onFailure(Failures.notServed(node, keyspace.name()));
+            } else if (away.homeOf(keyspace).isPresent()) {
+                away.submit(
+                        keyspace,
+                        command,
+                        (int) Math.max(1, TimeUnit.NANOSECONDS.toMillis(deadline.endNanos() - node.now())),
+                        done);
+            } else {
+                consensus.submit(keyspace, command, deadline, done);
+            }
+        } catch (AnnulusException e) {
+            done.onFailure(e);
+        }
+    }
+}

@@ -1,0 +1,123 @@
+package io.annulus.replication.keyspace;
+
+import io.annulus.api.LimitExceededException;
+import io.annulus.api.OutcomeUnknownException;
+import io.annulus.api.Receipt;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
+import io.annulus.replication.bulk.Batches;
+import io.annulus.replication.context.Retention;
+import io.annulus.replication.keys.CheckedKeys;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.type.DeltaBudget;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.IntFunction;
+
+/** Writes the records of an export, which may be old or from another ring, into one kind of keyspace. Any thread; never blocks. */
+abstract class Importer {
+    final CheckedKeys keys;
+    final Caller caller;
+    private final Retention retention;
+
+    Importer(CheckedKeys keys, Retention retention) {
+        this.keys = keys;
+        this.caller = keys.caller();
+        this.retention = retention;
+    }
+
+    /** Runs a write for each key, which gets the key's index. */
+    CompletionStage<List<KeyResult<Receipt>>> each(List<byte[]> batch, IntFunction<CompletionStage<Receipt>> write) {
+        return Batches.each(caller, batch, 0, write);
+    }
+
+    abstract boolean isLease(StoredRecord record);
+
+    /** Merges a record that fits the keyspace's kind with the stored one. */
+    abstract CompletionStage<Receipt> join(StoredRecord record, long asOfMillis);
+
+    abstract CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record);
+
+    Optional<String> refusalOfOverwrite(StoredRecord record) {
+        return limits().ofPuts(record.key(), live(record), wallMillis());
+    }
+
+    CompletionStage<Receipt> overwrite(StoredRecord record) {
+        CheckedKeys target = record.record().length == 0 ? keys : keys.withoutDefaultTtl();
+        List<StoredValue> values = inWriteOrder(live(record));
+        if (values.isEmpty()) {
+            return CompletableFuture.completedStage(Receipt.none(0));
+        }
+        refusalOfOverwrite(record).ifPresent(why -> {
+            throw new LimitExceededException("The key was not applied. " + why, Receipt.none(0));
+        });
+        CompletionStage<WriteResult> last = target.put(
+                record.key(), values.get(0).bytes(), WriteOptions.overwriting().withTtlMillis(ttlOf(values.get(0))));
+        for (StoredValue sibling : values.subList(1, values.size())) {
+            last = last.thenCompose(before -> target.put(
+                            record.key(),
+                            sibling.bytes(),
+                            WriteOptions.defaults().withTtlMillis(ttlOf(sibling)))
+                    .exceptionally(failure -> {
+                        throw new OutcomeUnknownException(
+                                "The key has only some of its siblings now. Write it again. Cause: "
+                                        + failure.getMessage(),
+                                before.receipt());
+                    }));
+        }
+        return last.thenApply(WriteResult::receipt);
+    }
+
+    /** A purge follows the retention by the quiet time, which outlasts the write that passes this check. */
+    void checkAge(long asOfMillis, long nowMillis) {
+        long keepMillis = retention.keepMillis();
+        if (keepMillis > 0 && asOfMillis < nowMillis - keepMillis) {
+            throw new LimitExceededException(
+                    "The records are " + TimeUnit.MILLISECONDS.toHours(nowMillis - asOfMillis)
+                            + " hours old, but deletes are remembered for " + TimeUnit.MILLISECONDS.toHours(keepMillis)
+                            + " hours, so they could bring deleted keys back. The key was not applied."
+                            + " Use a newer export, or accept that with merge-any-age.",
+                    Receipt.none(0));
+        }
+    }
+
+    RecordLimits limits() {
+        return new RecordLimits(caller.settings(), caller.access().mostBytes());
+    }
+
+    /** Earlier releases also exported leases, which belong to their ring. */
+    List<StoredValue> live(StoredRecord record) {
+        return record.values().stream()
+                .filter(any -> !isLease(record))
+                .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > wallMillis())
+                .toList();
+    }
+
+    long ttlOf(StoredValue value) {
+        return value.expiryMillis() == 0 ? 0 : Math.max(1, value.expiryMillis() - wallMillis());
+    }
+
+    long wallMillis() {
+        return caller.node().runtime().time().wallMillis();
+    }
+
+    /** Puts a CRDT's whole state first, because only its size lets the deltas exceed the limit of siblings. */
+    private static List<StoredValue> inWriteOrder(List<StoredValue> values) {
+        return DeltaBudget.deltasAmong(bytesOf(values)) == 0
+                ? values
+                : values.stream()
+                        .sorted(Comparator.comparingInt(value -> -value.bytes().length))
+                        .toList();
+    }
+
+    static List<byte[]> bytesOf(List<StoredValue> values) {
+        return values.stream().map(StoredValue::bytes).toList();
+    }
+}

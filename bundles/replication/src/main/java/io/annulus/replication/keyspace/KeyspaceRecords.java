@@ -1,0 +1,174 @@
+package io.annulus.replication.keyspace;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.DataIdentity;
+import io.annulus.api.bulk.KeyResult;
+import io.annulus.api.bulk.Records;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.Token;
+import io.annulus.api.version.CorruptRecordException;
+import io.annulus.replication.bulk.Pages;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Retention;
+import io.annulus.replication.keys.ByKind;
+import io.annulus.replication.keys.CheckedKeys;
+import io.annulus.replication.lease.NodeLeases;
+import io.annulus.replication.operation.Caller;
+import io.annulus.replication.scan.PageScan;
+import io.annulus.replication.write.Writes;
+import io.annulus.spi.consensus.LeaseBreaks;
+import io.annulus.spi.ring.Generation;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.version.RecordKinds;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
+
+/** Exports and imports whole records for one consumer. Any thread; never blocks. */
+public final class KeyspaceRecords implements Records {
+    private final Caller caller;
+    private final Pages pages;
+    private final RecordFormat versioning;
+    private final Retention retention;
+    private final ByKind<Importer> importers;
+
+    public KeyspaceRecords(CheckedKeys keys, Pages pages, Retention retention, Writes writes, NodeLeases leases) {
+        this.caller = keys.caller();
+        this.pages = pages;
+        this.versioning = pages.versioning();
+        this.retention = retention;
+        this.importers = new ByKind<>(
+                new QuorumImporter(keys, retention, versioning, writes),
+                new ConsensusImporter(keys, retention, leases));
+    }
+
+    @Override
+    public CompletionStage<Chunk<StoredRecord>> read(Cursor cursor) {
+        if (cursor.isKeysOnly()) {
+            throw new IllegalArgumentException(
+                    "Whole records cannot be read with a cursor for keys only. Use one without keysOnly().");
+        }
+        return pages.scan(caller, cursor, ReadOptions.quorum(), PageScan::startAtAllOwners)
+                .mapped(page -> new Chunk<>(
+                        page.records().stream()
+                                .map(each ->
+                                        open(each.key(), versioning.withoutExpired(each.record(), page.nowMillis())))
+                                .filter(record -> !importers.of(caller).isLease(record))
+                                .toList(),
+                        page.next()));
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records) {
+        return join(records, Long.MAX_VALUE);
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records, long asOfMillis) {
+        List<StoredRecord> opened = records.stream()
+                .map(entry -> open(entry.getKey().clone(), entry.getValue()))
+                .toList();
+        opened.forEach(record -> wrongMode(record.record()).ifPresent(why -> {
+            throw new IllegalArgumentException(why);
+        }));
+        return importing(opened, (importer, record) -> {
+            record.values().forEach(value -> caller.checks().checkSize(value.bytes(), WriteOptions.defaults()));
+            importer.checkAge(asOfMillis, importer.wallMillis());
+            return importer.join(record, asOfMillis);
+        });
+    }
+
+    private CompletionStage<List<KeyResult<Receipt>>> importing(
+            List<StoredRecord> records, BiFunction<Importer, StoredRecord, CompletionStage<Receipt>> write) {
+        List<byte[]> keys = records.stream().map(StoredRecord::key).toList();
+        return importers.of(caller).each(keys, index -> write.apply(importers.of(caller), records.get(index)));
+    }
+
+    @Override
+    public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
+        Optional<String> refusal = wrongMode(record.record());
+        return refusal.isPresent()
+                ? CompletableFuture.completedStage(refusal)
+                : importers.of(caller).refusalOfJoin(record);
+    }
+
+    @Override
+    public Optional<String> refusalOfOverwrite(StoredRecord record) {
+        return importers.of(caller).refusalOfOverwrite(record);
+    }
+
+    @Override
+    public CompletionStage<DataIdentity> identity() {
+        return caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> done.onResult(identityOf(keyspace)));
+    }
+
+    /** A restored ring uses its epochs again, and a copy of a cluster may have its store ids. Times and addresses tell them apart. */
+    private DataIdentity identityOf(KeyspaceState keyspace) {
+        // Fails as any operation does on a node without a ring.
+        caller.node().ring().place(keyspace, Cursor.start().first());
+        Ring ring = caller.node().ring().state().ring().orElseThrow();
+        long restoredMillis = new LeaseBreaks(ring.agreed()).restoredMillis();
+        return new DataIdentity(
+                hashOf(keyspace.wireName() + " "
+                        + Generation.of(ring.agreed(), keyspace.name()).millis()),
+                ring.members().stream()
+                        .map(member -> hashOf(member.storeId() + " " + member.endpoint() + " " + restoredMillis))
+                        .toList());
+    }
+
+    private static long hashOf(String text) {
+        return Token.of(text.getBytes(StandardCharsets.UTF_8)).high();
+    }
+
+    @Override
+    public StoredRecord open(byte[] key, byte[] record) {
+        try {
+            return new StoredRecord(
+                    key,
+                    record,
+                    versioning.view(record).siblings().stream()
+                            .map(value -> new StoredValue(value.value(), value.expiryMillis()))
+                            .toList());
+        } catch (CorruptRecordException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
+    }
+
+    @Override
+    public CompletionStage<List<KeyResult<Receipt>>> overwrite(List<StoredRecord> records) {
+        List<StoredRecord> own = List.copyOf(records);
+        if (caller.settings().mode() != KeyspaceMode.CAUSAL
+                && own.stream().anyMatch(record -> record.values().size() > 1)) {
+            throw new IllegalArgumentException(
+                    "A key has siblings, which keyspace '" + caller.settings().name()
+                            + "' cannot hold. Nothing was applied. Resolve them first, or use a causal keyspace.");
+        }
+        return importing(own, Importer::overwrite);
+    }
+
+    private Optional<String> wrongMode(byte[] record) {
+        if (!RecordKinds.fits(caller.settings().kind(), versioning, record)) {
+            return Optional.of("The record is not from a keyspace with mode "
+                    + caller.settings().modeText() + ". Nothing was applied. Write its values as new ones instead.");
+        }
+        return Optional.empty();
+    }
+
+    @Override
+    public Duration tombstoneRetention() {
+        return Duration.ofMillis(retention.leastKeepMillis());
+    }
+}

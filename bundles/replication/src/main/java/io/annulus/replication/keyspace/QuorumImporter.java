@@ -1,0 +1,111 @@
+package io.annulus.replication.keyspace;
+
+import io.annulus.api.LimitExceededException;
+import io.annulus.api.Operation;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.ring.Token;
+import io.annulus.api.version.Floor;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.replication.keys.CheckedKeys;
+import io.annulus.replication.type.FoldConflicts;
+import io.annulus.replication.write.PutCommand;
+import io.annulus.replication.write.Writes;
+import io.annulus.spi.version.RecordFormat;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+
+/** Imports whole records into a causal or last-write-wins keyspace. Any thread; never blocks. */
+final class QuorumImporter extends Importer {
+    private final RecordFormat versioning;
+    private final Writes writes;
+
+    QuorumImporter(CheckedKeys keys, Retention retention, RecordFormat versioning, Writes writes) {
+        super(keys, retention);
+        this.versioning = versioning;
+        this.writes = writes;
+    }
+
+    @Override
+    boolean isLease(StoredRecord record) {
+        return false;
+    }
+
+    /**
+     * Joins a record, unless that could miscount a counter. Marks of retirement lose their time, so that this ring waits
+     * for its own owners and sessions before it drops the marked entries.
+     */
+    @Override
+    CompletionStage<Receipt> join(StoredRecord record, long asOfMillis) {
+        byte[] undated = versioning.undated(record.record());
+        return conflictOf(record).thenCompose(conflict -> {
+            if (conflict.isPresent()) {
+                throw new LimitExceededException(conflict.get(), Receipt.none(0));
+            }
+            return replicate(record.key(), undated, asOfMillis);
+        });
+    }
+
+    /** The record's writes are not counted here, so with a bound on versions it must reach every owner. */
+    private CompletionStage<Receipt> replicate(byte[] key, byte[] record, long asOfMillis) {
+        NodeContext node = caller.node();
+        return caller.run(Operation.PUT, record.length, 0, (keyspace, leftMillis, done) -> {
+            checkAge(asOfMillis, node.clock().millis());
+            Token token = Token.of(key);
+            PutCommand command = keyspace.rules().isBounded()
+                    ? PutCommand.toAllOwners(token, key, leftMillis)
+                    : PutCommand.ofRecord(token, key, leftMillis);
+            node.clock().observe(versioning.floor(record).timestamp());
+            if (!writes.replicate(keyspace, node.ring().place(keyspace, token), command, record, done)) {
+                throw new UnavailableException(
+                        "Too few owners of the key are reachable. The record was not applied. Start them, and retry.",
+                        Receipt.none(0));
+            }
+        });
+    }
+
+    @Override
+    CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
+        Optional<String> refusal = limits().ofJoin(record);
+        return refusal.isPresent() ? CompletableFuture.completedStage(refusal) : conflictOf(record);
+    }
+
+    /** Why the join of a record with the stored one could miscount, if it could. */
+    private CompletionStage<Optional<String>> conflictOf(StoredRecord record) {
+        List<byte[]> values = bytesOf(record.values());
+        if (!FoldConflicts.arePossible(record.key(), values)) {
+            return CompletableFuture.completedStage(Optional.empty());
+        }
+        return keys.get(record.key(), ReadOptions.quorum())
+                .thenApply(held ->
+                        areConcurrent(record.record(), held) && FoldConflicts.exist(record.key(), values, held.values())
+                                ? Optional.of(conflict(record.key()))
+                                : Optional.empty());
+    }
+
+    /** Whether each side has a sibling that the other has not seen. */
+    private boolean areConcurrent(byte[] record, ReadResult held) {
+        Floor imported = new Floor(
+                0,
+                versioning.view(record).siblings().stream()
+                        .map(sibling -> sibling.dot())
+                        .toList());
+        return held instanceof ReadResult.Found found
+                && !versioning.covers(Optional.empty(), found.context().toBytes(), imported)
+                && !found.siblings().stream().allMatch(sibling -> versioning.hasSeen(record, sibling.dot()));
+    }
+
+    private static String conflict(byte[] key) {
+        return "The counts of key " + HexFormat.of().formatHex(key)
+                + " (hexadecimal) cannot be merged exactly, because an earlier release has retired writers of"
+                + " the stored or the imported state. The key was not applied. Note its value and delete it,"
+                + " repeat the import, and then correct the imported value with an increment.";
+    }
+}

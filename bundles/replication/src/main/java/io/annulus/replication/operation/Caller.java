@@ -1,0 +1,87 @@
+package io.annulus.replication.operation;
+
+import io.annulus.api.Context;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Operation;
+import io.annulus.api.WriteId;
+import io.annulus.api.WriteOptions;
+import io.annulus.replication.client.Access;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.KeyspaceRules;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.operation.Operations.Body;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicReference;
+
+/**
+ * One consumer of one keyspace, in whose name operations are admitted. Any thread.
+ *
+ * @param inForce shared by all consumers of the keyspace; set by the event loop, read by their threads
+ */
+public record Caller(
+        NodeContext node,
+        Operations operations,
+        AtomicReference<InForce> inForce,
+        ArgumentChecks checks,
+        Access access,
+        boolean usesDefaultTtl) {
+
+    public Caller with(Access other, boolean withDefaultTtl) {
+        return new Caller(node, operations, inForce, checks, other, withDefaultTtl);
+    }
+
+    public KeyspaceSettings settings() {
+        return inForce.get().settings();
+    }
+
+    public KeyspaceRules rules() {
+        return inForce.get().rules();
+    }
+
+    public Merging merging() {
+        return inForce.get().merging();
+    }
+
+    public int orDefault(int timeoutMillis) {
+        return timeoutMillis == 0 ? settings().timeoutMillis() : timeoutMillis;
+    }
+
+    /** The options with the default TTL, and without a request to overwrite where every write does. */
+    public WriteOptions effective(WriteOptions options, boolean hasValue) {
+        long defaultTtlMillis = usesDefaultTtl ? rules().defaultTtlMillis() : 0;
+        WriteOptions timed = hasValue && defaultTtlMillis != 0 && options.ttlMillis() == 0
+                ? options.withTtlMillis(defaultTtlMillis)
+                : options;
+        return settings().mode() != KeyspaceMode.CAUSAL && timed.isOverwriting()
+                ? timed.withContext(Context.NONE)
+                : timed;
+    }
+
+    public <T> CompletionStage<T> refused(byte[] tooLarge, WriteOptions options) {
+        StoreStage<T> stage = newStage();
+        stage.completeExceptionally(checks.tooLarge(tooLarge, options));
+        return stage;
+    }
+
+    public <T> StoreStage<T> newStage() {
+        return new StoreStage<>(access.callbacks());
+    }
+
+    /** Runs an operation on one key. A timeout of 0 stands for the keyspace's. */
+    public <T> StoreStage<T> submit(
+            Operation kind, Optional<WriteId> id, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
+        operations.submit(
+                new Asked(settings().name(), kind, id, false), access, bytes, orDefault(timeoutMillis), stage, body);
+        return stage;
+    }
+
+    /** Runs an operation that spans many keys, nodes or steps, and therefore does not count in the keyspace's latencies. */
+    public <T> StoreStage<T> run(Operation kind, long bytes, int timeoutMillis, Body<T> body) {
+        StoreStage<T> stage = newStage();
+        Asked asked = new Asked(settings().name(), kind, Optional.empty(), true);
+        operations.submit(asked, access, bytes, orDefault(timeoutMillis), stage, body);
+        return stage;
+    }
+}

@@ -1,0 +1,55 @@
+package io.annulus.replication.operation;
+
+import io.annulus.api.ReadResult;
+import io.annulus.api.ReadResult.Found;
+import io.annulus.api.Sibling;
+import io.annulus.api.type.MergeFunction;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Merges the siblings that a read found, where the keyspace names a merge function. Any thread but the event loop, since the
+ * function is a consumer's.
+ *
+ * @param name of the function, empty text for none
+ * @param functions that are there
+ */
+public record Merging(String name, MergeFunctions functions) {
+
+    /** Whether the keyspace names a function. */
+    public boolean isAsked() {
+        return !name.isEmpty();
+    }
+
+    /** The result with one value; unchanged if no function is named, and with the reason if the function is missing or fails. */
+    public ReadResult merged(ReadResult result) {
+        if (!isAsked() || !(result instanceof Found found) || found.siblings().size() < 2) {
+            return result;
+        }
+        Optional<MergeFunction> function = functions.find(name);
+        if (function.isEmpty()) {
+            return unmerged(found, "is not registered on this node");
+        }
+        try {
+            return new Found(List.of(merged(found.siblings(), function.get())), found.context(), found.receipt());
+        } catch (RuntimeException e) {
+            return unmerged(found, "failed with " + e);
+        }
+    }
+
+    /** Siblings are in the order of their dots, so all readers merge alike. */
+    private static Sibling merged(List<Sibling> siblings, MergeFunction function) {
+        Sibling merged = siblings.get(0);
+        for (Sibling next : siblings.subList(1, siblings.size())) {
+            merged = new Sibling(
+                    function.merge(merged.value(), next.value()),
+                    next.dot(),
+                    Math.max(merged.writtenMillis(), next.writtenMillis()));
+        }
+        return merged;
+    }
+
+    private Found unmerged(Found found, String why) {
+        return new Found(found.siblings(), found.context(), found.receipt(), "merge function '" + name + "' " + why);
+    }
+}

@@ -1,0 +1,287 @@
+package io.annulus.replication.operation;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.LoadStatus;
+import io.annulus.api.Operation;
+import io.annulus.api.OperationFigures;
+import io.annulus.api.OverloadedException;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Receipt;
+import io.annulus.api.Sibling;
+import io.annulus.api.WriteFate;
+import io.annulus.api.WriteResult;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.client.Access;
+import io.annulus.replication.client.OpenOperation;
+import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.KeyspaceWait;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.fence.WriteIds;
+import io.annulus.replication.load.Admission;
+import io.annulus.replication.load.OperationTimes;
+import io.annulus.spi.health.LoopFault;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.LongSupplier;
+
+/**
+ * Admits consumers' operations and queues them on the event loop. A refused operation has had no effect. Any
+ * thread.
+ */
+public final class Operations {
+
+    private final NodeContext node;
+    private final Admission admission;
+    private final LongSupplier discarded;
+    private final WriteIds writeIds;
+    private final LongAdder answeredLocally = new LongAdder();
+
+    private final Map<String, OperationTimes> times = new ConcurrentHashMap<>();
+
+    /** Operations whose consumers wait, where a thread other than the loop can find them. */
+    private final Set<Task<?>> unanswered = ConcurrentHashMap.newKeySet();
+
+    public Operations(NodeContext node, Admission admission, LongSupplier discarded, WriteIds writeIds) {
+        this.node = node;
+        this.admission = admission;
+        this.discarded = discarded;
+        this.writeIds = writeIds;
+        readForIds();
+    }
+
+    /** Publishes the current timestamp and ring epoch for new write ids. Event loop only. */
+    public void readForIds() {
+        writeIds.read(node.clock(), node.ring().epoch());
+    }
+
+    /** The load of this node, with what only the event loop counts. */
+    public LoadStatus load(long allReads, long extraReads) {
+        return new LoadStatus(
+                admission.operations(),
+                admission.limit(),
+                admission.bytes(),
+                admission.refused(),
+                allReads + answeredLocally.sum(),
+                extraReads,
+                discarded.getAsLong());
+    }
+
+    /** The memory to reserve for the result of a read. */
+    public long answerBytes() {
+        return admission.answerBytes();
+    }
+
+    /** Counts a read that was answered on its caller's thread. */
+    public void readLocally(String keyspace, Access access, long tookNanos, ReadResult result) {
+        access.readLocally(tookNanos, Task.valueBytes(result));
+        timesOf(keyspace).readLocally(tookNanos);
+        answeredLocally.increment();
+    }
+
+    private OperationTimes timesOf(String keyspace) {
+        OperationTimes known = times.get(keyspace);
+        return known == null ? times.computeIfAbsent(keyspace, name -> new OperationTimes()) : known;
+    }
+
+    /** How operations of keyspaces went. */
+    public List<OperationFigures> figures(Collection<String> keyspaces) {
+        return keyspaces.stream()
+                .flatMap(name -> timesOf(name).figures(name).stream())
+                .toList();
+    }
+
+    /** What runs on the loop. */
+    public interface Body<T> {
+        void run(KeyspaceState keyspace, int leftMillis, Completion<T> done);
+    }
+
+    /** Refuses on the caller's thread, so that a flood of requests does not delay the admitted ones. */
+    public <T> void submit(
+            Asked asked, Access access, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
+        Task<T> task = new Task<>(asked, access, bytes, timeoutMillis, stage, body);
+        Optional<AnnulusException> refusal = Failures.loopDown(node.loop());
+        if (refusal.isEmpty()) {
+            refusal = access.enter(bytes);
+        }
+        if (refusal.isPresent()) {
+            stage.completeExceptionally(refusal.get());
+            return;
+        }
+        unanswered.add(task);
+        if (!node.loop().tryExecute(task)) {
+            unanswered.remove(task);
+            access.leave(bytes);
+            stage.completeExceptionally(Failures.notQueued(node.loop(), admission.retryAfterMillis()));
+        }
+    }
+
+    /** Fails what is in flight, because deadlines are timers of the loop and cannot fire; not on the loop. */
+    public void onLoopFault(LoopFault fault) {
+        for (Task<?> task : unanswered) {
+            if (unanswered.remove(task)) {
+                task.stage.deliverFailure(task.asked.cutOff(fault));
+            }
+        }
+    }
+
+    /** One admitted operation. Its timeout runs from the consumer's call. */
+    private final class Task<T> extends OpenOperation implements Runnable, Completion<T> {
+
+        private final Asked asked;
+        private final Access access;
+        private final long bytes;
+        private final int timeoutMillis;
+        private final StoreStage<T> stage;
+        private final Body<T> body;
+        private final long beginNanos = node.now();
+
+        /** Whether the consumer has its result or error; a later one is dropped. */
+        private boolean ended;
+
+        private boolean isStarted;
+        private Optional<WriteTurn> turn = Optional.empty();
+
+        Task(Asked asked, Access access, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
+            this.asked = asked;
+            this.access = access;
+            this.bytes = bytes;
+            this.timeoutMillis = timeoutMillis;
+            this.stage = stage;
+            this.body = body;
+        }
+
+        @Override
+        public void run() {
+            if (access.isClosed() || node.isClosed()) {
+                onFailure(node.isClosed() ? Failures.notServed(node, asked.keyspace()) : access.gone());
+                return;
+            }
+            long now = node.now();
+            node.pressure().note(now, now - beginNanos, timeoutMillis * 1_000_000L);
+            access.begin(this);
+            if (asked.isWrite()) {
+                turn = Optional.of(new WriteTurn(node, access.window(), timeoutMillis * 1_000_000L, this::start));
+                turn.get().take(latestNanos());
+            } else {
+                start();
+            }
+        }
+
+        /** A write that starts with little time left would likely end with an unknown outcome. */
+        private long latestNanos() {
+            return beginNanos + timeoutMillis * (asked.isWrite() ? 500_000L : 1_000_000L);
+        }
+
+        private void start() {
+            Optional<KeyspaceState> state = node.keyspaces().find(asked.keyspace());
+            long now = node.now();
+            int leftMillis = timeoutMillis - (int) ((now - beginNanos) / 1_000_000);
+            if (ended
+                    || state.isEmpty()
+                            && KeyspaceWait.delays(node, asked.keyspace(), latestNanos() - now, this::start)) {
+                return;
+            }
+            if (state.isEmpty() || node.isClosed()) {
+                onFailure(Failures.notServed(node, asked.keyspace()));
+            } else if (now - latestNanos() >= 0) {
+                onFailure(new OverloadedException(
+                        "The operation was queued for " + (timeoutMillis - leftMillis) + " ms of its timeout of "
+                                + timeoutMillis + " ms. It was not applied; retry later.",
+                        Receipt.none(0),
+                        admission.retryAfterMillis()));
+            } else {
+                isStarted = true;
+                try {
+                    body.run(state.get(), leftMillis, this);
+                } catch (AnnulusException e) {
+                    onFailure(e);
+                } catch (RuntimeException e) {
+                    // A bug; the loop tells of it, and the consumer does not wait for ever.
+                    onFailure(e);
+                    throw e;
+                }
+            }
+        }
+
+        @Override
+        public void onResult(T result) {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            turn.ifPresent(WriteTurn::end);
+            access.leave(bytes);
+            long now = node.now();
+            access.times().succeeded(asked.operation(), now - beginNanos);
+            access.moved(asked.operation() == Operation.GET ? 0 : bytes, valueBytes(result));
+            if (!asked.compound()) {
+                timesOf(asked.keyspace()).succeeded(asked.operation(), now - beginNanos);
+                if (!hasWaitedForOthers(result)) {
+                    measure(now);
+                }
+                readForIds();
+            }
+            if (unanswered.remove(this)) {
+                stage.deliver(result);
+            }
+            access.ended(this);
+        }
+
+        @Override
+        public void onFailure(Throwable cause) {
+            if (ended) {
+                return;
+            }
+            ended = true;
+            turn.ifPresent(WriteTurn::end);
+            access.leave(bytes);
+            long now = node.now();
+            access.times().failed(asked.operation(), now - beginNanos, cause);
+            if (!asked.compound()) {
+                timesOf(asked.keyspace()).failed(asked.operation(), now - beginNanos, cause);
+                if (cause instanceof OverloadedException) {
+                    measure(now);
+                }
+            }
+            if (unanswered.remove(this)) {
+                stage.deliverFailure(cause);
+            }
+            access.ended(this);
+        }
+
+        @Override
+        protected void giveUp() {
+            onFailure(isStarted ? asked.givenUp(access) : access.gone());
+        }
+
+        private static long valueBytes(Object result) {
+            long sum = 0;
+            if (result instanceof ReadResult.Found found) {
+                for (Sibling sibling : found.siblings()) {
+                    sum += sibling.value().length;
+                }
+            }
+            return sum;
+        }
+
+        /** A level that was given up, and an outcome that nobody knows, took as long as the deadline was, however little there is to do. */
+        private static boolean hasWaitedForOthers(Object result) {
+            return result == WriteFate.UNKNOWN
+                    || result instanceof ReadResult read && read.receipt().fallbacks() > 0
+                    || result instanceof WriteResult write && write.receipt().fallbacks() > 0;
+        }
+
+        /** What failed for another reason tells nothing of the load: it may have waited for a node that is down. */
+        private void measure(long now) {
+            node.pressure().note(now, now - beginNanos, timeoutMillis * 1_000_000L);
+            admission.ended(now, now - beginNanos, timeoutMillis * 1_000_000L);
+        }
+    }
+}

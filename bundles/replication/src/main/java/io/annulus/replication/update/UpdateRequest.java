@@ -1,0 +1,28 @@
+package io.annulus.replication.update;
+
+import io.annulus.api.ReadOptions;
+import io.annulus.api.WriteOptions;
+import java.util.Arrays;
+
+/**
+ * The key and options of an update. Only updates with equal requests are combined.
+ *
+ * @param key the key, which nobody modifies
+ * @param read options of the read
+ * @param write options of the write, without a context
+ */
+record UpdateRequest(byte[] key, ReadOptions read, WriteOptions write) {
+
+    @Override
+    public boolean equals(Object other) {
+        return other instanceof UpdateRequest that
+                && Arrays.equals(key, that.key)
+                && read.equals(that.read)
+                && write.equals(that.write);
+    }
+
+    @Override
+    public int hashCode() {
+        return Arrays.hashCode(key);
+    }
+}
