@@ -1,2 +1,2 @@
-/** Replication between regions: the links of one node. Plain Java, owned by the event loop; docs/design/regions.md has the design. */
+/** Replication between regions: the settings, and the seam to the network. docs/design/regions.md has the design and the packages. */
 package io.annulus.regions;

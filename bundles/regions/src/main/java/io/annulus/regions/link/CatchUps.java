@@ -1,0 +1,138 @@
+package io.annulus.regions.link;
+
+import io.annulus.api.OverloadedException;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.regions.local.Roll;
+import io.annulus.regions.message.Reply.Lag;
+import io.annulus.regions.message.Request;
+import io.annulus.support.peer.Peers;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** Those who wait until this region has all that another one had acknowledged when they began. They share their requests. Owned by the event loop. */
+public final class CatchUps {
+    private static final int MOST_WAITING = 65_536;
+    private static final long REACH_MILLIS = 5_000;
+
+    private record Waiter(long sinceNanos, long timeoutMillis, Completion<Boolean> completion) {}
+
+    private final Peers peers;
+    private final Channel channel;
+    private final Roll roll;
+    private final Function<String, Optional<String>> missed;
+    private final String keyspace;
+    private final Map<Waiter, Cancellable> waiting = new LinkedHashMap<>();
+    private String obstacle = "it has not replied yet";
+    private boolean isAsking;
+
+    /**
+     * @param missed gives why this region may lack deletes of a keyspace
+     * @param keyspace the only one that is waited for; empty for all
+     */
+    public CatchUps(
+            Peers peers, Channel channel, Roll roll, Function<String, Optional<String>> missed, String keyspace) {
+        this.missed = missed;
+        this.roll = roll;
+        this.keyspace = keyspace;
+        this.peers = peers;
+        this.channel = channel;
+    }
+
+    public void await(long timeoutMillis, Completion<Boolean> completion) {
+        await(peers.now(), timeoutMillis, completion);
+    }
+
+    /**
+     * Waits a few seconds until this region has all that is older than an age.
+     *
+     * @param receiver gets why it has not, or nothing
+     */
+    public void reach(long ageMillis, Consumer<Optional<String>> receiver) {
+        await(
+                peers.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis),
+                REACH_MILLIS,
+                Completion.of(
+                        done -> receiver.accept(Optional.empty()), failure -> receiver.accept(Optional.of(obstacle))));
+    }
+
+    private void await(long sinceNanos, long timeoutMillis, Completion<Boolean> completion) {
+        if (waiting.size() >= MOST_WAITING) {
+            completion.onFailure(new OverloadedException(
+                    MOST_WAITING + " operations already wait for region "
+                            + channel.link().region() + ". This one was not applied; retry later.",
+                    Receipt.none(0)));
+            return;
+        }
+        Waiter waiter = new Waiter(sinceNanos, timeoutMillis, completion);
+        waiting.put(waiter, peers.after(timeoutMillis, () -> fail(waiter)));
+        tick();
+    }
+
+    /** The other region measures its lag after the request has left, so no clocks are compared. */
+    public void tick() {
+        if (isAsking || waiting.isEmpty()) {
+            return;
+        }
+        long askedNanos = peers.now();
+        isAsking = true;
+        channel.ask(new Request.AskLag(keyspace), reply -> {
+            obstacle = reply instanceof Lag known
+                    ? "it is " + known.millis() + " ms behind, in its backlog or in hints"
+                    : reply.why();
+            if (reply instanceof Lag lag && !reached(askedNanos, lag).isEmpty()) {
+                roll.call(() -> {
+                    isAsking = false;
+                    complete(askedNanos, lag);
+                });
+            } else {
+                isAsking = false;
+            }
+        });
+    }
+
+    private void complete(long askedNanos, Lag lag) {
+        if (!lag.holdsUnder(roll.idOf(channel.link()))) {
+            obstacle = "a member of this region has started or stopped, and the full sync that follows has not ended";
+            return;
+        }
+        Optional<String> missing = (keyspace.isEmpty() ? channel.link().received() : List.of(keyspace))
+                .stream().flatMap(name -> missed.apply(name).stream()).findFirst();
+        if (missing.isPresent() || !channel.isUp()) {
+            obstacle = missing.orElse(channel.problem());
+            return;
+        }
+        for (Waiter waiter : reached(askedNanos, lag)) {
+            waiting.remove(waiter).cancel();
+            waiter.completion().onResult(true);
+        }
+    }
+
+    private List<Waiter> reached(long askedNanos, Lag lag) {
+        return waiting.keySet().stream()
+                .filter(each -> askedNanos - each.sinceNanos() >= TimeUnit.MILLISECONDS.toNanos(lag.millis()))
+                .toList();
+    }
+
+    public void close(String why) {
+        obstacle = why;
+        List.copyOf(waiting.keySet()).forEach(this::fail);
+    }
+
+    private void fail(Waiter waiter) {
+        waiting.remove(waiter).cancel();
+        waiter.completion()
+                .onFailure(new UnavailableException(
+                        "This region did not catch up with region "
+                                + channel.link().region() + " within " + waiter.timeoutMillis() + " ms: " + obstacle
+                                + ". The operation was not applied. Retry with a longer timeout, or start a new session.",
+                        Receipt.none(0)));
+    }
+}

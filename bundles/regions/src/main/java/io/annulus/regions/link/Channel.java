@@ -1,0 +1,322 @@
+package io.annulus.regions.link;
+
+import io.annulus.api.KeyspaceKind;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.region.RegionLink;
+import io.annulus.regions.LinkNetwork;
+import io.annulus.regions.message.KeyspacePast;
+import io.annulus.regions.message.RegionMessages;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Reply.Welcome;
+import io.annulus.regions.message.Request;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.support.loop.Backoff;
+import io.annulus.support.loop.MachineState;
+import io.annulus.support.peer.Calls;
+import io.annulus.support.peer.Peers;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+
+/** This node's connection to one gateway of another region. It greets once a second, and moves on to the next gateway after a failure. Owned by the event loop. */
+public final class Channel {
+    private static final long HELLO_MILLIS = 1_000;
+
+    /** A gateway that is silent or refuses everything for so long is given up. */
+    private static final int PATIENCE_MILLIS = 10_000;
+
+    /** Patience grows after silence during a shipment, which may only be large for this link. */
+    private static final Backoff SILENCE = new Backoff(PATIENCE_MILLIS, 80_000);
+
+    enum State implements MachineState<State> {
+        /** There is no connection. */
+        CLOSED,
+        /** The first greeting on a connection has no reply yet. */
+        CONNECTING,
+        /** The gateway has accepted the last greeting. */
+        UP,
+        /** There is a connection, and the last gateway that replied has refused the link as a whole. */
+        REFUSED,
+        /** The connection was closed after a refusal, which is reported until a gateway accepts the link or fails. */
+        TURNED_AWAY;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return switch (next) {
+                case CLOSED -> true;
+                case CONNECTING -> this == CLOSED;
+                case UP, TURNED_AWAY -> isConnected();
+                case REFUSED -> this != CLOSED;
+            };
+        }
+
+        boolean isConnected() {
+            return this != CLOSED && this != TURNED_AWAY;
+        }
+    }
+
+    private final Peers peers;
+    private final RegionHost host;
+    private final LinkNetwork network;
+    private final Terms terms;
+    private final UncheckedRestore restore;
+    private final String ownName;
+    private final Calls<RegionReply> calls;
+    private Link link;
+    private State state = State.CLOSED;
+    private Optional<LinkNetwork.Connection> connection = Optional.empty();
+    private Optional<Welcome> welcome = Optional.empty();
+    private String problem = "connecting";
+    private Map<String, String> refusals = Map.of();
+    private long clockOffsetMillis;
+    private boolean isGreeting;
+    private int turn;
+    private int shipping;
+    private int silences;
+    private long greetedNanos;
+    private long heardNanos;
+    private OptionalLong failingNanos = OptionalLong.empty();
+    private long sentBytes;
+
+    public Channel(
+            Peers peers,
+            RegionHost host,
+            LinkNetwork network,
+            Terms terms,
+            UncheckedRestore restore,
+            String ownName,
+            Link link) {
+        this.peers = peers;
+        this.host = host;
+        this.network = network;
+        this.terms = terms;
+        this.restore = restore;
+        this.ownName = ownName;
+        this.link = link;
+        this.calls = new Calls<>(
+                peers, Calls.Unsent.AT_ONCE, () -> peers.runtime().random().nextLong() + 1);
+        this.turn = peers.runtime().random().nextInt(RegionLink.MOST_GATEWAYS);
+        this.greetedNanos = peers.now() - TimeUnit.MILLISECONDS.toNanos(HELLO_MILLIS);
+    }
+
+    public Link link() {
+        return link;
+    }
+
+    /** Takes new settings of the link. */
+    public void follow(Link changed) {
+        boolean reconnects =
+                changed.isPaused() != link.isPaused() || !changed.settings().equals(link.settings());
+        link = changed;
+        if (reconnects) {
+            close("connecting");
+        }
+    }
+
+    public void tick() {
+        if (state.isConnected() && peers.millisSince(heardNanos) > SILENCE.millis(silences)) {
+            silences = shipping > 0 ? silences + 1 : 0;
+            close("gateway " + gateway() + " does not reply; check that node, the network and its bandwidth");
+        } else if (failingNanos.isPresent()
+                && peers.millisSince(failingNanos.getAsLong()) > PATIENCE_MILLIS
+                && link.settings().gateways().size() > 1) {
+            close(isRefused() ? State.TURNED_AWAY : State.CLOSED, isRefused() ? problem : "connecting");
+        }
+        if (!link.isPaused() && !isGreeting && peers.millisSince(greetedNanos) >= HELLO_MILLIS) {
+            greet();
+        }
+    }
+
+    public void close(String why) {
+        close(State.CLOSED, why);
+    }
+
+    private void close(State next, String why) {
+        state = state.to(next);
+        connection.ifPresent(LinkNetwork.Connection::close);
+        connection = Optional.empty();
+        welcome = Optional.empty();
+        failingNanos = OptionalLong.empty();
+        problem = why;
+        turn++;
+        calls.answerAll(RegionReply.refused(why));
+    }
+
+    public boolean isUp() {
+        return state == State.UP;
+    }
+
+    /** Whether the gateway is reachable, but refuses the link as a whole. */
+    public boolean isRefused() {
+        return state == State.REFUSED || state == State.TURNED_AWAY;
+    }
+
+    /** Why it is not up. */
+    public String problem() {
+        return link.isPaused() ? "the link is paused" : problem;
+    }
+
+    /** Take it before the records of a request are read. */
+    public long ticket() {
+        return welcome.map(Welcome::ticket).orElse(0L);
+    }
+
+    /** The id of the other region's side of the link; 0 while it is not up. */
+    public long remoteId() {
+        return welcome.map(Welcome::linkId).orElse(0L);
+    }
+
+    /** The wall time up to which the other region has purged a keyspace; 0 if it has not, or does not say. */
+    public long purgedMillis(String keyspace) {
+        return pastOf(keyspace).map(KeyspacePast::purgedMillis).orElse(0L);
+    }
+
+    /** Empty while the link is not up, or the other region does not share the keyspace. */
+    public Optional<KeyspacePast> pastOf(String keyspace) {
+        return welcome.filter(known -> !refusals.containsKey(keyspace))
+                .map(known -> known.pasts().get(keyspace));
+    }
+
+    /** Whether the gateway said nothing about the past of its keyspaces. */
+    public boolean isToSecondRelease() {
+        return welcome.filter(Welcome::isSecondRelease).isPresent();
+    }
+
+    public long sentBytes() {
+        return sentBytes;
+    }
+
+    /** Why a keyspace is not sent although the link is up. */
+    public Optional<String> refusal(String name) {
+        Optional<LinkedKeyspace> keyspace = host.keyspace(name);
+        return welcome.flatMap(known -> {
+            if (keyspace.isEmpty() || !known.pasts().containsKey(name)) {
+                return Optional.of(peers.self() + " does not serve it; configure it on every node");
+            }
+            return clockRefusal(name).or(() -> Optional.ofNullable(refusals.get(name)));
+        });
+    }
+
+    /** Why the clocks keep a keyspace from being sent. */
+    public Optional<String> clockRefusal(String name) {
+        return host.keyspace(name)
+                .map(LinkedKeyspace::settings)
+                .filter(settings -> settings.kind() == KeyspaceKind.LAST_WRITE_WINS)
+                .filter(any -> isUp())
+                .flatMap(any -> RegionClocks.objection(clockOffsetMillis));
+    }
+
+    /** Sends a request. The receiver gets a refusal, perhaps at once, if the link is not up or fails. */
+    public void ask(Request request, Consumer<Reply> receiver) {
+        if (isUp()) {
+            int shipments = request instanceof Request.Ship ? 1 : 0;
+            shipping += shipments;
+            send(request, reply -> {
+                shipping -= shipments;
+                if (shipments > 0 && reply instanceof Reply.Done) {
+                    silences = 0;
+                }
+                if (request instanceof Request.Ship || request instanceof Request.Offer) {
+                    note(reply);
+                }
+                receiver.accept(reply);
+            });
+        } else {
+            receiver.accept(new Reply.Refused(problem()));
+        }
+    }
+
+    private void note(Reply reply) {
+        failingNanos = reply instanceof Reply.Refused && state.isConnected()
+                ? OptionalLong.of(failingNanos.orElse(peers.now()))
+                : OptionalLong.empty();
+    }
+
+    private Endpoint gateway() {
+        return link.settings()
+                .gateways()
+                .get(Math.floorMod(turn, link.settings().gateways().size()));
+    }
+
+    private void send(Request request, Consumer<Reply> receiver) {
+        RegionRequest wire = RegionMessages.encode(request);
+        Endpoint gateway = gateway();
+        calls.ask(
+                this,
+                2L * SILENCE.millis(silences),
+                id -> {
+                    connection.orElseThrow().send(wire.withId(id));
+                    return true;
+                },
+                reply -> receiver.accept(RegionMessages.decode(wire, reply)),
+                miss -> receiver.accept(new Reply.Refused("gateway " + gateway + " does not reply")));
+    }
+
+    private void greet() {
+        greetedNanos = peers.now();
+        if (!state.isConnected()) {
+            state = state.to(isRefused() ? State.REFUSED : State.CONNECTING);
+            heardNanos = greetedNanos;
+            connection = Optional.of(network.open(ownName, link.region(), gateway(), new Client()));
+        }
+        long sentMillis = RegionClocks.millis(peers.runtime().clock());
+        isGreeting = true;
+        send(terms.hello(link), reply -> {
+            isGreeting = false;
+            if (state.isConnected()) {
+                onGreeted(sentMillis, reply);
+            }
+        });
+    }
+
+    private void onGreeted(long sentMillis, Reply reply) {
+        if (isRefused() || reply instanceof Reply.Refused) {
+            note(reply);
+        }
+        if (!(reply instanceof Welcome accepted)) {
+            state = state.to(State.REFUSED);
+            welcome = Optional.empty();
+            problem = reply.why();
+            return;
+        }
+        state = state.to(State.UP);
+        welcome = Optional.of(accepted);
+        clockOffsetMillis = RegionClocks.offsetMillis(peers.runtime().clock(), sentMillis, accepted.wallMillis());
+        refusals = new HashMap<>(accepted.refusals());
+        if (accepted.featureLevel() < FeatureLevel.THIRD) {
+            restore.objection(link.region())
+                    .ifPresent(why -> accepted.pasts().keySet().forEach(name -> refusals.putIfAbsent(name, why)));
+        }
+    }
+
+    private final class Client implements LinkNetwork.Client {
+        @Override
+        public void onReply(RegionReply reply) {
+            heardNanos = peers.now();
+            calls.answer(Channel.this, reply.requestId(), reply);
+        }
+
+        @Override
+        public void onSent(long bytes) {
+            sentBytes += bytes;
+        }
+
+        @Override
+        public void onClosed(String why) {
+            close("gateway " + gateway() + ": " + why);
+        }
+
+        @Override
+        public void onPaused(String why) {
+            close(State.TURNED_AWAY, why);
+        }
+    }
+}

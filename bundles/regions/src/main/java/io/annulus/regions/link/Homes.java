@@ -1,0 +1,123 @@
+package io.annulus.regions.link;
+
+import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.Token;
+import io.annulus.regions.message.Utf8;
+import io.annulus.spi.consensus.AcceptedLosses;
+import io.annulus.spi.consensus.ForeignHolders;
+import io.annulus.spi.consensus.LeaseBreaks;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.EpochFloor;
+import io.annulus.spi.ring.Generation;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+
+/**
+ * The home of a linearizable keyspace and its copies. The records of a copy carry the ballots of the home's ring. So a copy can follow only one
+ * history of the home, and its ring must pass the epochs of those ballots before it becomes the home. Pure.
+ *
+ * <p>Agreed values of a copy: no ballot in it has a later epoch than {@code home-epoch/KEYSPACE}, and {@code home-era/KEYSPACE} is the {@linkplain #era era} of its
+ * records. Of a home: {@code home-id/KEYSPACE} is random, and tells it from another ring with the same name.
+ */
+public final class Homes {
+    private static final String BALLOT_EPOCH = "home-epoch/";
+    private static final String ERA = "home-era/";
+    private static final String ID = "home-id/";
+
+    /** Leaves room for so many later rings of the home, each of which would otherwise cost a vote here. */
+    private static final long SPARE_EPOCHS = 256;
+
+    private Homes() {}
+
+    /** Empty for a copy that has received nothing at feature level 3. */
+    static OptionalLong ballotEpoch(AgreedValues agreed, String keyspace) {
+        return agreed.get(BALLOT_EPOCH + keyspace).stream()
+                .mapToLong(Long::parseLong)
+                .findAny();
+    }
+
+    /** @throws IllegalArgumentException unless the keyspace is a copy that no region writes to any more */
+    public static AgreedValues promoted(Ring ring, String keyspace) {
+        AgreedValues agreed = ring.agreed();
+        Links links = new Links(agreed);
+        String what = "Keyspace '" + keyspace + "'";
+        Optional<String> home = links.homeOf(keyspace);
+        LinkChanges.refuseIf(
+                home.isEmpty(),
+                what + " is not the copy of a linearizable keyspace",
+                "Run the command in a region that has received it.");
+        LinkChanges.refuseIf(
+                !links.of(keyspace).isEmpty(),
+                what + " is still received from region " + home.get() + ", and would have two homes",
+                "Stop its clients there, and run kv:region detach " + home.get() + " here first.");
+        OptionalLong epoch = ballotEpoch(agreed, keyspace);
+        LinkChanges.refuseIf(
+                epoch.isEmpty(),
+                what + " has received nothing since the upgrade to feature level 3, so its versions are unknown",
+                "Export, truncate and import it instead.");
+        AgreedValues withoutLeases = new LeaseBreaks(
+                        new ForeignHolders(agreed).withFormerHome(keyspace, home.orElseThrow()))
+                .withBreak(ring.epoch() + 1, List.of(new KeyspaceRange(keyspace, new Token(0, 0), new Token(-1, -1))));
+        return EpochFloor.raise(
+                Links.withoutHome(withoutPast(withoutLeases, keyspace), keyspace), epoch.getAsLong() + SPARE_EPOCHS);
+    }
+
+    /** Names the history of a keyspace in its home, which a truncation, a restore or an accepted loss ends. 0 for a keyspace that was not sent at feature level 3. */
+    public static long era(AgreedValues agreed, String keyspace) {
+        LeaseBreaks breaks = new LeaseBreaks(agreed);
+        return agreed.get(ID + keyspace)
+                .map(id -> id + " " + Generation.of(agreed, keyspace).epoch() + " " + breaks.restoredEpoch() + " "
+                        + breaks.restoredMillis() + " " + AcceptedLosses.lastEpoch(agreed, keyspace))
+                .map(text -> Token.of(Utf8.bytes(text)).high() | 1)
+                .orElse(0L);
+    }
+
+    static AgreedValues withId(AgreedValues agreed, String keyspace, long id) {
+        return agreed.get(ID + keyspace).isPresent() ? agreed : agreed.with(ID + keyspace, Long.toString(id));
+    }
+
+    /** Whether a copy may store records of an era, with ballots up to an epoch, without a vote. */
+    public static boolean allows(AgreedValues agreed, String keyspace, long era, long epoch) {
+        return epoch <= ballotEpoch(agreed, keyspace).orElse(-1)
+                && (era == 0 || agreed.get(ERA + keyspace).isPresent());
+    }
+
+    /** The vote after which that is allowed. The first era stays. */
+    public static AgreedValues allowing(AgreedValues agreed, String keyspace, long era, long epoch) {
+        AgreedValues next = withBallotEpoch(agreed, keyspace, epoch);
+        return era == 0 || next.get(ERA + keyspace).isPresent() ? next : next.with(ERA + keyspace, Long.toString(era));
+    }
+
+    /** Why a copy cannot follow its home in an era. */
+    public static Optional<String> objection(AgreedValues agreed, String keyspace, long era) {
+        Links links = new Links(agreed);
+        return links.homeOf(keyspace)
+                .filter(home -> era != 0
+                        && agreed.get(ERA + keyspace)
+                                .filter(own -> Long.parseLong(own) != era)
+                                .isPresent())
+                .map(home -> "keyspace '" + keyspace + "' was truncated, restored or replaced in its home " + home
+                        + ", or a loss was accepted there" + strayAdvice(agreed));
+    }
+
+    /** Ends a sentence that says why a copy differs from its home. */
+    public static String strayAdvice(AgreedValues agreed) {
+        return ", so the copy in region " + new Links(agreed).name()
+                + " may hold what the home does not; take it off the link there, and then truncate and add it again, or promote it";
+    }
+
+    /** The values without those of an earlier copy or home. */
+    static AgreedValues withoutPast(AgreedValues agreed, String keyspace) {
+        return agreed.without(BALLOT_EPOCH + keyspace).without(ERA + keyspace).without(ID + keyspace);
+    }
+
+    static AgreedValues withBallotEpoch(AgreedValues agreed, String keyspace, long epoch) {
+        return agreed.with(
+                BALLOT_EPOCH + keyspace,
+                Long.toString(Math.max(
+                        epoch + SPARE_EPOCHS, ballotEpoch(agreed, keyspace).orElse(0))));
+    }
+}

@@ -1,0 +1,210 @@
+package io.annulus.regions.link;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.region.RegionLink;
+import io.annulus.api.region.Regions;
+import io.annulus.api.ring.Ring;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * How an operator's commands change the agreed values. Each method throws {@link IllegalArgumentException} where that makes no sense. Pure.
+ *
+ * <table>
+ *   <caption>Agreed values</caption>
+ *   <tr><td>{@code empty/KEYSPACE}<td>The last wall time at which a link was added while the keyspace was empty.
+ *   <tr><td>{@code detached/REGION/KEYSPACE}<td>The wall time of a detachment below feature level 3, where purges leave no trace.
+ *   <tr><td>{@code old-data/REGION/KEYSPACE}<td>An acceptance of old data that is still in force: the epoch at which it was given.
+ *   <tr><td>{@code rechecked/REGION/KEYSPACE}<td>That region's time of purge for which a full sync was started.
+ *   <tr><td>{@code loss-accepted/REGION}<td>The epoch up to which former members are not waited for.
+ * </table>
+ */
+public final class LinkChanges {
+    private static final String DETACHED = "detached/";
+    private static final String EMPTY = "empty/";
+    private static final String OLD_DATA = "old-data/";
+    private static final String RECHECKED = "rechecked/";
+    private static final String LOSS_ACCEPTED = "loss-accepted/";
+
+    /**
+     * A request to add or change a link.
+     *
+     * @param linearizable those of its keyspaces that are linearizable
+     * @param empty those that are known to be empty
+     */
+    public record Addition(
+            String ownName, RegionLink link, boolean acceptsOldData, Set<String> linearizable, Set<String> empty) {}
+
+    private LinkChanges() {}
+
+    /** When a keyspace was last known to be empty, or 0. */
+    public static long emptyMillis(AgreedValues agreed, String keyspace) {
+        return Math.max(
+                Generation.of(agreed, keyspace).millis(),
+                agreed.get(EMPTY + keyspace).map(Long::parseLong).orElse(0L));
+    }
+
+    /** When a keyspace was last detached from a region, or 0. */
+    public static long detachedMillis(AgreedValues agreed, String region, String keyspace) {
+        return agreed.get(DETACHED + region + "/" + keyspace)
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    /** A changed link counts as a request for a full sync, because the backlog has no entries for what it did not send before. */
+    public static AgreedValues added(Ring ring, Addition addition, long newId, long nowMillis) {
+        AgreedValues before = ring.agreed();
+        Links links = new Links(before);
+        RegionLink link = addition.link();
+        Optional<Link> old = links.to(link.region());
+        refuseIf(
+                link.region().equals(addition.ownName()),
+                "Region " + link.region() + " cannot be linked to itself",
+                "Give each ring a name of its own.");
+        refuseIf(
+                !links.name().isEmpty() && !links.name().equals(addition.ownName()),
+                "This region is named " + links.name() + ", not " + addition.ownName(),
+                "Use that name.");
+        refuseIf(
+                old.isEmpty() && links.all().size() >= Regions.MOST_LINKS,
+                "This region already has " + Regions.MOST_LINKS + " links",
+                "Detach one.");
+        AgreedValues agreed = old.map(
+                        known -> withDetached(before, known, link.keyspaces(), nowMillis, ring.featureLevel()))
+                .orElse(before);
+        agreed = addition.acceptsOldData() ? UncheckedRestore.accepted(agreed, link.region()) : agreed;
+        for (String keyspace : link.keyspaces()) {
+            refuseIf(
+                    Generation.of(before, keyspace).isDropped(),
+                    "Keyspace '" + keyspace + "' was dropped",
+                    "Leave it out.");
+            agreed = addition.acceptsOldData() ? agreed.without(DETACHED + link.region() + "/" + keyspace) : agreed;
+            if (addition.acceptsOldData()
+                    && link.directionOf(keyspace).receives()
+                    && ring.featureLevel() >= FeatureLevel.THIRD) {
+                agreed = agreed.with(OLD_DATA + link.region() + "/" + keyspace, Long.toString(ring.epoch()));
+            }
+            agreed = addition.empty().contains(keyspace)
+                    ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis))
+                    : agreed;
+            if (addition.linearizable().contains(keyspace)) {
+                agreed = withHome(agreed, addition, keyspace, ring.featureLevel());
+                boolean isHome = link.directionOf(keyspace).sends() && ring.featureLevel() >= FeatureLevel.THIRD;
+                agreed = isHome ? Homes.withId(agreed, keyspace, newId) : agreed;
+            }
+        }
+        return old.map(known -> new Link(link, known.id(), known.syncs() + 1, known.isPaused()))
+                .orElse(new Link(link, newId, 0, false))
+                .addTo(agreed, addition.ownName());
+    }
+
+    /** Present while the old values of a region are taken without a check. */
+    public static Optional<String> acceptance(AgreedValues agreed, String region, String keyspace) {
+        return agreed.get(OLD_DATA + region + "/" + keyspace);
+    }
+
+    /** Ends an acceptance, unless an operator has given another one since. */
+    public static AgreedValues withoutAcceptance(
+            AgreedValues agreed, String region, String keyspace, String acceptance) {
+        return acceptance(agreed, region, keyspace).equals(Optional.of(acceptance))
+                ? agreed.without(OLD_DATA + region + "/" + keyspace)
+                : agreed;
+    }
+
+    public static long recheckedMillis(AgreedValues agreed, String region, String keyspace) {
+        return agreed.get(RECHECKED + region + "/" + keyspace)
+                .map(Long::parseLong)
+                .orElse(0L);
+    }
+
+    /** Starts a full sync in which a region checks all records against its time of purge. */
+    public static AgreedValues rechecked(AgreedValues agreed, String region, String keyspace, long millis) {
+        return synced(agreed, region).with(RECHECKED + region + "/" + keyspace, Long.toString(millis));
+    }
+
+    public static AgreedValues paused(AgreedValues agreed, String region, boolean isPaused) {
+        Link link = find(agreed, region);
+        return new Link(link.settings(), link.id(), link.syncs(), isPaused).addTo(agreed, new Links(agreed).name());
+    }
+
+    public static AgreedValues synced(AgreedValues agreed, String region) {
+        Link link = find(agreed, region);
+        refuseIf(link.sent().isEmpty(), "This region only receives from region " + region, "Run the command there.");
+        return new Link(link.settings(), link.id(), link.syncs() + 1, link.isPaused())
+                .addTo(agreed, new Links(agreed).name());
+    }
+
+    /** The link does not wait for nodes that had left the ring by this epoch; 0 for none. */
+    public static long lossAcceptedEpoch(AgreedValues agreed, String region) {
+        return agreed.get(LOSS_ACCEPTED + region).map(Long::parseLong).orElse(0L);
+    }
+
+    /** The full sync sends what those nodes had handed over in part. */
+    public static AgreedValues lossAccepted(AgreedValues agreed, String region, long epoch) {
+        return synced(agreed, region).with(LOSS_ACCEPTED + region, Long.toString(epoch));
+    }
+
+    public static AgreedValues detached(AgreedValues agreed, String region, long nowMillis, int featureLevel) {
+        Link link = find(agreed, region);
+        return link.removeFrom(withDetached(agreed, link, Set.of(), nowMillis, featureLevel));
+    }
+
+    public static Link find(AgreedValues agreed, String region) {
+        Links links = new Links(agreed);
+        return links.to(region)
+                .orElseThrow(
+                        () -> new IllegalArgumentException("There is no link to region '" + region + "'. The links are "
+                                + links.all().stream().map(Link::region).toList() + "."));
+    }
+
+    private static AgreedValues withDetached(
+            AgreedValues before, Link link, Set<String> kept, long nowMillis, int featureLevel) {
+        AgreedValues agreed = before;
+        for (String keyspace : link.settings().keyspaces()) {
+            String name = link.region() + "/" + keyspace;
+            if (!kept.contains(keyspace)) {
+                agreed = agreed.without(OLD_DATA + name).without(RECHECKED + name);
+                agreed = featureLevel < FeatureLevel.THIRD
+                        ? agreed.with(DETACHED + name, Long.toString(nowMillis))
+                        : agreed;
+            }
+        }
+        return agreed;
+    }
+
+    private static AgreedValues withHome(AgreedValues agreed, Addition addition, String keyspace, int featureLevel) {
+        RegionLink link = addition.link();
+        Optional<String> home = new Links(agreed).homeOf(keyspace);
+        String what = "Keyspace '" + keyspace + "' is linearizable";
+        refuseIf(
+                link.directionOf(keyspace) == RegionLink.Direction.BOTH,
+                what + ", so only its home region takes writes",
+                "Use --direction send there, and --direction receive in the others. For this keyspace only, write "
+                        + keyspace + ":send and " + keyspace + ":receive in --keyspaces.");
+        refuseIf(
+                home.isPresent()
+                        && (link.directionOf(keyspace).sends() || !home.get().equals(link.region())),
+                what + ", and is a copy of that in region " + home.orElse(""),
+                "Link it only to that region, or truncate it first. To make it the home, run kv:region promote "
+                        + keyspace + ".");
+        if (link.directionOf(keyspace).sends() || home.isPresent()) {
+            return agreed;
+        }
+        refuseIf(
+                !addition.empty().contains(keyspace),
+                what + ", and has data or other links here",
+                "Truncate it before it becomes a copy.");
+        AgreedValues copy = Links.withHome(Homes.withoutPast(agreed, keyspace), keyspace, link.region());
+        return featureLevel < FeatureLevel.THIRD ? copy : Homes.withBallotEpoch(copy, keyspace, 0);
+    }
+
+    static void refuseIf(boolean isRefused, String why, String advice) {
+        if (isRefused) {
+            throw new IllegalArgumentException(why + ". Nothing was changed. " + advice);
+        }
+    }
+}

@@ -1,0 +1,75 @@
+package io.annulus.regions.local;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Membership;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Replicas;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingService;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Messenger;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.support.peer.Peers;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Function;
+
+/** This node's view of its own region: its peers, their ring, and the values that they have agreed on. Event loop only, unless a method says otherwise. */
+public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership membership, RingService rings)
+        implements Peers {
+    @Override
+    public NodeId self() {
+        return membership.self().node();
+    }
+
+    public long wallMillis() {
+        return runtime.clock().millis();
+    }
+
+    /** The ring, unless it is unusable. */
+    public Optional<Ring> ring() {
+        RingState state = rings.state();
+        return state.ring().filter(ring -> state.standing() != Standing.CONFLICT && ring.owningMembers() > 0);
+    }
+
+    public Standing standing() {
+        return rings.state().standing();
+    }
+
+    public long epoch() {
+        return ring().map(Ring::epoch).orElse(0L);
+    }
+
+    public int featureLevel() {
+        return ring().map(Ring::featureLevel).orElse(FeatureLevel.FIRST);
+    }
+
+    public List<RingMember> members() {
+        return ring().map(Ring::members).orElse(List.of());
+    }
+
+    public Optional<Replicas> replicas(LinkedKeyspace keyspace, Token token) {
+        return ring().map(ring -> ring.replicas(token, keyspace.settings()));
+    }
+
+    /** Whether this node is the first of some members that is up. */
+    public boolean isFirstUp(List<RingMember> members) {
+        return members.stream().filter(this::isReachable).limit(1).anyMatch(this::isSelf);
+    }
+
+    /** Any thread. */
+    public AgreedValues agreed() {
+        return AgreedValues.of(rings.state());
+    }
+
+    /** Proposes a change that is still due if the vote fails, so the caller learns only that the vote has ended. */
+    public void vote(Function<Ring, AgreedValues> change, Runnable ended) {
+        rings.agree(change, Completion.of(ring -> ended.run(), failure -> ended.run()));
+    }
+}

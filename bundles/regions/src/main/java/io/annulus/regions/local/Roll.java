@@ -1,0 +1,123 @@
+package io.annulus.regions.local;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Member;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Reply.Presence;
+import io.annulus.regions.message.Request;
+import io.annulus.regions.message.Utf8;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.support.loop.Steps;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The incarnations of the members that are up. A region can lose what it has confirmed only if a member stops or starts, and no stored value can
+ * prove that it has not, because a restore rolls that back too. So a confirmation holds only under the {@linkplain #idOf id} with which it was given.
+ * For a member that runs the second release, the generation in gossip stands in for the incarnation; it can repeat after a restore. Owned by the event loop.
+ */
+public final class Roll {
+    /** An incarnation, and what gossip said of the member when it was asked. */
+    private record Answer(long incarnation, long generation) {}
+
+    private final LocalRing local;
+    private final Members members;
+    private final long incarnation;
+    private final Map<NodeId, Answer> answers = new HashMap<>();
+    private final Set<NodeId> asking = new HashSet<>();
+    private long mark;
+
+    public Roll(LocalRing local, Members members) {
+        this.local = local;
+        this.members = members;
+        this.incarnation = local.runtime().random().nextLong();
+    }
+
+    public long incarnation() {
+        return incarnation;
+    }
+
+    /** The id of this region's side of a link. It changes with the roll, and when an operator changes the link. Never 0. */
+    public long idOf(Link link) {
+        return hash(link.id() + " " + link.syncs() + " " + mark) | 1;
+    }
+
+    /** Asks the members of which gossip reports a new start. */
+    public void tick() {
+        for (RingMember member : up()) {
+            Answer known = answers.get(member.node());
+            if ((known == null || known.generation() != generationOf(member)) && asking.add(member.node())) {
+                ask(member, () -> asking.remove(member.node()));
+            }
+        }
+        update();
+    }
+
+    /** A member that starts calls the roll. After a restore that is the only sign of it, because its generation in gossip can repeat. */
+    public void calledBy(NodeId member, long itsIncarnation) {
+        if (answers.containsKey(member) && answers.get(member).incarnation() != itsIncarnation) {
+            answers.remove(member);
+        }
+    }
+
+    /** Asks all members now, because gossip takes a moment. */
+    public void call(Runnable then) {
+        Steps.each(up(), this::ask, () -> {
+            update();
+            then.run();
+        });
+    }
+
+    private void ask(RingMember member, Runnable ended) {
+        long generation = generationOf(member);
+        members.callRoll(
+                member, new Request.RollCall(incarnation, local.featureLevel() < FeatureLevel.THIRD), reply -> {
+                    if (reply instanceof Presence found) {
+                        answers.put(member.node(), new Answer(found.incarnation(), generation));
+                    } else if (reply instanceof Reply.NoLink) {
+                        answers.put(member.node(), new Answer(generation, generation));
+                    }
+                    ended.run();
+                });
+    }
+
+    private void update() {
+        List<RingMember> up = up();
+        answers.keySet().retainAll(up.stream().map(RingMember::node).collect(Collectors.toSet()));
+        mark = local.ring().map(Ring::settledEpoch).orElse(0L);
+        for (RingMember member : up) {
+            long generation = generationOf(member);
+            long life = Optional.ofNullable(answers.get(member.node()))
+                    .filter(known -> known.generation() == generation)
+                    .map(Answer::incarnation)
+                    .orElse(generation);
+            mark += hash(member.node() + " " + life);
+        }
+    }
+
+    private List<RingMember> up() {
+        return local.members().stream().filter(local::isReachable).toList();
+    }
+
+    private long generationOf(RingMember member) {
+        return local.membership()
+                .member(member.node())
+                .map(MemberView::member)
+                .map(Member::generation)
+                .orElse(0L);
+    }
+
+    private static long hash(String text) {
+        return Token.of(Utf8.bytes(text)).high();
+    }
+}

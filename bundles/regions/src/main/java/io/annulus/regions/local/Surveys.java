@@ -1,0 +1,145 @@
+package io.annulus.regions.local;
+
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.region.LinkStatus;
+import io.annulus.api.ring.RingMember;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Reply.Lag;
+import io.annulus.regions.message.Reply.Progress;
+import io.annulus.regions.message.Request;
+import io.annulus.regions.message.Unsent;
+import io.annulus.spi.region.Links.Link;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** Asks all members for their progress on a link. Callers share the next survey, so a large ring is asked once at a time. Owned by the event loop. */
+public final class Surveys {
+    private static final String SYNCING = "a full sync or a topology change is running there";
+
+    /**
+     * The answers of all members, in their order.
+     *
+     * @param epoch of this node's ring when it began
+     * @param lagMillis see {@link Unsent#lagMillis}
+     */
+    private record Survey(long epoch, List<RingMember> members, List<Progress> answers, long lagMillis) {}
+
+    private final LocalRing local;
+    private final Members members;
+
+    /** Present while a survey runs, with those who wait for the next. Bounded by the requests of gateways and callers. */
+    private final Map<Request.AskProgress, List<Consumer<Survey>>> waiting = new HashMap<>();
+
+    public Surveys(LocalRing local, Members members) {
+        this.local = local;
+        this.members = members;
+    }
+
+    /**
+     * The status of all members together.
+     *
+     * @param own this node's, which stands in if no member replies
+     */
+    public void status(Link link, LinkStatus own, Consumer<LinkStatus> receiver) {
+        ask(new Request.AskProgress(link.region(), ""), survey -> {
+            LinkStatus status = survey.answers().stream()
+                    .filter(Progress::isKnown)
+                    .map(answer -> answer.status().on(link.settings()))
+                    .reduce(LinkStatus::with)
+                    .orElse(own);
+            receiver.accept(link.sent().isEmpty() ? status : withUnknowns(status, survey));
+        });
+    }
+
+    /** The answer to {@link Request.AskLag}. */
+    public void lag(Link link, String keyspace, Consumer<Reply> reply) {
+        if (!keyspace.isEmpty() && !link.sends(keyspace)) {
+            reply.accept(new Reply.Refused("the link there does not send keyspace '" + keyspace + "'"));
+            return;
+        }
+        ask(new Request.AskProgress(link.region(), keyspace), survey -> {
+            List<Long> ids = survey.answers().stream()
+                    .map(answer -> answer.unsent().remoteId())
+                    .filter(id -> id != 0)
+                    .distinct()
+                    .toList();
+            reply.accept(obstacle(survey)
+                    .or(() -> Optional.of(SYNCING).filter(any -> ids.size() > 1))
+                    .<Reply>map(Reply.Refused::new)
+                    .orElseGet(() -> new Lag(survey.lagMillis(), ids.isEmpty() ? 0 : ids.get(0))));
+        });
+    }
+
+    /** Under different rings, a member that has left could be missed with its backlog. */
+    private Optional<String> obstacle(Survey survey) {
+        if (survey.answers().isEmpty() || local.epoch() != survey.epoch()) {
+            return Optional.of(SYNCING);
+        }
+        return survey.answers().stream()
+                .filter(member -> !member.isComplete() || member.ringEpoch() != survey.epoch())
+                .findFirst()
+                .map(behind -> behind.status().problem().isEmpty()
+                        ? SYNCING
+                        : behind.status().problem())
+                .or(() -> Optional.of("a node there has just started, or has hints from before its start")
+                        .filter(any -> survey.lagMillis() == Unsent.UNKNOWN));
+    }
+
+    /** Nobody knows what only a silent member holds, so its silence counts as lag. */
+    private LinkStatus withUnknowns(LinkStatus status, Survey survey) {
+        long lagMillis =
+                survey.lagMillis() == Unsent.UNKNOWN || obstacle(survey).isPresent() ? 1 : survey.lagMillis();
+        String problem = status.problem();
+        for (int i = 0; i < survey.answers().size(); i++) {
+            if (!survey.answers().get(i).isKnown()) {
+                RingMember silent = survey.members().get(i);
+                lagMillis = Math.max(
+                        lagMillis,
+                        local.membership()
+                                .member(silent.node())
+                                .map(MemberView::silentMillis)
+                                .orElse(0L));
+                problem = problem.isEmpty()
+                        ? silent.node() + " does not reply, and may hold writes that no other owner has"
+                        : problem;
+            }
+        }
+        return new LinkStatus(
+                status.link(),
+                status.state(),
+                Math.max(status.lagMillis(), lagMillis),
+                status.lagBytes(),
+                status.lastSyncMillis(),
+                status.sentBytes(),
+                problem);
+    }
+
+    /** Every member is asked after this call. */
+    private void ask(Request.AskProgress topic, Consumer<Survey> receiver) {
+        if (waiting.containsKey(topic)) {
+            waiting.get(topic).add(receiver);
+        } else {
+            begin(topic, List.of(receiver));
+        }
+    }
+
+    private void begin(Request.AskProgress topic, List<Consumer<Survey>> receivers) {
+        long epoch = local.epoch();
+        long askedNanos = local.now();
+        List<RingMember> asked = local.members();
+        waiting.put(topic, new ArrayList<>());
+        members.askProgress(asked, topic, all -> {
+            long lagMillis =
+                    Unsent.lagMillis(all.stream().map(Progress::unsent).toList(), local.millisSince(askedNanos) + 1);
+            List<Consumer<Survey>> next = waiting.remove(topic);
+            if (!next.isEmpty()) {
+                begin(topic, next);
+            }
+            receivers.forEach(receiver -> receiver.accept(new Survey(epoch, asked, all, lagMillis)));
+        });
+    }
+}

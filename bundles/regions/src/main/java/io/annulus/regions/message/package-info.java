@@ -1,0 +1,2 @@
+/** The requests and replies of regions, and their wire form. Values only. */
+package io.annulus.regions.message;

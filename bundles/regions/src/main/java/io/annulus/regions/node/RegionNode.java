@@ -1,0 +1,264 @@
+package io.annulus.regions.node;
+
+import io.annulus.api.admin.Problem;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.region.LinkStatus;
+import io.annulus.api.region.Regions;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.storage.SystemStore;
+import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.LinkLedger;
+import io.annulus.regions.link.Terms;
+import io.annulus.regions.link.UncheckedRestore;
+import io.annulus.regions.local.Holdings;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Members;
+import io.annulus.regions.local.Roll;
+import io.annulus.regions.local.Sums;
+import io.annulus.regions.local.Surveys;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Request;
+import io.annulus.regions.purge.JointPurges;
+import io.annulus.regions.purge.MissedPurges;
+import io.annulus.regions.purge.PurgeGuest;
+import io.annulus.regions.purge.PurgeLeader;
+import io.annulus.regions.receive.Admission;
+import io.annulus.regions.receive.Gateway;
+import io.annulus.regions.receive.MemberHandler;
+import io.annulus.regions.receive.Races;
+import io.annulus.regions.receive.Sink;
+import io.annulus.regions.send.ActiveLink;
+import io.annulus.regions.send.CoOwners;
+import io.annulus.regions.send.Departures;
+import io.annulus.regions.send.Outlet;
+import io.annulus.regions.send.Shipper;
+import io.annulus.regions.send.SyncSchedule;
+import io.annulus.regions.send.UnloggedWrites;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.OtherRegions;
+import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Steps;
+import io.annulus.support.scan.Pacer;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** All links of one node. It does nothing while its ring has none. Owned by the event loop, except for the snapshots. */
+public final class RegionNode {
+    private static final Logger LOG = LoggerFactory.getLogger(RegionNode.class);
+    private static final long TICK_MILLIS = 200;
+
+    private final RegionsEnvironment environment;
+    private final LocalRing local;
+    private final RegionHost host;
+    private final Members members;
+    private final Surveys surveys;
+    private final Sums sums;
+    private final Roll roll;
+    private final Departures departures;
+    private final JointPurges purges;
+    private final Terms terms;
+    private final MemberHandler owner;
+    private final UncheckedRestore restore;
+    private final Regions service;
+    private final Map<String, ActiveLink> links = new TreeMap<>();
+    private final List<Cancellable> registrations = new ArrayList<>();
+    private Cancellable timer = () -> {};
+    private AgreedValues followed = AgreedValues.NONE;
+
+    /** Written on the event loop, read by any thread. */
+    private volatile List<LinkStatus> statuses = List.of();
+
+    /** Written on the event loop, read by any thread. */
+    private volatile List<Problem> problems = List.of();
+
+    /** Written on the event loop, read by any thread. */
+    private volatile boolean isRunning = true;
+
+    public RegionNode(RegionsEnvironment environment) {
+        NodeRuntime runtime = environment.runtime();
+        int syncRate = environment.config().syncBytesPerSecond();
+        this.environment = environment;
+        this.local = new LocalRing(runtime, environment.messenger(), environment.membership(), environment.rings());
+        this.host = environment.host();
+        this.members = new Members(local);
+        this.surveys = new Surveys(local, members);
+        this.sums = new Sums(local, new Pacer(runtime.loop(), runtime.time(), syncRate, false));
+        this.roll = new Roll(local, members);
+        this.departures = new Departures(local, environment.system(), members);
+        this.purges = new JointPurges(
+                local, host, this::channel, (region, keyspace) -> link(region).map(link -> link.catchUps(keyspace)));
+        this.terms = new Terms(local, host);
+        this.owner = new MemberHandler(local, host, environment.versioning(), sums);
+        this.restore = new UncheckedRestore(local, host, environment.system());
+        this.service = new RegionService(local, host, environment.versioning(), environment.network(), this, surveys);
+    }
+
+    public void start() {
+        registrations.add(members.serve(this::onRequest));
+        registrations.add(local.rings().listen(state -> follow()));
+        registrations.add(host.attach(new Others()));
+        registrations.add(local.runtime().problems().add(() -> problems));
+        environment.network().serve(newGateway());
+        follow();
+    }
+
+    public void close() {
+        isRunning = false;
+        timer.cancel();
+        sums.reads().close();
+        links.values().forEach(link -> link.close("the node is stopping"));
+        links.clear();
+        registrations.forEach(Cancellable::cancel);
+    }
+
+    /** The service for operators and consumers. Any thread. */
+    public Regions service() {
+        return service;
+    }
+
+    /** Any thread. */
+    boolean isRunning() {
+        return isRunning;
+    }
+
+    /** Any thread. */
+    List<LinkStatus> statuses() {
+        return statuses;
+    }
+
+    Optional<ActiveLink> link(String region) {
+        return Optional.ofNullable(links.get(region));
+    }
+
+    /** A region that was restored or detached no longer sends a third one what only this region has received from it. */
+    private void passOn(Link lost) {
+        links.forEach((region, other) -> {
+            if (!region.equals(lost.region())) {
+                other.sync(lost.received());
+            }
+        });
+    }
+
+    private Optional<Channel> channel(String region) {
+        return link(region).map(ActiveLink::channel);
+    }
+
+    private Gateway newGateway() {
+        RecordFormat versioning = environment.versioning();
+        Holdings holdings = new Holdings(local, members, sums);
+        Admission admission = new Admission(local, versioning, purges, this::channel);
+        Sink sink = new Sink(local, versioning, members, admission, new Races(host, versioning));
+        PurgeGuest guest = new PurgeGuest(local, host, holdings, purges);
+        return new Gateway(terms, this::link, surveys, holdings, sink, roll, guest);
+    }
+
+    private ActiveLink newLink(String ownName, Link link) {
+        SystemStore system = environment.system();
+        Channel channel = new Channel(local, host, environment.network(), terms, restore, ownName, link);
+        Outlet outlet = new Outlet(local, host, environment.versioning(), channel);
+        Supplier<Shipper> shippers = () -> {
+            LinkLedger ledger = new LinkLedger(system, link);
+            SyncSchedule syncs = new SyncSchedule(local, host, system, outlet, sums, ledger, environment.config());
+            UnloggedWrites unlogged = new UnloggedWrites(local, host, system, departures, link.region());
+            return new Shipper(local, host, outlet, ledger, syncs, unlogged, new CoOwners(local, host, members));
+        };
+        MissedPurges missed = new MissedPurges(local, host, system, channel, surveys);
+        return new ActiveLink(local, host, outlet, missed, roll, shippers, this::passOn);
+    }
+
+    private void onRequest(NodeId from, Request request, Consumer<Reply> reply) {
+        if (request instanceof Request.ToOwner asked) {
+            owner.onRequest(asked, reply);
+        } else if (request instanceof Request.AskProgress asked) {
+            reply.accept(link(asked.region())
+                    .<Reply>map(link -> link.progress(asked.keyspace()))
+                    .orElseGet(() -> new Reply.NoLink(local.self().name())));
+        } else if (request instanceof Request.RollCall call) {
+            if (call.incarnation() != 0) {
+                roll.calledBy(from, call.incarnation());
+            }
+            boolean holdsUnlogged = links.values().stream().anyMatch(ActiveLink::holdsUnlogged);
+            reply.accept(new Reply.Presence(roll.incarnation(), local.epoch(), holdsUnlogged));
+        } else {
+            reply.accept(new Reply.Refused(local.self() + " takes this request only from another region"));
+        }
+    }
+
+    private void follow() {
+        local.ring().ifPresent(departures::follow);
+        AgreedValues agreed = local.agreed();
+        if (agreed.equals(followed)) {
+            // The phases of a small topology change can be shorter than a tick.
+            links.values().forEach(ActiveLink::tick);
+            return;
+        }
+        followed = agreed;
+        Links next = new Links(agreed);
+        for (ActiveLink active : List.copyOf(links.values())) {
+            Link link = active.channel().link();
+            next.to(link.region())
+                    .filter(now -> now.id() == link.id())
+                    .ifPresentOrElse(active.channel()::follow, () -> {
+                        links.remove(link.region()).close("the link was detached");
+                        passOn(link);
+                    });
+        }
+        next.all().forEach(link -> links.computeIfAbsent(link.region(), region -> newLink(next.name(), link)));
+        timer.cancel();
+        tick();
+    }
+
+    private void tick() {
+        if (!links.isEmpty()) {
+            timer = local.after(TICK_MILLIS, this::tick);
+            roll.tick();
+            departures.tick();
+            restore.tick();
+        }
+        List<LinkStatus> now = links.values().stream().map(ActiveLink::tick).toList();
+        for (LinkStatus status : now) {
+            if (statuses.stream()
+                    .noneMatch(before -> before.link().equals(status.link()) && before.state() == status.state())) {
+                LOG.info(
+                        "The link to region {} is {}. {}",
+                        status.link().region(),
+                        status.state().text(),
+                        status.problem());
+            }
+        }
+        statuses = now;
+        problems = now.stream()
+                .flatMap(status -> links.get(status.link().region()).problem(status).stream())
+                .toList();
+    }
+
+    private final class Others implements OtherRegions {
+        @Override
+        public Purge beginPurge() {
+            return new PurgeLeader(local, host, RegionNode.this::channel, purges);
+        }
+
+        @Override
+        public void catchUp(List<String> regions, int timeoutMillis, Completion<Boolean> completion) {
+            Steps waits = new Steps();
+            links.forEach((region, link) -> {
+                if (regions.contains(region)) {
+                    link.catchUps("").await(timeoutMillis, waits.add(caughtUp -> {}));
+                }
+            });
+            waits.then(() -> completion.onResult(true), completion::onFailure);
+        }
+    }
+}

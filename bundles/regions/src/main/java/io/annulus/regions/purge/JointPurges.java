@@ -1,0 +1,135 @@
+package io.annulus.regions.purge;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.regions.link.CatchUps;
+import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.LinkChanges;
+import io.annulus.regions.link.Separations;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionHost;
+import io.annulus.support.peer.Gather;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import java.util.function.BiFunction;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/**
+ * Keeps the time up to which this region has purged a keyspace behind the time up to which it has received the keyspace. Then no value that is only
+ * late looks like a deleted one. Owned by the event loop.
+ */
+public final class JointPurges {
+    /** A link may lag by this part of the time that a tombstone is kept. */
+    private static final int LAG_PARTS = 4;
+
+    private final LocalRing local;
+    private final RegionHost host;
+    private final Function<String, Optional<Channel>> channels;
+
+    /** By region and keyspace. */
+    private final BiFunction<String, String, Optional<CatchUps>> catchUps;
+
+    private Links agreed = Links.NONE;
+
+    public JointPurges(
+            LocalRing local,
+            RegionHost host,
+            Function<String, Optional<Channel>> channels,
+            BiFunction<String, String, Optional<CatchUps>> catchUps) {
+        this.local = local;
+        this.host = host;
+        this.channels = channels;
+        this.catchUps = catchUps;
+    }
+
+    /**
+     * Checks that the keyspace may be purged up to a time.
+     *
+     * @param receiver gets why not, or nothing
+     */
+    void check(LinkedKeyspace keyspace, long millis, Consumer<Optional<String>> receiver) {
+        String name = keyspace.settings().name();
+        long keepMillis = host.keepMillis();
+        Links all = agreedLinks();
+        if (local.featureLevel() < FeatureLevel.THIRD) {
+            receiver.accept(Optional.of(unrecordedIn(all.name())));
+            return;
+        }
+        List<Link> senders =
+                all.all().stream().filter(link -> link.receives(name)).toList();
+        if (senders.stream().anyMatch(link -> Separations.purgedMillis(local.agreed(), link.region(), name)
+                .isPresent())) {
+            receiver.accept(Optional.of("region " + all.name() + " has not caught up since its link was added again"));
+            return;
+        }
+        if (keyspace.announcedPurgeMillis() >= millis) {
+            receiver.accept(Optional.empty());
+            return;
+        }
+        if (millis > local.wallMillis() - keepMillis / 2) {
+            receiver.accept(Optional.of("the clocks of the regions are too far apart"));
+            return;
+        }
+        BiConsumer<Link, Consumer<Optional<String>>> reach = (link, reached) -> catchUps.apply(link.region(), name)
+                .ifPresentOrElse(
+                        waiting -> waiting.reach(keepMillis / LAG_PARTS, reached),
+                        () -> reached.accept(Optional.of("the link is not running")));
+        String behind = "region " + all.name() + " has not caught up with region ";
+        new Gather<>(senders, reach)
+                .start(obstacles -> receiver.accept(obstacles.keySet().stream()
+                        .flatMap(link -> obstacles.get(link).map(why -> behind + link.region() + ": " + why).stream())
+                        .findFirst()));
+    }
+
+    /** A purge that leaves no trace would let a restored region bring the deleted values back. */
+    static String unrecordedIn(String region) {
+        return "region " + region
+                + " is below feature level 3 and cannot record a purge; run kv:upgrade --commit there";
+    }
+
+    /** As {@link #check}, and stores the time. */
+    void prepare(LinkedKeyspace keyspace, long millis, Consumer<Optional<String>> receiver) {
+        check(keyspace, millis, obstacle -> {
+            if (obstacle.isPresent()) {
+                receiver.accept(obstacle);
+            } else {
+                keyspace.announcePurge(
+                        millis,
+                        isStored -> receiver.accept(
+                                Optional.of("too few of its members reply").filter(any -> !isStored)));
+            }
+        });
+    }
+
+    /**
+     * The time up to which the values of a region must be checked; 0 for none. A region that is still being filled has purged nothing, so it
+     * also uses the time of any other region that has purged more than the sender.
+     */
+    public long horizonMillis(String region, LinkedKeyspace keyspace) {
+        String name = keyspace.settings().name();
+        if (LinkChanges.acceptance(local.agreed(), region, name).isPresent()) {
+            return 0;
+        }
+        long senders = purgedIn(region, name);
+        return agreedLinks().of(name).stream()
+                .filter(link -> link.receives(name))
+                .mapToLong(link -> purgedIn(link.region(), name))
+                .filter(others -> others > senders)
+                .reduce(keyspace.purgedMillis(), Math::max);
+    }
+
+    private long purgedIn(String region, String keyspace) {
+        return channels.apply(region)
+                .map(channel -> channel.purgedMillis(keyspace))
+                .orElse(0L);
+    }
+
+    Links agreedLinks() {
+        agreed = agreed.following(local.agreed());
+        return agreed;
+    }
+}

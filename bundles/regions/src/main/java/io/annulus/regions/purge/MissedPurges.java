@@ -1,0 +1,241 @@
+package io.annulus.regions.purge;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.storage.SystemStore;
+import io.annulus.regions.link.CatchUps;
+import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.Homes;
+import io.annulus.regions.link.LinkChanges;
+import io.annulus.regions.link.Separations;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Surveys;
+import io.annulus.regions.message.KeyspacePast;
+import io.annulus.regions.message.Reply.Lag;
+import io.annulus.spi.identity.Marks;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionHost;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.Function;
+
+/**
+ * Notices that a sending region has purged a keyspace further than this one, which is then new, or was detached or restored, and may hold values whose deletes
+ * can no longer arrive. This region adopts the later time once it has caught up and is known to hold no such value: it was empty since, or the other
+ * region has checked all its records in a full sync, or an operator has accepted them. The copy of a linearizable keyspace
+ * must equal its home, so no acceptance covers it. The first member that is up takes these steps. It also ends an acceptance
+ * that has served its purpose, so that a later restore needs a new one. Owned by the event loop.
+ */
+public final class MissedPurges {
+    /** Regions store the time of a joint purge one after the other, and the other side of a link learns of a change only with its next greeting. */
+    private static final long PATIENCE_MILLIS = 3_000;
+
+    private static final long STEP_MILLIS = 1_000;
+
+    private final LocalRing local;
+    private final RegionHost host;
+    private final SystemStore system;
+    private final Channel channel;
+    private final Surveys surveys;
+
+    /** By keyspace, since when a step is due. */
+    private final Map<String, Long> dueNanos = new HashMap<>();
+
+    /** By keyspace, the other region's time with which it has checked all records of this one. */
+    private final Map<String, Long> checkedMillis = new HashMap<>();
+
+    private final Set<String> running = new HashSet<>();
+    private long steppedNanos;
+
+    public MissedPurges(LocalRing local, RegionHost host, SystemStore system, Channel channel, Surveys surveys) {
+        this.local = local;
+        this.host = host;
+        this.system = system;
+        this.channel = channel;
+        this.surveys = surveys;
+        this.steppedNanos = local.now();
+    }
+
+    /** Why this region may lack deletes of a keyspace. */
+    public Optional<String> obstacle(String name) {
+        // A region that refuses the keyspace does not say how far it has purged.
+        return channel.pastOf(name).isEmpty()
+                ? channel.refusal(name)
+                : strayCopy(name).or(() -> missedPurge(name));
+    }
+
+    /** Whether the other region has said how far it has purged, and this one is not behind that. */
+    public boolean knowsOfNone(LinkedKeyspace keyspace) {
+        return channel.pastOf(keyspace.settings().name()).isPresent() && !isBehind(keyspace);
+    }
+
+    /** A truncation or a restore of the home removes records without tombstones. */
+    public Optional<String> strayCopy(String name) {
+        return channel.pastOf(name)
+                .map(KeyspacePast::era)
+                .filter(era -> era != 0)
+                .flatMap(era -> Homes.objection(local.agreed(), name, era));
+    }
+
+    private Optional<String> missedPurge(String name) {
+        return host.keyspace(name)
+                .filter(keyspace -> isBehind(keyspace) && !isClear(name))
+                .map(any -> "keyspace '" + name + "' may hold keys that region " + region()
+                        + " has deleted and purged without this region" + advice(name));
+    }
+
+    private String advice(String name) {
+        if (!canAdopt()) {
+            return "; run kv:upgrade --commit here, so that this can be checked";
+        }
+        if (isCopy(name)) {
+            return Homes.strayAdvice(local.agreed());
+        }
+        return channel.link().sends(name)
+                ? "; a full sync checks that, see kv:regions"
+                : "; detach the link, truncate the keyspace and add the link again, or keep the keys with kv:region add "
+                        + region() + " --accept-old-data";
+    }
+
+    /** An obstacle that no full sync can remove, because the other region never sees these records, or this one must be upgraded first. */
+    public Optional<String> problem() {
+        return channel.link().received().stream()
+                .filter(name -> !channel.link().sends(name) || !canAdopt())
+                .flatMap(name -> (hasWaited(name) ? obstacle(name) : strayCopy(name)).stream())
+                .findFirst();
+    }
+
+    /** @param catchUps those of this link, by keyspace */
+    public void tick(Function<String, CatchUps> catchUps) {
+        if (local.millisSince(steppedNanos) < STEP_MILLIS) {
+            return;
+        }
+        steppedNanos = local.now();
+        for (String name : channel.link().received()) {
+            Optional<LinkedKeyspace> due = host.keyspace(name)
+                    .filter(keyspace -> channel.isUp()
+                            && (isBehind(keyspace)
+                                    || isAccepted(name)
+                                    || separatedMillis(name).isPresent()));
+            if (due.isEmpty()) {
+                dueNanos.remove(name);
+                continue;
+            }
+            dueNanos.putIfAbsent(name, steppedNanos);
+            if (canAdopt() && running.add(name)) {
+                due.get().confirmPurged(isKnown -> {
+                    if (isKnown
+                            && (local.isFirstUp(local.members())
+                                    || channel.pastOf(name)
+                                            .filter(this::countsAssumed)
+                                            .isPresent())
+                            && hasWaited(name)
+                            && channel.link().receives(name)) {
+                        step(due.get(), catchUps.apply(name), () -> running.remove(name));
+                    } else {
+                        running.remove(name);
+                    }
+                });
+            }
+        }
+    }
+
+    private void step(LinkedKeyspace keyspace, CatchUps catchUps, Runnable ended) {
+        String name = keyspace.settings().name();
+        long theirs = theirMillis(name);
+        if (!isBehind(keyspace) && separatedMillis(name).isEmpty()) {
+            endAcceptance(keyspace, catchUps, ended);
+        } else if (!isBehind(keyspace) || isClear(name)) {
+            adopt(keyspace, theirs, catchUps, ended);
+        } else if (!channel.link().sends(name)) {
+            ended.run();
+        } else if (LinkChanges.recheckedMillis(local.agreed(), region(), name) != theirs) {
+            local.vote(ring -> LinkChanges.rechecked(ring.agreed(), region(), name, theirs), ended);
+        } else {
+            surveys.lag(channel.link(), name, reply -> {
+                if (reply instanceof Lag) {
+                    checkedMillis.put(name, theirs);
+                }
+                ended.run();
+            });
+        }
+    }
+
+    private void adopt(LinkedKeyspace keyspace, long theirs, CatchUps catchUps, Runnable ended) {
+        String name = keyspace.settings().name();
+        Link link = channel.link();
+        Runnable announce = () -> keyspace.announcePurge(theirs, isStored -> {
+            if (isStored && separatedMillis(name).isPresent()) {
+                local.vote(ring -> Separations.ended(ring.agreed(), link, name), ended);
+            } else {
+                ended.run();
+            }
+        });
+        catchUps.reach(0, obstacle -> obstacle.ifPresentOrElse(why -> ended.run(), announce));
+    }
+
+    /** While the time of purge is not past, as after a clock was set back, even new values would look old. */
+    private void endAcceptance(LinkedKeyspace keyspace, CatchUps catchUps, Runnable ended) {
+        String name = keyspace.settings().name();
+        Optional<String> acceptance = LinkChanges.acceptance(local.agreed(), region(), name);
+        if (acceptance.isEmpty() || keyspace.purgedMillis() >= local.wallMillis()) {
+            ended.run();
+            return;
+        }
+        Runnable end = () -> local.vote(
+                ring -> LinkChanges.withoutAcceptance(ring.agreed(), region(), name, acceptance.get()), ended);
+        catchUps.reach(0, obstacle -> obstacle.ifPresentOrElse(why -> ended.run(), end));
+    }
+
+    private boolean isBehind(LinkedKeyspace keyspace) {
+        String name = keyspace.settings().name();
+        return theirMillis(name) > Separations.sharedMillis(local.agreed(), region(), keyspace);
+    }
+
+    /** A backup may also have missed the purges below feature level 3, of which only a bound is known. */
+    private long theirMillis(String name) {
+        return channel.pastOf(name)
+                .map(past -> countsAssumed(past) ? past.assumedMillis() : past.purgedMillis())
+                .orElse(0L);
+    }
+
+    private boolean countsAssumed(KeyspacePast past) {
+        return past.assumedMillis() > past.purgedMillis() && Marks.read(system).declaration() != 0;
+    }
+
+    private boolean canAdopt() {
+        return local.featureLevel() >= FeatureLevel.THIRD;
+    }
+
+    private OptionalLong separatedMillis(String name) {
+        return Separations.purgedMillis(local.agreed(), region(), name);
+    }
+
+    private boolean isCopy(String name) {
+        return host.keyspace(name)
+                .filter(keyspace -> keyspace.settings().linearizable())
+                .isPresent();
+    }
+
+    private boolean isClear(String name) {
+        return isAccepted(name) && !isCopy(name)
+                || Math.max(LinkChanges.emptyMillis(local.agreed(), name), checkedMillis.getOrDefault(name, 0L))
+                        >= theirMillis(name);
+    }
+
+    private boolean isAccepted(String name) {
+        return LinkChanges.acceptance(local.agreed(), region(), name).isPresent();
+    }
+
+    private boolean hasWaited(String name) {
+        return dueNanos.containsKey(name) && local.millisSince(dueNanos.get(name)) >= PATIENCE_MILLIS;
+    }
+
+    private String region() {
+        return channel.link().region();
+    }
+}

@@ -1,0 +1,109 @@
+package io.annulus.regions.purge;
+
+import io.annulus.api.message.ForgetRequest;
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.runtime.Completion;
+import io.annulus.regions.local.Holdings;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Request;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionHost;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.LongPredicate;
+import java.util.stream.LongStream;
+
+/** A gateway's answers to a tombstone purge that another region leads. Owned by the event loop. */
+public record PurgeGuest(LocalRing local, RegionHost host, Holdings holdings, JointPurges purges) {
+    public void confirm(Link link, LinkedKeyspace keyspace, Request.ConfirmTombstones request, Consumer<Reply> reply) {
+        Request.Candidates asked = request.candidates();
+        Consumer<Optional<String>> next = obstacle -> obstacle.ifPresentOrElse(
+                why -> reply.accept(new Reply.Refused(why)),
+                () -> askOwners(keyspace, asked, false, held -> {
+                    if (held instanceof Reply.Purgeable agreed && !link.receives(asked.keyspace())) {
+                        addAbsent(keyspace, asked.tombstones(), agreed, reply);
+                    } else {
+                        reply.accept(held);
+                    }
+                }));
+        Optional<String> objection = objection(link, asked);
+        if (objection.isEmpty() && request.purgedMillis().isPresent()) {
+            purges.prepare(keyspace, request.purgedMillis().getAsLong(), next);
+        } else {
+            next.accept(objection);
+        }
+    }
+
+    public void purge(Link link, LinkedKeyspace keyspace, Request.Candidates asked, Consumer<Reply> reply) {
+        objection(link, asked)
+                .map(Reply.Refused::new)
+                .ifPresentOrElse(reply, () -> askOwners(keyspace, asked, true, reply));
+    }
+
+    private void askOwners(LinkedKeyspace keyspace, Request.Candidates asked, boolean isPurge, Consumer<Reply> reply) {
+        long epoch = asked.ringEpoch() == 0 ? local.epoch() : asked.ringEpoch();
+        List<Tombstone> all = asked.tombstones();
+        Consumer<List<Tombstone>> answer = held -> {
+            Set<Tombstone> known = new HashSet<>(held);
+            reply.accept(purgeable(epoch, all.size(), index -> known.contains(all.get((int) index))));
+        };
+        Consumer<Throwable> failed = failure -> reply.accept(new Reply.Refused(failure.getMessage()));
+        keyspace.tombstones(epoch, all, isPurge, Completion.of(answer, failed));
+    }
+
+    /** The deletes of a leader that does not send never come here, so a key without any record agrees too. */
+    private void addAbsent(LinkedKeyspace keyspace, List<Tombstone> all, Reply.Purgeable held, Consumer<Reply> reply) {
+        List<Request.KeyHash> absent = all.stream()
+                .map(tombstone -> new Request.KeyHash(tombstone.key(), Reply.Hashes.ABSENT))
+                .toList();
+        Set<Long> known = new HashSet<>(held.indices());
+        holdings.lacking(keyspace, absent, true, present -> {
+            LongPredicate agrees = index -> known.contains(index) || !present.contains(index);
+            reply.accept(purgeable(held.ringEpoch(), all.size(), agrees));
+        });
+    }
+
+    private static Reply purgeable(long epoch, int count, LongPredicate agrees) {
+        return new Reply.Purgeable(
+                epoch, LongStream.range(0, count).filter(agrees).boxed().toList());
+    }
+
+    public void hints(Request.CheckHints request, Consumer<Reply> reply) {
+        long ageMillis = Math.max(0, Math.min(Integer.MAX_VALUE, request.ageMillis()));
+        host.hintHolders(local.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis), holders -> {
+            if (local.epoch() != request.ringEpoch()) {
+                reply.accept(new Reply.Refused("its ring has changed"));
+            } else if (holders.isEmpty()) {
+                reply.accept(new Reply.Done());
+            } else {
+                reply.accept(new Reply.Refused("nodes " + holders + " may still hold hints or have not replied"));
+            }
+        });
+    }
+
+    /** The region that is linked to all others and keeps tombstones longest can always lead. */
+    private Optional<String> objection(Link link, Request.Candidates asked) {
+        long keepMillis = host.keepMillis();
+        if (asked.isSecondRelease()) {
+            return Optional.of(JointPurges.unrecordedIn(link.region()));
+        }
+        if (asked.tombstones().size() > ForgetRequest.MOST) {
+            return Optional.of("the request has more than " + ForgetRequest.MOST + " tombstones");
+        }
+        if (keepMillis == 0 || keepMillis > asked.keepMillis()) {
+            return Optional.of("it keeps tombstones for longer; set the same tombstone.hours in all regions");
+        }
+        return purges.agreedLinks().of(asked.keyspace()).stream()
+                .map(Link::region)
+                .filter(region -> !asked.regions().contains(region))
+                .findFirst()
+                .map(region ->
+                        "it also shares the keyspace with region " + region + ", to which this region has no link");
+    }
+}

@@ -1,0 +1,184 @@
+package io.annulus.regions.purge;
+
+import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.regions.link.Channel;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Request;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.OtherRegions;
+import io.annulus.spi.region.RegionHost;
+import io.annulus.support.peer.Peers;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The other regions' part in one round of purge that this node leads. Owned by the event loop. */
+public final class PurgeLeader implements OtherRegions.Purge {
+    /** The ring of another region when it first agreed. */
+    private record Pin(long linkId, long ringEpoch) {}
+
+    /** One request to one region, which passes on the tombstones that it agrees to. */
+    private interface Step {
+        void run(Channel channel, List<Tombstone> tombstones, Consumer<OtherRegions.Agreed> receiver);
+    }
+
+    private final Peers peers;
+    private final RegionHost host;
+    private final Function<String, Optional<Channel>> channels;
+    private final JointPurges purges;
+
+    /** By keyspace, the time that all other regions have stored in this round. */
+    private final Map<String, Long> prepared = new HashMap<>();
+
+    private final Map<String, Pin> pins = new HashMap<>();
+
+    /** By region, a time since which each of its nodes has been without hints at some moment. */
+    private final Map<String, Long> clearNanos = new HashMap<>();
+
+    public PurgeLeader(Peers peers, RegionHost host, Function<String, Optional<Channel>> channels, JointPurges purges) {
+        this.purges = purges;
+        this.peers = peers;
+        this.host = host;
+        this.channels = channels;
+    }
+
+    @Override
+    public void confirm(
+            String keyspace, List<Tombstone> tombstones, long purgedMillis, Consumer<OtherRegions.Agreed> receiver) {
+        inEachRegion(
+                keyspace, confirming(keyspace, OptionalLong.empty()), new OtherRegions.Agreed(tombstones, ""), held -> {
+                    if (held.tombstones().isEmpty() || prepared.getOrDefault(keyspace, 0L) >= purgedMillis) {
+                        receiver.accept(held);
+                    } else {
+                        host.keyspace(keyspace)
+                                .ifPresentOrElse(
+                                        served -> prepare(served, held, purgedMillis, receiver),
+                                        () -> receiver.accept(new OtherRegions.Agreed(
+                                                List.of(), "keyspace '" + keyspace + "' is not served")));
+                    }
+                });
+    }
+
+    /** No region purges before all have confirmed again under the same rings. One that then fails to purge returns the tombstone with its next full sync. */
+    @Override
+    public void purge(
+            String keyspace, List<Tombstone> tombstones, long quietEndNanos, Consumer<OtherRegions.Agreed> receiver) {
+        Step hints = (channel, left, next) -> awaitNoHints(channel, left, quietEndNanos, next);
+        Step purge = (channel, left, next) -> asking(keyspace, Request.PurgeTombstones::new)
+                .run(channel, left, any -> next.accept(new OtherRegions.Agreed(left, "")));
+        inEachRegion(
+                keyspace,
+                hints,
+                new OtherRegions.Agreed(tombstones, ""),
+                clear -> inEachRegion(
+                        keyspace,
+                        confirming(keyspace, OptionalLong.empty()),
+                        clear,
+                        held -> inEachRegion(keyspace, purge, held, receiver)));
+    }
+
+    /** A region that only receives stores the time before its sender does, or it would seem to have missed the purge. */
+    private void prepare(
+            LinkedKeyspace keyspace, OtherRegions.Agreed held, long millis, Consumer<OtherRegions.Agreed> receiver) {
+        String name = keyspace.settings().name();
+        Step store = (channel, left, next) -> confirming(name, OptionalLong.of(millis))
+                .run(channel, List.of(), reply -> next.accept(reply.problem().isEmpty() ? held : reply));
+        Consumer<Optional<String>> next = obstacle -> obstacle.ifPresentOrElse(
+                why -> receiver.accept(new OtherRegions.Agreed(List.of(), why)),
+                () -> inEachRegion(name, store, held, agreed -> {
+                    if (agreed.problem().isEmpty()) {
+                        prepared.put(name, millis);
+                    }
+                    receiver.accept(agreed);
+                }));
+        if (purges.agreedLinks().of(name).stream().anyMatch(link -> link.sends(name))) {
+            purges.check(keyspace, millis, next);
+        } else {
+            purges.prepare(keyspace, millis, next);
+        }
+    }
+
+    private void inEachRegion(
+            String keyspace, Step step, OtherRegions.Agreed before, Consumer<OtherRegions.Agreed> receiver) {
+        goOn(purges.agreedLinks().of(keyspace).iterator(), step, before, receiver);
+    }
+
+    private void goOn(
+            Iterator<Link> regions, Step step, OtherRegions.Agreed sofar, Consumer<OtherRegions.Agreed> receiver) {
+        if (sofar.tombstones().isEmpty() || !regions.hasNext()) {
+            receiver.accept(sofar);
+            return;
+        }
+        String region = regions.next().region();
+        channels.apply(region)
+                .ifPresentOrElse(
+                        channel ->
+                                step.run(channel, sofar.tombstones(), agreed -> goOn(regions, step, agreed, receiver)),
+                        () -> receiver.accept(refusal(region, "the link is not running")));
+    }
+
+    private Step confirming(String keyspace, OptionalLong purgedMillis) {
+        return asking(keyspace, candidates -> new Request.ConfirmTombstones(candidates, purgedMillis));
+    }
+
+    private Step asking(String keyspace, Function<Request.Candidates, Request> request) {
+        return (channel, tombstones, receiver) -> {
+            String region = channel.link().region();
+            Links all = purges.agreedLinks();
+            Pin pin = pins.getOrDefault(region, new Pin(channel.remoteId(), 0));
+            if (pin.linkId() != channel.remoteId()) {
+                receiver.accept(refusal(region, channel.isUp() ? "its link has changed" : channel.problem()));
+                return;
+            }
+            if (channel.isToSecondRelease()) {
+                receiver.accept(refusal(region, JointPurges.unrecordedIn(region)));
+                return;
+            }
+            List<String> regions = new ArrayList<>(List.of(all.name()));
+            all.of(keyspace).forEach(link -> regions.add(link.region()));
+            Request.Candidates asked =
+                    new Request.Candidates(keyspace, regions, pin.ringEpoch(), host.keepMillis(), tombstones, false);
+            channel.ask(request.apply(asked), reply -> {
+                if (reply instanceof Reply.Purgeable agreed) {
+                    pins.putIfAbsent(region, new Pin(pin.linkId(), agreed.ringEpoch()));
+                    receiver.accept(new OtherRegions.Agreed(agreed.among(tombstones), ""));
+                } else {
+                    receiver.accept(refusal(region, reply.why()));
+                }
+            });
+        };
+    }
+
+    private void awaitNoHints(
+            Channel channel, List<Tombstone> tombstones, long quietEndNanos, Consumer<OtherRegions.Agreed> receiver) {
+        String region = channel.link().region();
+        if (!pins.containsKey(region)) {
+            receiver.accept(refusal(region, "it has not confirmed them"));
+        } else if (clearNanos.containsKey(region) && clearNanos.get(region) - quietEndNanos >= 0) {
+            receiver.accept(new OtherRegions.Agreed(tombstones, ""));
+        } else {
+            Request check = new Request.CheckHints(pins.get(region).ringEpoch(), peers.millisSince(quietEndNanos));
+            channel.ask(check, reply -> {
+                if (reply instanceof Reply.Done) {
+                    clearNanos.put(region, quietEndNanos);
+                    receiver.accept(new OtherRegions.Agreed(tombstones, ""));
+                } else {
+                    receiver.accept(refusal(region, reply.why()));
+                }
+            });
+        }
+    }
+
+    private static OtherRegions.Agreed refusal(String region, String why) {
+        return new OtherRegions.Agreed(
+                List.of(), "region " + region + " may still hold the deleted values (" + why + ")");
+    }
+}

@@ -1,0 +1,88 @@
+package io.annulus.regions.receive;
+
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.Versioning;
+import io.annulus.regions.local.Sums;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Request;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.repair.RecordHash;
+import io.annulus.support.peer.Peers;
+import io.annulus.support.scan.RecordReads;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+
+/** An owner's answers to the gateways of its own ring. Owned by the event loop. */
+public final class MemberHandler {
+    private static final int MOST_RUNNING = 256;
+
+    private final Peers peers;
+    private final RegionHost host;
+    private final Versioning versioning;
+    private final Sums sums;
+    private int running;
+
+    public MemberHandler(Peers peers, RegionHost host, Versioning versioning, Sums sums) {
+        this.peers = peers;
+        this.host = host;
+        this.versioning = versioning;
+        this.sums = sums;
+    }
+
+    public void onRequest(Request.ToOwner request, Consumer<Reply> reply) {
+        String name = request.keyspace();
+        Optional<LinkedKeyspace> keyspace =
+                host.keyspace(name).filter(found -> found.wireName().equals(request.wireName()));
+        if (keyspace.isEmpty() || running >= MOST_RUNNING) {
+            reply.accept(refusal(keyspace.isEmpty() ? "does not serve keyspace '" + name + "'" : "is overloaded"));
+            return;
+        }
+        running++;
+        Consumer<Reply> done = result -> {
+            running--;
+            reply.accept(result);
+        };
+        Consumer<Throwable> failed =
+                failure -> done.accept(refusal("cannot use keyspace '" + name + "': " + failure.getMessage()));
+        if (request instanceof Request.Store store) {
+            Completion<Boolean> stored = Completion.of(any -> done.accept(new Reply.Done()), failed);
+            keyspace.get().store(store.ringEpoch(), store.records(), stored);
+        } else if (request instanceof Request.CompareSum compare) {
+            Consumer<List<Long>> read =
+                    parts -> done.accept(new Reply.Parts(Sums.total(parts) == compare.sum() ? List.of() : parts));
+            compare.prefix()
+                    .filter(sums::covers)
+                    .ifPresentOrElse(
+                            prefix -> sums.read(keyspace.get(), prefix, read, failed),
+                            () -> failed.accept(new IllegalStateException("its ring is older than the gateway's")));
+        } else {
+            hashes(keyspace.get(), (Request.AskHashes) request, done, failed);
+        }
+    }
+
+    private void hashes(
+            LinkedKeyspace keyspace, Request.AskHashes request, Consumer<Reply> done, Consumer<Throwable> failed) {
+        List<byte[]> keys = request.keys().stream().map(Request.KeyHash::key).toList();
+        List<Long> hashes = new ArrayList<>(Collections.nCopies(keys.size(), Reply.Hashes.UNKNOWN));
+        RecordReads.Reader reader = (index, record) -> {
+            Token token = Token.of(keys.get(index));
+            if (record.isPresent()) {
+                hashes.set(index, RecordHash.of(versioning, new Entry(token, keys.get(index), record.get())));
+            } else if (keyspace.isWhole(token, token)) {
+                hashes.set(index, Reply.Hashes.ABSENT);
+            }
+        };
+        Completion<Integer> read = Completion.of(count -> done.accept(new Reply.Hashes(hashes)), failed);
+        RecordReads.read(peers.loop(), keyspace.table(), keys, reader, read);
+    }
+
+    private Reply refusal(String why) {
+        return new Reply.Refused(peers.self() + " " + why);
+    }
+}

@@ -1,0 +1,94 @@
+package io.annulus.regions.receive;
+
+import io.annulus.api.ReadOptions;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Entry;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.repair.StaleCheck;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Steps;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Optional;
+
+/**
+ * Passes a shipment through the {@link StaleCheck}. This region purges only up to a time at which it had everything from the regions that send to it. So an
+ * older value that its owners have not seen was deleted, or was never on a link, and its record stays with the sender. Used once, on the event loop.
+ */
+final class OldValues {
+    private static final int MOST_READS = 32;
+
+    /**
+     * The two parts of a shipment.
+     *
+     * @param safe may be stored
+     */
+    record Result(List<Entry> safe, List<Entry> heldBack) {}
+
+    private final LocalRing local;
+    private final RecordFormat versioning;
+    private final LinkedKeyspace keyspace;
+    private final StaleCheck check;
+    private final Result result = new Result(new ArrayList<>(), new ArrayList<>());
+    private Optional<Throwable> failure = Optional.empty();
+
+    /** @param horizonMillis values up to this wall time are checked; 0 for none */
+    OldValues(LocalRing local, RecordFormat versioning, LinkedKeyspace keyspace, long horizonMillis) {
+        this.local = local;
+        this.versioning = versioning;
+        this.keyspace = keyspace;
+        this.check = new StaleCheck(
+                versioning, local.wallMillis(), horizonMillis == 0 ? StaleCheck.NO_HORIZON : horizonMillis);
+    }
+
+    void start(List<Entry> entries, Completion<Result> completion) {
+        List<Entry> suspects = new ArrayList<>();
+        entries.forEach(entry -> (check.hasSuspects(entry.record()) ? suspects : result.safe()).add(entry));
+        Iterator<Entry> left = suspects.iterator();
+        Steps open = new Steps();
+        for (int reader = 0; reader < Math.min(MOST_READS, suspects.size()); reader++) {
+            readNext(left, open.add());
+        }
+        open.then(() -> failure.ifPresentOrElse(completion::onFailure, () -> completion.onResult(result)));
+    }
+
+    private void readNext(Iterator<Entry> left, Runnable ended) {
+        if (!left.hasNext() || failure.isPresent()) {
+            ended.run();
+            return;
+        }
+        Entry entry = left.next();
+        keyspace.read(
+                entry.key(),
+                ReadOptions.quorum(),
+                Completion.of(
+                        owners -> {
+                            judge(entry, owners);
+                            local.loop().execute(() -> readNext(left, ended));
+                        },
+                        cause -> {
+                            failure = Optional.of(cause);
+                            ended.run();
+                        }));
+    }
+
+    /**
+     * A tombstone may be purged before the record is stored, so the record takes it along. Consensus accepts an old value again under a new ballot, so any
+     * value in a copy clears it.
+     */
+    private void judge(Entry entry, Optional<byte[]> owners) {
+        Optional<byte[]> tombstone =
+                owners.filter(held -> versioning.isTombstone(versioning.withoutExpired(held, check.nowMillis())));
+        boolean isLiveCopy = keyspace.settings().linearizable() && owners.isPresent() && tombstone.isEmpty();
+        if (isLiveCopy || check.isClearedBy(entry.record(), owners)) {
+            result.safe()
+                    .add(tombstone
+                            .map(held -> new Entry(entry.token(), entry.key(), versioning.join(entry.record(), held)))
+                            .orElse(entry));
+        } else {
+            result.heldBack().add(entry);
+        }
+    }
+}

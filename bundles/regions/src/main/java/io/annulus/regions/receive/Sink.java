@@ -1,0 +1,154 @@
+package io.annulus.regions.receive;
+
+import io.annulus.api.ring.ReplicaSet;
+import io.annulus.api.ring.Replicas;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.CorruptRecordException;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Members;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Request;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.version.RecordKinds;
+import io.annulus.support.peer.Majority;
+import java.util.ArrayList;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Stores the records that a gateway receives, with one message for each owner. Owned by the event loop. */
+public final class Sink {
+    static final Reply TOO_LATE = new Reply.Refused("records took too long to arrive; check the link's bandwidth");
+
+    private static final long MOST_WAITING_BYTES = 64 << 20;
+    private static final long TIMEOUT_MILLIS = 5_000;
+
+    private final LocalRing local;
+    private final RecordFormat versioning;
+    private final Members members;
+    private final Admission admission;
+    private final Races races;
+    private long waitingBytes;
+
+    public Sink(LocalRing local, RecordFormat versioning, Members members, Admission admission, Races races) {
+        this.local = local;
+        this.versioning = versioning;
+        this.members = members;
+        this.admission = admission;
+        this.races = races;
+    }
+
+    /**
+     * @param deadlineNanos no record is passed on later, because a tombstone that replaces it could be purged by then
+     * @param sentMillis the wall time after which the sender may not have had this region's writes
+     */
+    void take(
+            String region,
+            LinkedKeyspace keyspace,
+            Request.Ship ship,
+            long deadlineNanos,
+            long sentMillis,
+            Consumer<Reply> reply) {
+        if (!ship.records().stream().allMatch(entry -> fits(keyspace, entry.record()))) {
+            reply.accept(new Reply.Refused(
+                    "a record of keyspace '" + ship.keyspace() + "' arrived corrupt, or is of another mode"));
+            return;
+        }
+        if (waitingBytes > MOST_WAITING_BYTES) {
+            reply.accept(new Reply.Refused("the gateway " + local.self() + " is overloaded"));
+            return;
+        }
+        long bytes = ship.bytes();
+        waitingBytes += bytes;
+        Runnable release = () -> waitingBytes -= bytes;
+        Consumer<OldValues.Result> store =
+                admitted -> races.find(keyspace, admitted.safe(), ship.isBacklog(), sentMillis, losers -> {
+                    new Shipment(keyspace, admitted.safe(), ship.isBacklog()).start(deadlineNanos, release, result -> {
+                        if (result instanceof Reply.Done) {
+                            races.report(losers);
+                            reply.accept(admission.stored(region, admitted.heldBack()));
+                        } else {
+                            reply.accept(result);
+                        }
+                    });
+                });
+        admission.check(region, keyspace, ship.records(), store, why -> {
+            release.run();
+            reply.accept(new Reply.Refused(why));
+        });
+    }
+
+    private boolean fits(LinkedKeyspace keyspace, byte[] record) {
+        try {
+            return RecordKinds.fits(keyspace.settings().kind(), versioning, record);
+        } catch (CorruptRecordException e) {
+            return false;
+        }
+    }
+
+    /** The records of one request. Those of a full sync wait for every owner that is up, so that the slowest one sets the pace. */
+    private final class Shipment {
+        private final LinkedKeyspace keyspace;
+        private final boolean isBacklog;
+        private final long epoch = local.epoch();
+        private final Set<List<RingMember>> ownerSets = new HashSet<>();
+        private final Map<RingMember, List<Entry>> byOwner = new LinkedHashMap<>();
+
+        Shipment(LinkedKeyspace keyspace, List<Entry> records, boolean isBacklog) {
+            this.keyspace = keyspace;
+            this.isBacklog = isBacklog;
+            records.forEach(entry -> local.replicas(keyspace, entry.token()).ifPresent(owners -> add(entry, owners)));
+        }
+
+        /** @param drained runs when no owner is awaited any more */
+        void start(long deadlineNanos, Runnable drained, Consumer<Reply> reply) {
+            if (epoch == 0 || local.now() - deadlineNanos > 0) {
+                drained.run();
+                reply.accept(epoch == 0 ? new Reply.Refused("the gateway has no ring") : TOO_LATE);
+                return;
+            }
+            String name = keyspace.settings().name();
+            members.gather(
+                            byOwner.keySet(),
+                            owner -> new Request.Store(name, keyspace.wireName(), epoch, isBacklog, byOwner.get(owner)),
+                            TIMEOUT_MILLIS)
+                    .until(replies -> isBacklog && isEnough(replies))
+                    .whenDrained(drained)
+                    .start(replies -> reply.accept(isEnough(replies) ? new Reply.Done() : refusal(name, replies)));
+        }
+
+        /** A key that moves has two sets of owners. */
+        private void add(Entry entry, Replicas replicas) {
+            for (ReplicaSet set : replicas.write()) {
+                ownerSets.add(set.list().owners());
+                for (RingMember owner : set.list().owners()) {
+                    List<Entry> own = byOwner.computeIfAbsent(owner, same -> new ArrayList<>());
+                    if (own.isEmpty() || own.get(own.size() - 1) != entry) {
+                        own.add(entry);
+                    }
+                }
+            }
+        }
+
+        private boolean isEnough(Map<RingMember, Reply> replies) {
+            Predicate<RingMember> hasStored = owner -> replies.get(owner) instanceof Reply.Done;
+            Predicate<List<RingMember>> suffices = owners ->
+                    keyspace.needsAllOwners() ? owners.stream().allMatch(hasStored) : Majority.among(owners, hasStored);
+            return local.epoch() == epoch && ownerSets.stream().allMatch(suffices);
+        }
+
+        private static Reply refusal(String name, Map<RingMember, Reply> replies) {
+            String why = "its ring is changing";
+            for (Reply reply : replies.values()) {
+                why = reply instanceof Reply.Done ? why : reply.why();
+            }
+            return new Reply.Refused("too few owners there have stored records of keyspace '" + name + "': " + why);
+        }
+    }
+}

@@ -1,0 +1,215 @@
+package io.annulus.regions.send;
+
+import io.annulus.api.admin.Problem;
+import io.annulus.api.region.LinkStatus;
+import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Ring;
+import io.annulus.regions.link.CatchUps;
+import io.annulus.regions.link.Channel;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Roll;
+import io.annulus.regions.message.Reply.NodeStatus;
+import io.annulus.regions.message.Reply.Progress;
+import io.annulus.regions.purge.MissedPurges;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionHost;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+
+/** One link on this node: its channel and, if the link sends, its shipper. Owned by the event loop. */
+public final class ActiveLink {
+    private static final long TOLERATED_MILLIS = 60_000;
+    private static final long TOLERATED_LAG_MILLIS = 300_000;
+
+    private final LocalRing local;
+    private final RegionHost host;
+    private final Outlet outlet;
+    private final Channel channel;
+    private final MissedPurges missed;
+    private final Roll roll;
+    private final Supplier<Shipper> shippers;
+    private final Consumer<Link> lostSender;
+
+    /** By keyspace, or under the empty name for all. */
+    private final Map<String, CatchUps> catchUps = new TreeMap<>();
+
+    private Optional<Shipper> shipper = Optional.empty();
+    private long wellNanos;
+    private long senderId;
+
+    /** @param lostSender is called when the other region may have lost writes that it has sent */
+    public ActiveLink(
+            LocalRing local,
+            RegionHost host,
+            Outlet outlet,
+            MissedPurges missed,
+            Roll roll,
+            Supplier<Shipper> shippers,
+            Consumer<Link> lostSender) {
+        this.local = local;
+        this.host = host;
+        this.outlet = outlet;
+        this.channel = outlet.channel();
+        this.missed = missed;
+        this.roll = roll;
+        this.shippers = shippers;
+        this.lostSender = lostSender;
+        this.wellNanos = local.now();
+    }
+
+    public Channel channel() {
+        return channel;
+    }
+
+    public Outlet outlet() {
+        return outlet;
+    }
+
+    public MissedPurges missed() {
+        return missed;
+    }
+
+    /** @param keyspace the only one that is waited for; empty for all */
+    public CatchUps catchUps(String keyspace) {
+        return catchUps.computeIfAbsent(keyspace, name -> new CatchUps(local, channel, roll, missed::obstacle, name));
+    }
+
+    /** Returns the status afterwards. */
+    public LinkStatus tick() {
+        RegionLink settings = channel.link().settings();
+        int senders = local.ring().map(Ring::owningMembers).orElse(1);
+        outlet.credit().limit((settings.bytesPerSecond() + senders - 1) / senders);
+        channel.tick();
+        if (channel.link().sent().isEmpty()) {
+            shipper.ifPresent(Shipper::close);
+            shipper = Optional.empty();
+        } else if (shipper.isEmpty() && channel.link().sent().stream().allMatch(host.backlog()::covers)) {
+            shipper = Optional.of(shippers.get());
+        }
+        followSender();
+        shipper.ifPresent(Shipper::tick);
+        missed.tick(this::catchUps);
+        List.copyOf(catchUps.values()).forEach(CatchUps::tick);
+        LinkStatus status = status().on(channel.link().settings());
+        wellNanos = status.problem().isEmpty() ? local.now() : wellNanos;
+        return status;
+    }
+
+    /** A link that only receives stores no id of the other side, so the first one counts as a change too. */
+    private void followSender() {
+        boolean onlyReceives = channel.link().sent().isEmpty();
+        long known = onlyReceives ? senderId : shipper.map(Shipper::remoteId).orElse(0L);
+        if (channel.isUp() && channel.remoteId() != known && (onlyReceives || known != 0)) {
+            senderId = onlyReceives ? channel.remoteId() : senderId;
+            lostSender.accept(channel.link());
+        }
+    }
+
+    /** Makes a full sync due for those of some keyspaces that the link sends. */
+    public void sync(List<String> keyspaces) {
+        shipper.ifPresent(
+                running -> keyspaces.stream().filter(channel.link()::sends).forEach(running::needsSync));
+    }
+
+    public void close(String why) {
+        shipper.ifPresent(Shipper::close);
+        outlet.credit().close();
+        channel.close(why);
+        List.copyOf(catchUps.values()).forEach(waiting -> waiting.close(why));
+    }
+
+    /** The wall time after which a write of this region may not have reached the other one. */
+    public long sentMillis() {
+        return shipper.filter(Shipper::isComplete)
+                .map(running -> local.wallMillis() - running.backlogMillis())
+                .orElse(0L);
+    }
+
+    /** Whether this node may hold writes for the other region that are in no backlog. */
+    public boolean holdsUnlogged() {
+        return shipper.map(Shipper::holdsUnlogged).orElse(!channel.link().sent().isEmpty());
+    }
+
+    /** @param keyspace the only one that must be complete; empty for all */
+    public Progress progress(String keyspace) {
+        return shipper.map(running -> running.progress(status(), keyspace))
+                .orElseGet(() -> Progress.idle(local.epoch(), status()));
+    }
+
+    private NodeStatus status() {
+        Link link = channel.link();
+        Optional<String> refusal = refusal();
+        LinkStatus.State state;
+        if (!channel.isUp()) {
+            state = link.isPaused()
+                    ? LinkStatus.State.PAUSED
+                    : channel.isRefused() ? LinkStatus.State.REFUSED : LinkStatus.State.DOWN;
+        } else if (refusal.isPresent()) {
+            state = LinkStatus.State.REFUSED;
+        } else {
+            state = shipper.map(Shipper::isSyncing).orElse(!link.sent().isEmpty())
+                    ? LinkStatus.State.SYNCING
+                    : LinkStatus.State.UP;
+        }
+        return new NodeStatus(
+                state,
+                shipper.map(Shipper::lagMillis).orElse(link.sent().isEmpty() ? 0L : 1L),
+                shipper.map(Shipper::lagBytes).orElse(0L),
+                shipper.map(Shipper::lastSyncMillis).orElse(0L),
+                channel.sentBytes(),
+                channel.isUp()
+                        ? refusal.or(() -> shipper.flatMap(Shipper::problem))
+                                .or(missed::problem)
+                                .orElse("")
+                        : channel.problem());
+    }
+
+    private Optional<String> refusal() {
+        for (String name : channel.link().settings().keyspaces()) {
+            Optional<String> why = channel.refusal(name).or(() -> shipper.flatMap(running -> running.heldBack(name)));
+            if (why.isPresent()) {
+                return Optional.of("keyspace '" + name + "' is not replicated: " + why.get());
+            }
+        }
+        return Optional.empty();
+    }
+
+    /** What an operator must know. A short failure is no problem yet. */
+    public Optional<Problem> problem(LinkStatus status) {
+        String region = status.link().region();
+        Optional<String> clocks = status.link().keyspaces().stream()
+                .flatMap(name -> channel.clockRefusal(name).stream())
+                .findFirst();
+        if (clocks.isPresent()) {
+            return Optional.of(Problem.degraded(
+                    Problem.REGIONS,
+                    "The link to region " + region + " holds back last-write-wins keyspaces: " + clocks.get() + "."));
+        }
+        if (local.millisSince(wellNanos) > TOLERATED_MILLIS) {
+            return Optional.of(Problem.degraded(
+                    Problem.REGIONS,
+                    "The link to region " + region + " is held up: " + status.problem()
+                            + ". Writes wait in the backlog, and tombstones are not purged. Check kv:regions. If that region is lost, run kv:region detach "
+                            + region + "."));
+        }
+        // A member that is down explains hints, and is a problem of its own.
+        Optional<String> unlogged = shipper.flatMap(running -> running.unloggedCause(TOLERATED_LAG_MILLIS))
+                .filter(any -> local.members().stream().allMatch(local::isReachable));
+        if (unlogged.isPresent()) {
+            return Optional.of(Problem.degraded(
+                    Problem.REGIONS,
+                    "Region " + region + " has been unable to catch up for more than 5 minutes: " + unlogged.get()
+                            + ". Check kv:hints and kv:repair --status on that node."));
+        }
+        return Optional.of(
+                        Problem.degraded(
+                                Problem.REGIONS,
+                                "The link to region " + region
+                                        + " is more than 5 minutes behind. Check its bandwidth and rate limit with kv:regions."))
+                .filter(any -> shipper.map(Shipper::backlogMillis).orElse(0L) > TOLERATED_LAG_MILLIS);
+    }
+}

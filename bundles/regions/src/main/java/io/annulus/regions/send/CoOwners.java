@@ -1,0 +1,45 @@
+package io.annulus.regions.send;
+
+import io.annulus.api.ring.RingMember;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Members;
+import io.annulus.regions.message.Reply.Progress;
+import io.annulus.regions.message.Request;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionHost;
+import java.util.List;
+import java.util.function.Consumer;
+
+/** The members that share arcs with this node, computed once for each ring. Owned by the event loop. */
+public final class CoOwners {
+    private final LocalRing local;
+    private final RegionHost host;
+    private final Members members;
+    private List<RingMember> known = List.of();
+    private long knownEpoch;
+
+    public CoOwners(LocalRing local, RegionHost host, Members members) {
+        this.local = local;
+        this.host = host;
+        this.members = members;
+    }
+
+    void askProgress(Link link, Consumer<List<Progress>> receiver) {
+        members.askProgress(of(link.sent()), new Request.AskProgress(link.region(), ""), receiver);
+    }
+
+    private List<RingMember> of(List<String> keyspaces) {
+        local.ring()
+                .filter(ring -> ring.epoch() != knownEpoch || known.isEmpty())
+                .ifPresent(ring -> {
+                    knownEpoch = ring.epoch();
+                    known = keyspaces.stream()
+                            .flatMap(name -> host.keyspace(name).stream())
+                            .flatMap(keyspace -> ring.sharesOf(local.self(), keyspace.settings()).stream())
+                            .flatMap(arc -> arc.sources().stream())
+                            .distinct()
+                            .toList();
+                });
+        return known;
+    }
+}

@@ -1,0 +1,167 @@
+package io.annulus.regions.send;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Member;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.SystemStore;
+import io.annulus.regions.link.LinkChanges;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Members;
+import io.annulus.regions.message.Reply.Presence;
+import io.annulus.regions.message.Request;
+import io.annulus.regions.message.Utf8;
+import io.annulus.spi.region.Links;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The former members that have not yet said that they hold no write which the links lack. One that left is awaited even while it is down. One that
+ * was removed while it was down is awaited only while it is up, because its removal accepted the loss. Owned by the event loop.
+ *
+ * <p>Value {@code departed} of the system store, in UTF-8: a line for each node with the epoch at which it was gone, whether it was up then, and its
+ * name, separated by spaces.
+ */
+public final class Departures {
+    private static final String NAME = "departed";
+
+    /** Beyond this the oldest is dropped, preferably a removed one. */
+    private static final int MOST = 4_096;
+
+    /** A node is asked at every tick for so long after it has left, because operators stop it soon; then only once in that time. */
+    private static final long EAGER_MILLIS = 3_000;
+
+    private record Departure(long epoch, boolean wasUp) {}
+
+    private final LocalRing local;
+    private final SystemStore system;
+    private final Members members;
+    private final Map<NodeId, Departure> open = new LinkedHashMap<>();
+    private final Set<NodeId> asking = new HashSet<>();
+    private List<RingMember> known = List.of();
+    private long knownEpoch;
+    private long departedNanos;
+    private long askedNanos;
+    private boolean isStored = true;
+
+    public Departures(LocalRing local, SystemStore system, Members members) {
+        this.local = local;
+        this.system = system;
+        this.members = members;
+        this.departedNanos = local.now();
+        this.askedNanos = departedNanos;
+        system.read(NAME)
+                .map(Utf8::text)
+                .orElse("")
+                .lines()
+                .map(line -> line.split(" ", 3))
+                .forEach(fields -> open.put(
+                        new NodeId(fields[2]),
+                        new Departure(Long.parseLong(fields[0]), Boolean.parseBoolean(fields[1]))));
+    }
+
+    /** Call it for every ring. */
+    public void follow(Ring ring) {
+        if (ring.epoch() == knownEpoch) {
+            return;
+        }
+        Set<NodeId> now = ring.members().stream().map(RingMember::node).collect(Collectors.toSet());
+        isStored &= !open.keySet().removeAll(now);
+        if (ring.featureLevel() >= FeatureLevel.THIRD && Links.existIn(ring.agreed())) {
+            known.stream().filter(member -> !now.contains(member.node())).forEach(member -> add(member, ring.epoch()));
+        }
+        known = ring.members();
+        knownEpoch = ring.epoch();
+        store();
+    }
+
+    public void tick() {
+        store();
+        if (local.millisSince(departedNanos) > EAGER_MILLIS && local.millisSince(askedNanos) < EAGER_MILLIS) {
+            return;
+        }
+        askedNanos = local.now();
+        for (NodeId node : List.copyOf(open.keySet())) {
+            Optional<MemberView> view = local.membership().member(node);
+            if (view.isPresent() && !isDown(node) && asking.add(node)) {
+                ask(view.get().member(), open.get(node));
+            }
+        }
+    }
+
+    /** A node for which the link to a region waits. */
+    Optional<NodeId> awaited(String region) {
+        return awaited(region, false).or(() -> awaited(region, true));
+    }
+
+    /** Why the link to a region waits in vain. */
+    Optional<String> problem(String region) {
+        return awaited(region, true)
+                .map(node -> node + " has left the ring and is down, but may hold writes that region " + region
+                        + " lacks; start it again, or run kv:region accept-loss " + region + " --confirm " + region);
+    }
+
+    private Optional<NodeId> awaited(String region, boolean isDown) {
+        if (open.isEmpty()) {
+            return Optional.empty();
+        }
+        long accepted = LinkChanges.lossAcceptedEpoch(local.agreed(), region);
+        return open.entrySet().stream()
+                .filter(entry -> entry.getValue().epoch() > accepted)
+                .filter(entry -> isDown(entry.getKey()) == isDown
+                        && (!isDown || entry.getValue().wasUp()))
+                .map(Map.Entry::getKey)
+                .findFirst();
+    }
+
+    private void add(RingMember member, long epoch) {
+        if (local.isSelf(member)) {
+            return;
+        }
+        if (open.size() >= MOST) {
+            open.remove(open.keySet().stream()
+                    .filter(node -> !open.get(node).wasUp())
+                    .findFirst()
+                    .orElse(open.keySet().iterator().next()));
+        }
+        open.put(member.node(), new Departure(epoch, !isDown(member.node())));
+        departedNanos = local.now();
+        isStored = false;
+    }
+
+    private void ask(Member member, Departure departure) {
+        NodeId node = member.node();
+        RingMember former = new RingMember(node, member.endpoint(), member.storeId(), "", 0);
+        members.callRoll(former, new Request.RollCall(0, false), reply -> {
+            asking.remove(node);
+            if (reply instanceof Presence found && found.ringEpoch() >= departure.epoch() && !found.holdsUnlogged()) {
+                isStored &= !open.remove(node, departure);
+            }
+        });
+    }
+
+    private boolean isDown(NodeId node) {
+        return local.membership().statusOf(node) == MemberStatus.DOWN;
+    }
+
+    /** After a failure, which the storage engine reports, the next tick tries again. */
+    private void store() {
+        if (!isStored) {
+            isStored = true;
+            String text = open.entrySet().stream()
+                    .map(entry -> entry.getValue().epoch() + " "
+                            + entry.getValue().wasUp() + " " + entry.getKey().name())
+                    .collect(Collectors.joining("\n"));
+            system.write(NAME, Utf8.bytes(text), Completion.of(done -> {}, failure -> isStored = false));
+        }
+    }
+}

@@ -1,0 +1,324 @@
+package io.annulus.regions.send;
+
+import io.annulus.api.ring.Movement;
+import io.annulus.api.ring.Replicas;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.LinkChanges;
+import io.annulus.regions.link.LinkLedger;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.message.Reply.NodeStatus;
+import io.annulus.regions.message.Reply.Progress;
+import io.annulus.regions.message.Unsent;
+import io.annulus.spi.region.Backlog;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.RegionHost;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Sends this node's writes over one link. There is no leader: each owner follows its own backlog, twice. The first pass sends the keys of which
+ * this node is the first owner that is up. The second pass follows the first passes of the other owners and offers all other keys, so an owner
+ * that fails costs only delay. What the backlog cannot cover is left to a {@link FullSync}. Owned by the event loop.
+ */
+public final class Shipper {
+    /** Writes are collected for so long. */
+    private static final long LINGER_MILLIS = 80;
+
+    private static final long POLL_MILLIS = 400;
+    private static final long STORE_MILLIS = 2_000;
+
+    /** The owners of a key log the same write at most about so far apart. */
+    private static final long SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
+
+    private final LocalRing local;
+    private final RegionHost host;
+    private final Backlog backlog;
+    private final Outlet outlet;
+    private final Channel channel;
+    private final UnloggedWrites unlogged;
+    private final SyncSchedule syncs;
+    private final LinkLedger ledger;
+    private final Cancellable listening;
+    private final CoOwners coOwners;
+    private Timeline timeline;
+    private BacklogPass first;
+    private BacklogPass second;
+
+    /** Everything before this time was confirmed when no full sync was due last. */
+    private long completeNanos;
+
+    /** The last time at which the other region was not known to have missed a purge. */
+    private long sharedNanos;
+
+    private long polledNanos;
+    private long storedNanos;
+    private boolean isPolling;
+    private boolean isLingering;
+
+    /** The backlog must cover the link's keyspaces. */
+    public Shipper(
+            LocalRing local,
+            RegionHost host,
+            Outlet outlet,
+            LinkLedger ledger,
+            SyncSchedule syncs,
+            UnloggedWrites unlogged,
+            CoOwners coOwners) {
+        this.local = local;
+        this.host = host;
+        this.backlog = host.backlog();
+        this.outlet = outlet;
+        this.channel = outlet.channel();
+        this.ledger = ledger;
+        this.syncs = syncs;
+        this.unlogged = unlogged;
+        this.coOwners = coOwners;
+        this.polledNanos = local.now();
+        this.sharedNanos = local.now();
+        this.storedNanos = local.now();
+        boolean isKnown = ledger.cursor() >= 0 && ledger.cursor() <= backlog.end();
+        long lagMillis = isKnown ? Math.max(0, local.wallMillis() - ledger.sentMillis()) : 0;
+        this.completeNanos = local.now() - TimeUnit.MILLISECONDS.toNanos(lagMillis);
+        begin(isKnown ? ledger.cursor() : backlog.end(), completeNanos);
+        if (!isKnown) {
+            keyspaces().forEach(syncs::needsSync);
+        }
+        this.listening = backlog.listen(this::onWrite);
+    }
+
+    void tick() {
+        syncs.followMark();
+        if (second.cursor() < backlog.first() || ownsNothing()) {
+            skipBacklog();
+        }
+        if (ownsNothing()) {
+            syncs.stop();
+        }
+        timeline.note(backlog.next(), backlog.recordBytes(), local.now(), second.cursor());
+        first.advanceTo(backlog.end());
+        second.advanceTo(0);
+        syncs.followSync(lagOf(first));
+        if (!isPolling
+                && local.millisSince(polledNanos) >= POLL_MILLIS
+                && (second.cursor() < first.cursor()
+                        || syncs.running().filter(FullSync::isWaiting).isPresent())) {
+            poll();
+        }
+        sharedNanos = hasPurgedAlone() ? sharedNanos : local.now();
+        boolean isComplete = isComplete();
+        if (isComplete) {
+            completeNanos = local.now() - TimeUnit.MILLISECONDS.toNanos(backlogMillis());
+        }
+        unlogged.tick(isComplete ? OptionalLong.of(completeNanos) : OptionalLong.empty());
+        if (local.millisSince(storedNanos) >= STORE_MILLIS) {
+            store();
+        }
+    }
+
+    void close() {
+        listening.cancel();
+        first.close();
+        second.close();
+        syncs.stop();
+        store();
+    }
+
+    void needsSync(String keyspace) {
+        syncs.needsSync(keyspace);
+    }
+
+    /** The id that the other side had at the last tick, or before a restart; 0 if it was never reached. */
+    long remoteId() {
+        return ledger.remoteId();
+    }
+
+    /** The age of the oldest entry that both passes have not passed. */
+    long backlogMillis() {
+        return lagOf(second);
+    }
+
+    /** For how long this node may have held a write that is not confirmed. It is 0 only if there is none. */
+    long lagMillis() {
+        long syncMillis = isComplete() ? 0 : Math.max(1, local.millisSince(completeNanos));
+        long aloneMillis = hasPurgedAlone() ? Math.max(1, local.millisSince(sharedNanos)) : 0;
+        return Math.max(Math.max(backlogMillis(), syncMillis), Math.max(aloneMillis, unlogged.ageMillis()));
+    }
+
+    /** What has kept writes out of the backlog for longer than some time. */
+    Optional<String> unloggedCause(long millis) {
+        return unlogged.cause().filter(any -> unlogged.ageMillis() > millis);
+    }
+
+    boolean holdsUnlogged() {
+        return unlogged.own().isPresent();
+    }
+
+    /** Why the other region does not take some records of a keyspace. */
+    Optional<String> heldBack(String keyspace) {
+        return syncs.heldBack(keyspace).filter(any -> channel.link().sends(keyspace) && !ownsNothing());
+    }
+
+    long lagBytes() {
+        return second.cursor() >= backlog.next()
+                ? 0
+                : Math.max(
+                        backlog.next() - second.cursor(),
+                        backlog.recordBytes() - timeline.passedBytes(second.cursor()));
+    }
+
+    long lastSyncMillis() {
+        return ownsNothing() ? Long.MAX_VALUE : ledger.lastSyncMillis();
+    }
+
+    boolean isSyncing() {
+        return syncs.running().isPresent() || !isComplete();
+    }
+
+    Optional<String> problem() {
+        return first.problem()
+                .or(second::problem)
+                .or(() -> syncs.running().flatMap(FullSync::problem))
+                .or(unlogged::problem);
+    }
+
+    boolean isComplete() {
+        return isComplete(keyspaces());
+    }
+
+    /** After the switch to new owners, the first pass of an old one may have skipped keys that its second pass takes for sent. */
+    private boolean isComplete(List<String> keyspaces) {
+        boolean isSwitched = local.ring()
+                .flatMap(Ring::movement)
+                .filter(move -> move.phase() == Movement.Phase.SWITCHED)
+                .isPresent();
+        return !isSwitched && (ownsNothing() || host.hasCurrentData() && syncs.areSynced(keyspaces));
+    }
+
+    /** @param keyspace the only one that must be complete; empty for all */
+    Progress progress(NodeStatus status, String keyspace) {
+        boolean isSending = channel.isUp() && first.problem().isEmpty() && host.hasCurrentData();
+        boolean isSyncingFirst = isSending
+                && syncs.running()
+                        .map(running ->
+                                running.isSyncingFirst() && running.problem().isEmpty())
+                        .orElseGet(() -> !syncs.due().isEmpty());
+        return new Progress(
+                local.epoch(),
+                isSending ? lagOf(first) : Progress.NOT_SENDING,
+                isComplete(keyspace.isEmpty() ? keyspaces() : List.of(keyspace)),
+                isSyncingFirst,
+                status,
+                new Unsent(backlogMillis(), ownsNothing() ? 0 : ledger.remoteId(), unlogged.periods()));
+    }
+
+    /** Whether the other region may lack deletes that can no longer be sent; see {@code MissedPurges}. */
+    private boolean hasPurgedAlone() {
+        for (String name : keyspaces()) {
+            Optional<LinkedKeyspace> keyspace = host.keyspace(name);
+            long own = keyspace.map(LinkedKeyspace::announcedPurgeMillis).orElse(0L);
+            boolean mayHavePurged = keyspace.map(LinkedKeyspace::purgedMillis).orElse(0L) > 0
+                    || LinkChanges.detachedMillis(local.agreed(), channel.link().region(), name) > 0;
+            if (mayHavePurged
+                    && channel.pastOf(name)
+                            .filter(theirs -> theirs.sharedMillis() < own)
+                            .isPresent()) {
+                return !channel.isToSecondRelease();
+            }
+        }
+        return false;
+    }
+
+    private void begin(long cursor, long sentNanos) {
+        timeline = new Timeline(cursor, backlog.recordBytes(), sentNanos);
+        first = new BacklogPass(local, host, outlet, new PassRules(true), cursor, backlog.end());
+        second = new BacklogPass(local, host, outlet, new PassRules(false), cursor, Long.MAX_VALUE);
+    }
+
+    private void skipBacklog() {
+        first.close();
+        second.close();
+        keyspaces().forEach(syncs::needsSync);
+        begin(backlog.end(), timeline.passedNanos(ownsNothing() ? backlog.end() : second.cursor()));
+    }
+
+    private void onWrite() {
+        if (!isLingering) {
+            isLingering = true;
+            local.after(LINGER_MILLIS, () -> {
+                isLingering = false;
+                first.advanceTo(backlog.end());
+            });
+        }
+    }
+
+    private void poll() {
+        long askedNanos = local.now();
+        polledNanos = askedNanos;
+        isPolling = true;
+        coOwners.askProgress(channel.link(), others -> {
+            isPolling = false;
+            long lagMillis =
+                    others.stream().mapToLong(Progress::firstLagMillis).max().orElse(0);
+            long sentNanos = askedNanos - TimeUnit.MILLISECONDS.toNanos(Math.max(0, lagMillis)) - SPREAD_NANOS;
+            second.advanceTo(Math.min(first.cursor(), timeline.positionAt(sentNanos)));
+            if (others.stream().noneMatch(Progress::isSyncingFirst)) {
+                syncs.running().filter(FullSync::isWaiting).ifPresent(FullSync::beginOtherArcs);
+            }
+        });
+    }
+
+    private void store() {
+        storedNanos = local.now();
+        ledger.store(second.cursor(), local.wallMillis() - backlogMillis());
+    }
+
+    private long lagOf(BacklogPass pass) {
+        return pass.cursor() >= backlog.next() ? 0 : local.millisSince(timeline.passedNanos(pass.cursor())) + 1;
+    }
+
+    private List<String> keyspaces() {
+        return channel.link().sent();
+    }
+
+    private boolean ownsNothing() {
+        Standing standing = local.standing();
+        return standing == Standing.CLIENT || standing == Standing.JOINING;
+    }
+
+    private final class PassRules implements BacklogPass.Rules {
+        private final boolean isFirstPass;
+
+        PassRules(boolean isFirstPass) {
+            this.isFirstPass = isFirstPass;
+        }
+
+        @Override
+        public boolean includes(Replicas replicas) {
+            List<RingMember> owners = replicas.read().list().owners();
+            return isFirstPass
+                    ? local.isFirstUp(owners)
+                    : replicas.takesWrites(local.self()) && !local.isSelf(owners.get(0));
+        }
+
+        @Override
+        public void skipped(String keyspace) {
+            syncs.needsSync(keyspace);
+        }
+
+        @Override
+        public void heldBack(String keyspace, String why) {
+            syncs.holdBack(keyspace, why);
+        }
+
+        @Override
+        public void lost() {
+            skipBacklog();
+        }
+    }
+}

@@ -1,0 +1,146 @@
+package io.annulus.regions.send;
+
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.Token;
+import io.annulus.api.storage.SystemStore;
+import io.annulus.regions.RegionsConfig;
+import io.annulus.regions.link.LinkLedger;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Sums;
+import io.annulus.regions.message.Utf8;
+import io.annulus.spi.identity.Marks;
+import io.annulus.spi.region.LateCopies;
+import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.region.RegionHost;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/** Decides which keyspaces of a link need a {@link FullSync}, and runs one at a time. Owned by the event loop. */
+public final class SyncSchedule {
+    /** A full sync would send again what a long backlog is about to send, so it waits while the first pass is so far behind. */
+    private static final long BEHIND_MILLIS = 5_000;
+
+    private static final long MOST_SYNC_DELAY_MILLIS = 300_000;
+
+    private final LocalRing local;
+    private final RegionHost host;
+    private final SystemStore system;
+    private final Outlet outlet;
+    private final Sums sums;
+    private final LinkLedger ledger;
+    private final long periodMillis;
+    private final HeldBack heldBack;
+    private Optional<FullSync> sync = Optional.empty();
+    private long declaration;
+    private long mark;
+    private long syncMark;
+
+    /** The last time at which no full sync waited to begin. */
+    private long undueNanos;
+
+    public SyncSchedule(
+            LocalRing local,
+            RegionHost host,
+            SystemStore system,
+            Outlet outlet,
+            Sums sums,
+            LinkLedger ledger,
+            RegionsConfig config) {
+        this.local = local;
+        this.host = host;
+        this.system = system;
+        this.outlet = outlet;
+        this.sums = sums;
+        this.ledger = ledger;
+        this.periodMillis = TimeUnit.SECONDS.toMillis(config.syncSeconds());
+        this.heldBack = new HeldBack(local);
+        this.undueNanos = local.now();
+        this.declaration = Marks.read(system).declaration();
+        this.mark = currentMark();
+    }
+
+    Optional<FullSync> running() {
+        return sync;
+    }
+
+    Optional<String> heldBack(String keyspace) {
+        return heldBack.cause(keyspace);
+    }
+
+    boolean areSynced(List<String> keyspaces) {
+        long current = currentMark();
+        return keyspaces.stream().allMatch(keyspace -> ledger.isSynced(keyspace, current));
+    }
+
+    void stop() {
+        sync.ifPresent(FullSync::close);
+        sync = Optional.empty();
+    }
+
+    /** The id of the other side can return to an earlier value, so a change voids all marks for good. */
+    void followMark() {
+        ledger.noteRemote(outlet.channel().remoteId());
+        declaration = Marks.read(system).declaration();
+        if (currentMark() != mark) {
+            mark = currentMark();
+            outlet.channel().link().sent().forEach(this::needsSync);
+            heldBack.wake();
+        }
+    }
+
+    /** A full sync that is outdated still runs to its end, or a backlog that keeps overflowing would leave some arcs out for ever. */
+    void followSync(long firstLagMillis) {
+        sync.filter(FullSync::isDone).ifPresent(done -> {
+            ledger.synced(done.synced(), syncMark, local.wallMillis());
+            heldBack.syncEnded(done.synced());
+            sync = Optional.empty();
+        });
+        if (sync.isPresent() || due().isEmpty()) {
+            undueNanos = local.now();
+        } else if (outlet.obstacle().isEmpty()
+                && (firstLagMillis < BEHIND_MILLIS || local.millisSince(undueNanos) > MOST_SYNC_DELAY_MILLIS)) {
+            syncMark = mark;
+            heldBack.syncBegan();
+            sync = Optional.of(new FullSync(local, host, outlet, sums, due(), this::holdBack));
+        }
+        sync.ifPresent(FullSync::pump);
+    }
+
+    void needsSync(String keyspace) {
+        ledger.needsSync(keyspace);
+        sync.ifPresent(running -> running.missed(keyspace));
+    }
+
+    void holdBack(String keyspace, String why) {
+        needsSync(keyspace);
+        heldBack.note(keyspace, why);
+    }
+
+    List<LinkedKeyspace> due() {
+        long current = currentMark();
+        boolean isPeriodic = periodMillis > 0 && Math.abs(local.wallMillis() - ledger.lastSyncMillis()) >= periodMillis;
+        return outlet.channel().link().sent().stream()
+                .filter(name -> outlet.channel().isUp()
+                        && (isPeriodic || !ledger.isSynced(name, current))
+                        && host.backlog().covers(name)
+                        && !heldBack.isResting(name)
+                        && outlet.channel().refusal(name).isEmpty())
+                .flatMap(name -> host.keyspace(name).stream())
+                .toList();
+    }
+
+    /**
+     * Stands for all that calls for a full sync when it changes: the other side of the link, an operator's change or request, a restore of this
+     * node, and the owners of this ring, whose new copies are in no backlog.
+     */
+    private long currentMark() {
+        Link link = outlet.channel().link();
+        return Token.of(Utf8.bytes(ledger.remoteId() + " " + link.syncs() + " "
+                        + local.ring().map(Ring::settledEpoch).orElse(0L) + " "
+                        + local.membership().self().storeId() + " " + LateCopies.count(system) + " "
+                        + declaration))
+                .high();
+    }
+}

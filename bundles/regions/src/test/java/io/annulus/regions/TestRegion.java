@@ -1,0 +1,147 @@
+package io.annulus.regions;
+
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.message.Gossip;
+import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Token;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Stamp;
+import io.annulus.regions.link.CatchUps;
+import io.annulus.regions.link.Channel;
+import io.annulus.regions.link.Terms;
+import io.annulus.regions.link.UncheckedRestore;
+import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.local.Members;
+import io.annulus.regions.local.Roll;
+import io.annulus.regions.message.Reply;
+import io.annulus.regions.message.Reply.Presence;
+import io.annulus.regions.message.Request;
+import io.annulus.regions.message.Utf8;
+import io.annulus.regions.purge.JointPurges;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.SimulatedWorld;
+import io.annulus.spi.region.Links.Link;
+import io.annulus.versioning.RecordVersioning;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/** The first of three nodes of region east, with a link to west that is up, in virtual time. The test plays the members and the other region. */
+public final class TestRegion {
+    public static final Reply DONE = new Reply.Done();
+
+    public final SimulatedWorld world = new SimulatedWorld(1);
+    public final TestRing ring = new TestRing(world.addNodes(3));
+    public final SimulatedNode node = world.nodes().get(0);
+    public final LocalRing local = localRing(node);
+    public final RecordVersioning versioning = new RecordVersioning();
+    public final TestHost host = new TestHost();
+    public final TestGateways west = new TestGateways(local);
+    public final Members members = new Members(local);
+
+    /** By member, its reply to all but a roll call. One without an entry is silent. */
+    public final Map<Integer, Reply> memberReplies = new HashMap<>();
+
+    public final List<Request> memberRequests = new ArrayList<>();
+    public final Link link;
+    public Channel channel;
+    public CatchUps catchUps;
+    public final JointPurges purges = new JointPurges(
+            local, host, this::channel, (region, keyspace) -> channel(region).map(any -> catchUps));
+
+    public TestRegion(RegionLink.Direction direction) {
+        link = addLink("west", direction);
+        for (int i = 0; i < 3; i++) {
+            int index = i;
+            SimulatedNode each = world.nodes().get(i);
+            each.run(() -> (index == 0 ? members : new Members(localRing(each))).serve((from, request, reply) -> {
+                if (request instanceof Request.RollCall) {
+                    reply.accept(new Presence(index, ring.epoch, false));
+                } else {
+                    memberRequests.add(request);
+                    Optional.ofNullable(memberReplies.get(index)).ifPresent(reply);
+                }
+            }));
+        }
+        run(() -> {
+            host.table = node.storage().openTable(host.settings.table(versioning));
+            UncheckedRestore restore =
+                    new UncheckedRestore(local, host, node.storage().system());
+            channel = new Channel(local, host, west, new Terms(local, host), restore, "east", link);
+            catchUps = new CatchUps(local, channel, new Roll(local, members), name -> Optional.empty(), "carts");
+            repeat(channel::tick);
+        });
+    }
+
+    public Link addLink(String region, RegionLink.Direction direction) {
+        List<Endpoint> gateways = List.of(new Endpoint("one", 1), new Endpoint("two", 1));
+        Link added = new Link(RegionLink.to(region, gateways, Set.of("carts")).with(direction), 1, 0, false);
+        ring.agreed = added.addTo(ring.agreed, "east");
+        return added;
+    }
+
+    public Optional<Channel> channel(String region) {
+        return Optional.of(channel).filter(any -> region.equals("west"));
+    }
+
+    /** Runs a task on the node's loop, and lets messages arrive. */
+    public void run(Runnable task) {
+        node.run(task);
+        world.runFor(Duration.ofMillis(50));
+    }
+
+    /** Runs a task at every tick. Call it on the loop. */
+    public void repeat(Runnable task) {
+        task.run();
+        local.after(200, () -> repeat(task));
+    }
+
+    public void seconds(int seconds) {
+        world.runFor(Duration.ofSeconds(seconds));
+    }
+
+    /** Answers the oldest request to the other region, and returns it. */
+    public <T extends Request> T answer(Class<T> expected, Reply reply) {
+        TestGateways.Asked asked = west.asked.remove();
+        T request = assertInstanceOf(expected, asked.request());
+        run(() -> asked.reply().accept(reply));
+        return request;
+    }
+
+    public void allMembersReply(Reply reply) {
+        memberReplies.putAll(Map.of(0, reply, 1, reply, 2, reply));
+    }
+
+    public Stamp stamp() {
+        return new Stamp(new Dot(1, world.nanos()), local.wallMillis() << 16, 0);
+    }
+
+    /** A causal value that is written now. */
+    public Entry entry(String key) {
+        return entry(key, versioning.update(Optional.empty(), new byte[0], stamp(), Optional.of(new byte[1])));
+    }
+
+    public static Entry entry(String key, byte[] record) {
+        return new Entry(Token.of(Utf8.bytes(key)), Utf8.bytes(key), record);
+    }
+
+    public static List<String> keys(List<Entry> entries) {
+        return entries.stream().map(entry -> Utf8.text(entry.key())).sorted().toList();
+    }
+
+    public static void assertHas(String text, String part) {
+        assertTrue(text.contains(part), text);
+    }
+
+    private LocalRing localRing(SimulatedNode of) {
+        return new LocalRing(of, of.messenger(), ring.new Gossip(), ring);
+    }
+}

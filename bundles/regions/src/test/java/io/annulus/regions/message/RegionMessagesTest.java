@@ -1,0 +1,58 @@
+package io.annulus.regions.message;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.annulus.regions.message.Reply.Welcome;
+import io.annulus.spi.region.RegionReply;
+import io.annulus.spi.region.RegionReply.Status;
+import io.annulus.spi.region.RegionRequest;
+import io.annulus.spi.region.RegionRequest.Kind;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** What the recorded messages of {@code RegionWireTest} do not show. */
+class RegionMessagesTest {
+    private final RegionRequest hello =
+            RegionMessages.encode(new Request.Hello("both", Map.of(), List.of(new Request.Proposed("carts", 0, ""))));
+
+    @Test
+    void theNumbersOfAWelcomeHaveAFixedOrderAndMoreMayFollow() {
+        List<Long> numbers = List.of(1L, 2L, 3L, 4L, 5L, 6L, 7L, 8L, 9L);
+        Reply welcome = new Welcome(1, 2, 3, Map.of("carts", new KeyspacePast(4, 5, 6, 7)), Map.of(), 8, false);
+        assertEquals(welcome, RegionMessages.decode(hello, RegionReply.done(numbers)));
+        assertEquals(RegionReply.done(numbers.subList(0, 8)), RegionMessages.encode(hello, welcome));
+    }
+
+    @Test
+    void aReplyThatIsTooShortOrHasAStatusOfAnotherKindIsARefusal() {
+        RegionRequest purge = RegionRequest.of(Kind.PURGE, "carts", List.of(1L, 1L), List.of());
+        for (RegionRequest asked : List.of(hello, purge, RegionMessages.encode(new Request.AskLag("")))) {
+            for (Status status : Status.values()) {
+                assertEquals(new Reply.Refused(""), RegionMessages.decode(asked, RegionReply.of(status)));
+            }
+        }
+    }
+
+    @Test
+    void theSecondReleaseAnswersARollCallWithNoLink() {
+        RegionRequest call = RegionMessages.encode(new Request.RollCall(7, true));
+        RegionReply refusal = RegionReply.refused("n1 does not know the link yet");
+        assertEquals(new Reply.NoLink("n1"), RegionMessages.decode(call, refusal));
+        assertEquals(refusal, RegionMessages.encode(call, new Reply.NoLink("n1")));
+    }
+
+    @Test
+    void anInvalidPrefixIsEmpty() {
+        for (long bits : List.of(-1L, 1L, 41L, (1L << 32) + 5)) {
+            RegionRequest wire = RegionRequest.of(Kind.SUMS, "carts", List.of(bits, 2L, 9L), List.of());
+            assertEquals(new Request.CompareSum("carts", "", Optional.empty(), 9), RegionMessages.decode(wire));
+        }
+    }
+
+    @Test
+    void indicesThatRepeatOrAreOutOfRangeSelectNothingMore() {
+        assertEquals(List.of("b"), new Reply.Wanted(List.of(1L, 1L, -1L, 1L << 32)).among(List.of("a", "b")));
+    }
+}

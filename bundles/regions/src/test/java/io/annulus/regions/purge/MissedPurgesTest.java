@@ -1,0 +1,106 @@
+package io.annulus.regions.purge;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.region.LinkStatus;
+import io.annulus.api.region.RegionLink;
+import io.annulus.regions.TestRegion;
+import io.annulus.regions.local.Surveys;
+import io.annulus.regions.message.KeyspacePast;
+import io.annulus.regions.message.Reply.Lag;
+import io.annulus.regions.message.Reply.NodeStatus;
+import io.annulus.regions.message.Reply.Progress;
+import io.annulus.regions.message.Request;
+import io.annulus.regions.message.Unsent;
+import io.annulus.spi.region.Links;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+class MissedPurgesTest {
+    private static final long THEIRS = 1_000;
+
+    private TestRegion east;
+    private MissedPurges missed;
+
+    @Test
+    void aReceiverThatWasEmptySinceAdoptsTheTime() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        agree("empty/carts", THEIRS - 1);
+        TestRegion.assertHas(missed.problem().orElseThrow(), "--accept-old-data");
+        agree("empty/carts", THEIRS);
+        assertAdoptsAfterCatchingUp();
+    }
+
+    @Test
+    void anAcceptanceEndsOnceItHasServed() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        agree("old-data/west/carts", 5);
+        assertAdoptsAfterCatchingUp();
+        assertEquals(0, east.purges.horizonMillis("west", east.host));
+        east.seconds(2);
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        assertEquals(THEIRS, east.purges.horizonMillis("west", east.host));
+    }
+
+    @Test
+    void noAcceptanceCoversTheCopyOfALinearizableKeyspace() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        east.host.settings = KeyspaceSettings.ofLinearizable("carts", 3);
+        agree("old-data/west/carts", 5);
+        TestRegion.assertHas(missed.problem().orElseThrow(), "may hold what the home does not");
+        assertTrue(east.west.asked.isEmpty());
+    }
+
+    @Test
+    void aRegionThatAlsoSendsHasItsRecordsCheckedByOneFullSync() {
+        fallBehind(RegionLink.Direction.BOTH);
+        assertEquals(1, new Links(east.ring.agreed).to("west").orElseThrow().syncs());
+        assertEquals(Optional.empty(), missed.problem());
+        NodeStatus status = new NodeStatus(LinkStatus.State.UP, 0, 0, 0, 0, "");
+        east.allMembersReply(new Progress(east.ring.epoch, 0, true, false, status, new Unsent(0, 0, List.of())));
+        east.seconds(4);
+        assertAdoptsAfterCatchingUp();
+    }
+
+    @Test
+    void purgesWhileDetachedDoNotCountAsShared() {
+        fallBehind(RegionLink.Direction.RECEIVE);
+        east.host.purgedMillis = THEIRS + 1;
+        agree("separated/west/carts", THEIRS - 1);
+        assertFalse(missed.knowsOfNone(east.host));
+        agree("empty/carts", THEIRS);
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        assertTrue(missed.knowsOfNone(east.host));
+    }
+
+    private void assertAdoptsAfterCatchingUp() {
+        assertEquals(Optional.empty(), missed.obstacle("carts"));
+        assertFalse(missed.knowsOfNone(east.host));
+        east.answer(Request.AskLag.class, new Lag(0, 0));
+        assertEquals(THEIRS, east.host.purgedMillis);
+        assertTrue(missed.knowsOfNone(east.host));
+    }
+
+    private void agree(String name, long value) {
+        east.ring.agreed = east.ring.agreed.with(name, Long.toString(value));
+        east.seconds(2);
+    }
+
+    private void fallBehind(RegionLink.Direction direction) {
+        east = new TestRegion(direction);
+        east.west.past = new KeyspacePast(THEIRS, 0, 0, THEIRS);
+        missed = new MissedPurges(
+                east.local,
+                east.host,
+                east.node.storage().system(),
+                east.channel,
+                new Surveys(east.local, east.members));
+        east.run(() -> east.repeat(() -> missed.tick(name -> east.catchUps)));
+        east.seconds(10);
+        TestRegion.assertHas(missed.obstacle("carts").orElseThrow(), "has deleted and purged without this region");
+    }
+}
