@@ -18,6 +18,7 @@
   <modules>
     <module>api</module>
     <module>support</module>
+    <module>crdt</module>
     <module>bundles/runtime</module>
     <module>bundles/membership</module>
     <module>bundles/ring</module>
@@ -135,6 +136,13 @@
         <groupId>io.annulus</groupId>
         <artifactId>annulus-support</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-crdt</artifactId>
+        <version>${project.version}</version>
+        <!-- The jar of replication contains its classes, so users need no further artifact. -->
+        <scope>provided</scope>
       </dependency>
       <dependency>
         <groupId>io.annulus</groupId>
@@ -793,6 +801,7 @@
                       <directory>${project.build.outputDirectory}</directory>
                       <includes>
                         <include>io/annulus/support/**</include>
+                        <include>io/annulus/crdt/**</include>
                         <include>OSGI-INF/metatype/**</include>
                         <include>lib/**</include>
                       </includes>

@@ -27,7 +27,7 @@ class PackageLayersTest {
 
     /** Lowest first. A new package must be added here. */
     private static final List<Set<String>> LAYERS = List.of(
-            Set.of("quorum", "load", "fence", "type"),
+            Set.of("quorum", "load", "fence"),
             Set.of("context", "client"),
             Set.of("hint", "health", "journal", "lease", "operation"),
             Set.of("replica", "truncate", "update"),

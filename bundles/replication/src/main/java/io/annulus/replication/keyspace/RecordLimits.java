@@ -4,7 +4,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
-import io.annulus.replication.type.DeltaBudget;
+import io.annulus.crdt.DeltaBudget;
 import io.annulus.replication.write.RecordComposer;
 import java.util.List;
 import java.util.Optional;

@@ -3,7 +3,7 @@ package io.annulus.itests.simulation;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.ReplicaHolding.State;
 import io.annulus.api.Sibling;
-import io.annulus.replication.type.TypedState;
+import io.annulus.crdt.TypedState;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.simulator.history.HistoryRecorder;
 import io.annulus.simulator.history.Mode;
