@@ -11,14 +11,22 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
+import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Stamp;
 import io.annulus.replication.TombstoneConfig;
+import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +105,32 @@ class KeyspaceFilesTest {
         assertEquals(agreed, nodes.keyspace(2).settings());
         assertEquals(agreed.linearizable() ? List.of(2, 3) : List.of(1), nodes.withProblems());
         nodes.putAll(2);
+        nodes.assertAllPresent();
+    }
+
+    @Test
+    void anImportThatWaitsForAnotherModeIsRefused() {
+        nodes = new ConfiguredNodes("", "", "");
+        nodes.node(3).kill();
+        nodes.edit("mode=last-write-wins", 1, 2);
+        nodes.configure(3, CAUSAL);
+        nodes.node(1).kill();
+        nodes.node(2).kill();
+        nodes.node(3).restart();
+        nodes.until(() -> nodes.at(3).keyspace(NAME).isPresent());
+        byte[] causal =
+                new RecordVersioning().delta(new byte[0], new Stamp(new Dot(1, 1), 1, 0), Optional.of(bytes("v")));
+
+        CompletionStage<List<KeyResult<Receipt>>> joined =
+                nodes.keyspace(3).records().join(List.of(Map.entry(bytes("k1"), causal)));
+        nodes.node(1).restart();
+        nodes.node(2).restart();
+
+        String refusal =
+                nodes.refusal(joined.thenApply(results -> results.get(0).orElseThrow()));
+        assertTrue(refusal.contains("is now last-write-wins"), refusal);
+        nodes.awaitAllUp();
+        nodes.putAll(3);
         nodes.assertAllPresent();
     }
 

@@ -138,8 +138,8 @@ public final class Failures {
     }
 
     /** Refuses an operation that a handle has prepared for another mode than the keyspace has by now. */
-    public static void requireMode(KeyspaceState keyspace, boolean isLinearizable) {
-        if (keyspace.hasAcceptors() != isLinearizable) {
+    public static void requireMode(KeyspaceState keyspace, boolean fits) {
+        if (!fits) {
             throw new UnavailableException(
                     "The mode of keyspace '" + keyspace.name() + "' is now "
                             + keyspace.settings().modeText() + ". The operation was not applied; retry.",

@@ -109,7 +109,7 @@ public record QuorumKeys(
     }
 
     private KeyspaceState narrowed(KeyspaceState keyspace, int firstOwners) {
-        Failures.requireMode(keyspace, false);
+        Failures.requireMode(keyspace, !keyspace.hasAcceptors());
         if (firstOwners > 0) {
             node.ring().requireSecondLevel("Using only the first owners");
         }

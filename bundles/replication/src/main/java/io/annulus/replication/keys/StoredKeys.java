@@ -17,7 +17,7 @@ public record StoredKeys(NodeContext node, Consensus consensus, AwayKeys away) {
     /** Runs a command on the key as it is stored. */
     void submit(KeyspaceState keyspace, KeyCommand command, Deadline deadline, Completion<KeyOutcome> done) {
         try {
-            Failures.requireMode(keyspace, true);
+            Failures.requireMode(keyspace, keyspace.hasAcceptors());
             if (node.isClosed()) {
                 done.onFailure(Failures.notServed(node, keyspace.name()));
             } else if (away.homeOf(keyspace).isPresent()) {

@@ -10,12 +10,14 @@ import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
 import io.annulus.crdt.FoldConflicts;
+import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.version.RecordKinds;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
@@ -57,6 +59,7 @@ final class QuorumImporter extends Importer {
     private CompletionStage<Receipt> replicate(byte[] key, byte[] record, long asOfMillis) {
         NodeContext node = caller.node();
         return caller.run(Operation.PUT, record.length, 0, (keyspace, leftMillis, done) -> {
+            Failures.requireMode(keyspace, RecordKinds.fits(keyspace.settings().kind(), versioning, record));
             checkAge(asOfMillis, node.clock().millis());
             Token token = Token.of(key);
             PutCommand command = keyspace.rules().isBounded()
