@@ -29,6 +29,7 @@ final class Scrubber {
     private final Deque<HashTrees.Subtree> toRebuild = new ArrayDeque<>();
     private boolean closed;
     private Cancellable timer = () -> {};
+    private Cancellable pause = () -> {};
 
     Scrubber(RepairEnvironment environment, HashTrees trees) {
         this.environment = environment;
@@ -47,6 +48,7 @@ final class Scrubber {
     void close() {
         closed = true;
         timer.cancel();
+        pause.cancel();
     }
 
     private void look(int seconds) {
@@ -78,7 +80,7 @@ final class Scrubber {
 
     /** Leaves that cannot be rebuilt stay stale, and the next comparison reports why. */
     private void rebuild(Ring ring, int part) {
-        if (closed || toRebuild.isEmpty()) {
+        if (toRebuild.isEmpty()) {
             return;
         }
         HashTrees.Subtree arc = toRebuild.getFirst();
@@ -87,7 +89,9 @@ final class Scrubber {
             if (next == 0) {
                 toRebuild.removeFirst();
             }
-            environment.loop().schedule(PART_PAUSE_NANOS, () -> rebuild(ring, next));
+            if (!closed) {
+                pause = environment.loop().schedule(PART_PAUSE_NANOS, () -> rebuild(ring, next));
+            }
         };
         trees.rebuild(
                 ring,
