@@ -17,7 +17,6 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.api.version.Versioning;
 import io.annulus.spi.identity.Lineage;
 import io.annulus.storage.cache.BlockCache;
 import io.annulus.storage.identity.SyncMark;
@@ -161,18 +160,19 @@ public final class LsmEngine implements StorageEngine {
         LsmTable table = tables.get(spec.name());
         if (table == null) {
             LsmTable opened = newTable(spec);
-            table = opened;
             quarantine.named(opened.number(), spec.name());
             EngineThreads.runUnlessEnded(parts.threads().store(), new Recheck(opened, quarantine));
-            tables.put(spec.name(), table);
+            tables.put(spec.name(), opened);
             // In this order, for those who look for all sorted tables.
             unopened.remove(opened.number());
             // What a former life had begun, or had not come to.
             EngineThreads.runUnlessEnded(parts.threads().store(), () -> store.compact(opened));
-        } else if (!spec.options().equals(table.options())) {
-            LsmTable kept = table;
-            kept.keep(spec.options());
-            EngineThreads.runUnlessEnded(parts.threads().store(), () -> store.compact(kept));
+            return opened;
+        }
+        table.renew(spec.join());
+        if (!spec.options().equals(table.options())) {
+            table.keep(spec.options());
+            EngineThreads.runUnlessEnded(parts.threads().store(), () -> store.compact(table));
         }
         return table;
     }
@@ -341,8 +341,8 @@ public final class LsmEngine implements StorageEngine {
 
     private LsmTable newTable(int number, TableSpec spec, TableView view) {
         LsmTable table = new LsmTable(number, spec, pipeline, reads, quarantine, view);
-        if (spec.join() instanceof Versioning versioning) {
-            TableLeaves leaves = new TableLeaves(parts, table, versioning, quarantine, store);
+        if (spec.join().versioning().isPresent()) {
+            TableLeaves leaves = new TableLeaves(parts, table, quarantine, store);
             leaves.open(system);
             table.use(leaves);
         }

@@ -46,7 +46,10 @@ final class LsmTable implements Table, MemoryReads {
     private static final int MAX_SCAN = 1024;
 
     private final int number;
-    private final TableSpec spec;
+    private final String name;
+
+    /** Set by the loop, read by all threads. */
+    private volatile RecordJoin join;
 
     /** How it is kept; set by the loop, read by all threads. */
     private volatile TableOptions options;
@@ -79,7 +82,8 @@ final class LsmTable implements Table, MemoryReads {
 
     LsmTable(int number, TableSpec spec, CommitPipeline pipeline, Reads reads, Quarantine quarantine, TableView view) {
         this.number = number;
-        this.spec = spec;
+        this.name = spec.name();
+        this.join = spec.join();
         this.options = spec.options();
         this.pipeline = pipeline;
         this.reads = reads;
@@ -91,7 +95,7 @@ final class LsmTable implements Table, MemoryReads {
 
     @Override
     public String name() {
-        return spec.name();
+        return name;
     }
 
     @Override
@@ -107,7 +111,7 @@ final class LsmTable implements Table, MemoryReads {
     private void write(Token token, byte[] key, EntryKind kind, byte[] record, Completion<Durability> completion) {
         EntryKey place = checkedPlace(token, key);
         try {
-            spec.join().verify(record);
+            join.verify(record);
         } catch (CorruptRecordException e) {
             completion.onFailure(new CorruptDataException(
                     "the record passed in for table " + name() + ", token " + token + " is corrupt: " + e.getMessage(),
@@ -308,8 +312,16 @@ final class LsmTable implements Table, MemoryReads {
         options = other;
     }
 
+    /** Takes the join of an updated bundle, whose old code must neither run on nor stay loaded; loop. */
+    void renew(RecordJoin offered) {
+        Class<?> type = offered.getClass();
+        if (type != join.getClass() && type.getName().equals(join.getClass().getName())) {
+            join = offered;
+        }
+    }
+
     RecordJoin join() {
-        return spec.join();
+        return join;
     }
 
     TableView view() {

@@ -5,7 +5,6 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.api.version.Versioning;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.storage.file.CheckedFile;
@@ -44,7 +43,6 @@ final class TableLeaves implements MerkleLeaves {
 
     private final EngineParts parts;
     private final LsmTable table;
-    private final Versioning versioning;
     private final Quarantine quarantine;
     private final TableStore store;
     private final String fileName;
@@ -57,10 +55,9 @@ final class TableLeaves implements MerkleLeaves {
     /** Owned by the event loop. */
     private int requestedBits;
 
-    TableLeaves(EngineParts parts, LsmTable table, Versioning versioning, Quarantine quarantine, TableStore store) {
+    TableLeaves(EngineParts parts, LsmTable table, Quarantine quarantine, TableStore store) {
         this.parts = parts;
         this.table = table;
-        this.versioning = versioning;
         this.quarantine = quarantine;
         this.store = store;
         this.fileName = "merkle-" + table.number();
@@ -156,7 +153,7 @@ final class TableLeaves implements MerkleLeaves {
         long[] sums = new long[1 << PART_BITS];
         kept.addTo(sums, kept.leafOf(prefix.first()), kept.bits() - prefix.bits() - PART_BITS);
         MergeCursor unflushed = new MergeCursor(
-                LsmTable.runs(view, List.of(), EntryKey.first(prefix.first()), prefix.last()), versioning);
+                LsmTable.runs(view, List.of(), EntryKey.first(prefix.first()), prefix.last()), table.join());
         while (unflushed.next() && unflushed.place().token().compareTo(prefix.last()) <= 0) {
             sums[prefix.partOf(unflushed.place().token(), PART_BITS)] += hashing.change(
                             unflushed.entry(), RecordHashing.Loading.CACHED)
@@ -205,7 +202,7 @@ final class TableLeaves implements MerkleLeaves {
     }
 
     private RecordHashing hashing(TableView view) {
-        return new RecordHashing(versioning, view, quarantine.healed(table.number()));
+        return new RecordHashing(table.join().versioning().orElseThrow(), view, quarantine.healed(table.number()));
     }
 
     private void onStoreThread(Runnable task) {

@@ -28,7 +28,7 @@ public interface StorageEngine {
 
     /**
      * Opens a table, and creates it when it is not there; opening it again gives the same table, whose join stays the first
-     * one.
+     * one until a bundle update brings a new copy of its class.
      */
     Table openTable(TableSpec spec);
 

@@ -1,6 +1,7 @@
 package io.annulus.api.version;
 
 import java.util.Arrays;
+import java.util.Optional;
 import org.osgi.annotation.versioning.ConsumerType;
 
 /**
@@ -61,5 +62,10 @@ public interface RecordJoin {
      */
     default long expiryMillis(byte[] record) {
         return NO_EXPIRY;
+    }
+
+    /** The versioning that this join is part of, if any. Only tables of versioned records have a Merkle tree. */
+    default Optional<Versioning> versioning() {
+        return Optional.empty();
     }
 }

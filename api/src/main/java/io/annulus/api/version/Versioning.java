@@ -104,4 +104,9 @@ public interface Versioning extends RecordJoin {
      * @throws IllegalArgumentException naming what is wrong with it
      */
     void verifyContext(byte[] context);
+
+    @Override
+    default Optional<Versioning> versioning() {
+        return Optional.of(this);
+    }
 }
