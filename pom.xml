@@ -784,7 +784,7 @@
       <build>
         <plugins>
           <plugin>
-            <!-- bnd copies support packages and libraries into target/classes. A copy from an earlier build would hide the current ones. -->
+            <!-- bnd copies support packages, libraries and the package versions of the manifest into target/classes. A copy from an earlier build would hide the current ones. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-clean-plugin</artifactId>
             <executions>
@@ -804,6 +804,7 @@
                         <include>io/annulus/crdt/**</include>
                         <include>OSGI-INF/metatype/**</include>
                         <include>lib/**</include>
+                        <include>META-INF/MANIFEST.MF</include>
                       </includes>
                     </fileset>
                   </filesets>

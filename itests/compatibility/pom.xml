@@ -74,6 +74,28 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-json</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-jcache</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>biz.aQute.bnd</groupId>
+      <artifactId>biz.aQute.bndlib</artifactId>
+      <version>${bnd.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.felix</groupId>
+      <artifactId>org.apache.felix.framework</artifactId>
+      <version>7.0.5</version>
+      <scope>test</scope>
+    </dependency>
     <!-- The rest is what the modules above are compiled against. -->
     <dependency>
       <groupId>org.ops4j.pax.exam</groupId>

@@ -7,7 +7,7 @@
  * io.annulus.api.OverloadedException}. Arrays that are passed in must not be changed
  * until the stage is complete; arrays handed out belong to the receiver.
  */
-@Version("0.1.0")
+@Version("0.2.0")
 package io.annulus.api;
 
 import org.osgi.annotation.versioning.Version;

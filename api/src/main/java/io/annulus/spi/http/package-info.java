@@ -1,5 +1,5 @@
 /** What the HTTP bundle reports to the doctor. For the bundles of Annulus, not for consumers. */
-@Version("0.1.0")
+@Version("0.2.0")
 package io.annulus.spi.http;
 
 import org.osgi.annotation.versioning.Version;

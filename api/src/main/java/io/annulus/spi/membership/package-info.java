@@ -1,5 +1,5 @@
 /** Lets the request path announce a clean stop through gossip. For the bundles of Annulus, not for consumers. */
-@Version("0.1.0")
+@Version("0.2.0")
 package io.annulus.spi.membership;
 
 import org.osgi.annotation.versioning.Version;

@@ -1,0 +1,142 @@
+package io.annulus.itests.compatibility.osgi;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertSame;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import aQute.bnd.osgi.Builder;
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.itests.compatibility.Artifact;
+import io.annulus.testkit.TestCluster;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.spi.ToolProvider;
+import org.apache.felix.framework.FrameworkFactory;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.osgi.framework.Bundle;
+import org.osgi.framework.BundleException;
+import org.osgi.framework.launch.Framework;
+
+/** Builds consumers with javac and bnd against one version of the API, and starts them in Felix with another. */
+class ConsumerResolutionTest {
+    private static final Path FIRST = Path.of("baseline/bundles/626fc307/annulus-api.jar");
+    private static final Path SECOND = Path.of("baseline/bundles/52352a38/annulus-api.jar");
+    private static final Path TODAY = Artifact.containing(Keyspace.class).location();
+    private static final String CALLER = """
+        package app;
+        import io.annulus.api.*;
+        public class App implements java.util.function.Function<Keyspace, String> {
+            public String apply(Keyspace keyspace) {
+                keyspace.put("k".getBytes(), "stored".getBytes(), WriteOptions.quorum()).toCompletableFuture().join();
+                return new String(keyspace.get("k".getBytes()).toCompletableFuture().join().value().orElseThrow());
+            }
+        }
+        """;
+    private static final String IMPLEMENTER = CALLER + "abstract class Decorator implements Keyspace {}";
+
+    @TempDir
+    Path directory;
+
+    private Framework felix;
+
+    @BeforeEach
+    void startFelix() throws BundleException {
+        felix = new FrameworkFactory()
+                .newFramework(Map.of(
+                        "org.osgi.framework.storage",
+                        directory.resolve("felix").toString(),
+                        "felix.service.urlhandlers",
+                        "false"));
+        felix.start();
+    }
+
+    @AfterEach
+    void stopFelix() throws BundleException, InterruptedException {
+        felix.stop();
+        felix.waitForStop(0);
+    }
+
+    @Test
+    void aConsumerOfTodayResolvesOnNoRelease() throws Exception {
+        Bundle consumer = install(build("today", CALLER, TODAY));
+        for (Path release : List.of(FIRST, SECOND)) {
+            Bundle api = install(release);
+            String message =
+                    assertThrows(BundleException.class, consumer::start).getMessage();
+            assertTrue(message.contains("(osgi.wiring.package=io.annulus.api)(version>="), message);
+            api.uninstall();
+        }
+        install(TODAY);
+        consumer.start();
+    }
+
+    @Test
+    void consumersOfTheFirstReleaseRunToday() throws Exception {
+        Bundle api = install(TODAY);
+        Bundle caller = install(build("caller", CALLER, FIRST));
+        Bundle implementer = install(build("implementer", IMPLEMENTER, FIRST));
+        assertTrue(implementer.getHeaders().get("Import-Package").contains("[0.1,0.2)"));
+
+        for (Bundle consumer : List.of(caller, implementer)) {
+            consumer.start();
+            assertSame(api.loadClass(Keyspace.class.getName()), consumer.loadClass(Keyspace.class.getName()));
+        }
+        // The node's API is on the class path, so the consumer's classes are run there.
+        URL[] jar = {directory.resolve("caller.jar").toUri().toURL()};
+        try (URLClassLoader loader = new URLClassLoader(jar, getClass().getClassLoader());
+                TestCluster cluster =
+                        TestCluster.start(3, List.of(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)), 1)) {
+            Object app = loader.loadClass("app.App").getConstructor().newInstance();
+            assertEquals(
+                    "stored", Function.class.getMethod("apply", Object.class).invoke(app, cluster.keyspace("default")));
+        }
+    }
+
+    private Path build(String name, String source, Path api) throws Exception {
+        Path classes = directory.resolve(name);
+        Path file = Files.writeString(directory.resolve("App.java"), source);
+        assertEquals(
+                0,
+                ToolProvider.findFirst("javac")
+                        .orElseThrow()
+                        .run(
+                                System.out,
+                                System.err,
+                                "-proc:none",
+                                "-nowarn",
+                                "-source",
+                                "17",
+                                "-target",
+                                "17",
+                                "-cp",
+                                api.toString(),
+                                "-d",
+                                classes.toString(),
+                                file.toString()));
+        Path bundle = directory.resolve(name + ".jar");
+        try (Builder bnd = new Builder()) {
+            bnd.addClasspath(classes.toFile());
+            bnd.addClasspath(api.toFile());
+            bnd.setProperty("Bundle-SymbolicName", name);
+            bnd.setProperty("Private-Package", "app");
+            bnd.build().write(bundle.toFile());
+            assertEquals(List.of(), bnd.getErrors());
+        }
+        return bundle;
+    }
+
+    private Bundle install(Path bundle) throws BundleException {
+        return felix.getBundleContext().installBundle("reference:file:" + bundle.toAbsolutePath());
+    }
+}
