@@ -13,16 +13,16 @@ import org.apache.karaf.shell.api.console.Session;
 import org.apache.karaf.shell.api.console.SessionFactory;
 
 /** Karaf's console, as a user types into it. */
-final class Console {
+public final class Console {
 
     private final SessionFactory sessions;
 
-    Console(SessionFactory sessions) {
+    public Console(SessionFactory sessions) {
         this.sessions = sessions;
     }
 
     /** The output of a command that an administrator runs. */
-    String run(String command) throws PrivilegedActionException {
+    public String run(String command) throws PrivilegedActionException {
         return run(command, "admin");
     }
 

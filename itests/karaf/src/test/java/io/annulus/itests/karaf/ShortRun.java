@@ -4,15 +4,15 @@ import org.ops4j.pax.exam.CoreOptions;
 import org.ops4j.pax.exam.Option;
 
 /** A Karaf of a test ends before the optimizing compiler has paid for itself. */
-final class ShortRun {
-    static final String FLAG = "-XX:TieredStopAtLevel=1";
+public final class ShortRun {
+    public static final String FLAG = "-XX:TieredStopAtLevel=1";
 
     static final String FLAGS =
             FLAG + " -XX:+UseSerialGC -XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages";
 
     private ShortRun() {}
 
-    static Option option() {
+    public static Option option() {
         return CoreOptions.vmOptions(FLAGS.split(" "));
     }
 }

@@ -1,66 +1,35 @@
 package io.annulus.itests.karaf.upgrade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.annulus.api.Keyspace;
-import io.annulus.api.ReadOptions;
-import io.annulus.api.ReadResult;
-import io.annulus.api.WriteOptions;
-import io.annulus.itests.karaf.upgrade.Ledger.Entry;
-import io.annulus.itests.karaf.upgrade.Ledger.Kind;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
-import java.util.Random;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.stream.IntStream;
+import java.util.Dictionary;
 import org.osgi.framework.BundleActivator;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.util.tracker.ServiceTracker;
 
-/**
- * A consumer on each node that uses only the released API. It writes new keys, increments one shared counter and reads keys that any
- * node has acknowledged, all at a strict quorum and without retries. Every fourth key goes to the keyspace {@value #LINEARIZABLE},
- * if the node has it. Files in the shared folder tell it to stop, and to read all back.
- */
+/** Runs a {@link Load} in Karaf, on whichever keyspace services are offered at the moment. */
 public final class LoadBundle implements BundleActivator {
-
-    static final int NODES = 3;
     static final String FOLDER_HEADER = "Load-Folder";
     static final String NODE_HEADER = "Load-Node";
-    static final String LINEARIZABLE = "atomic";
-    static final String STOP = "stop";
-    static final String CHECK = "check";
+    static final String PAUSE_HEADER = "Load-Pause";
 
-    private static final byte[] COUNTER = "counter".getBytes(UTF_8);
-    private static final WriteOptions STRICT = WriteOptions.quorum().withSloppy(false);
-    private static final long PAUSE_MILLIS = 20;
-    private static final long ANSWER_SECONDS = 60;
-    private static final int STEPS_BETWEEN_LOOKS = 100;
-
-    private final Random random = new Random(1);
-    private final Thread thread = new Thread(this::run, "upgrade-load");
-    private volatile boolean stopping;
     private ServiceTracker<Keyspace, Keyspace> keyspaces;
     private ServiceTracker<Keyspace, Keyspace> linearizable;
-    private Path folder;
-    private Ledger ledger;
-    private String prefix;
-    private List<String> acknowledged = List.of();
+    private Load load;
 
     @Override
     public void start(BundleContext context) throws InvalidSyntaxException {
-        int node = Integer.parseInt(context.getBundle().getHeaders().get(NODE_HEADER));
-        folder = Path.of(context.getBundle().getHeaders().get(FOLDER_HEADER));
-        ledger = new Ledger(folder, node);
-        prefix = "node" + node + "-" + System.currentTimeMillis() + "-";
+        Dictionary<String, String> headers = context.getBundle().getHeaders();
         keyspaces = track(context, "default");
-        linearizable = track(context, LINEARIZABLE);
-        thread.start();
+        linearizable = track(context, Load.LINEARIZABLE);
+        load = new Load(
+                Path.of(headers.get(FOLDER_HEADER)),
+                Integer.parseInt(headers.get(NODE_HEADER)),
+                Long.parseLong(headers.get(PAUSE_HEADER)),
+                keyspaces::waitForService,
+                linearizable::waitForService);
+        load.start();
     }
 
     private static ServiceTracker<Keyspace, Keyspace> track(BundleContext context, String name)
@@ -73,90 +42,8 @@ public final class LoadBundle implements BundleActivator {
 
     @Override
     public void stop(BundleContext context) throws InterruptedException {
-        stopping = true;
-        thread.join();
+        load.stop();
         keyspaces.close();
         linearizable.close();
-    }
-
-    private void run() {
-        try {
-            for (long step = 0; !stopping && !Files.exists(folder.resolve(CHECK)); step++) {
-                Thread.sleep(PAUSE_MILLIS);
-                Keyspace keyspace = keyspaces.getService();
-                if (keyspace != null && !Files.exists(folder.resolve(STOP))) {
-                    attempt(keyspace, step);
-                }
-            }
-            if (!stopping) {
-                check(keyspaces.waitForService(TimeUnit.SECONDS.toMillis(ANSWER_SECONDS)));
-            }
-        } catch (InterruptedException | ExecutionException | TimeoutException | RuntimeException e) {
-            ledger.add(Kind.FAILED, "the load ended: " + e);
-        }
-    }
-
-    private void attempt(Keyspace keyspace, long step) throws InterruptedException {
-        if (step % STEPS_BETWEEN_LOOKS == 0) {
-            acknowledged = acknowledged();
-        }
-        try {
-            Keyspace atomic = step % 4 == 0 ? linearizable.getService() : null;
-            String name = (atomic == null ? "" : LINEARIZABLE) + prefix + step;
-            byte[] key = name.getBytes(UTF_8);
-            await(atomic == null ? keyspace.put(key, key, STRICT) : atomic.put(key, key));
-            ledger.add(Kind.PUT, name);
-            if (!acknowledged.isEmpty()) {
-                read(keyspace, acknowledged.get(random.nextInt(acknowledged.size())));
-            }
-            await(keyspace.counter(COUNTER).with(ReadOptions.quorum(), STRICT).increment(1));
-            ledger.add(Kind.INCREMENT, "");
-        } catch (ExecutionException | TimeoutException e) {
-            ledger.add(Kind.FAILED, e.toString());
-        }
-    }
-
-    private void check(Keyspace keyspace) throws InterruptedException, ExecutionException, TimeoutException {
-        for (String key : acknowledged()) {
-            read(keyspace, key);
-        }
-        ledger.add(Kind.CHECKED, await(keyspace.counter(COUNTER).get()).toString());
-    }
-
-    private void read(Keyspace keyspace, String key) throws InterruptedException, ExecutionException, TimeoutException {
-        ReadResult result = await(
-                key.startsWith(LINEARIZABLE)
-                        ? awaitLinearizable().get(key.getBytes(UTF_8))
-                        : keyspace.get(key.getBytes(UTF_8), ReadOptions.quorum()));
-        List<String> values =
-                result.values().stream().map(value -> new String(value, UTF_8)).toList();
-        if (values.equals(List.of(key))) {
-            ledger.add(Kind.READ, "");
-        } else {
-            ledger.add(
-                    Kind.LOST, key + " is " + values + "; " + result.receipt().summary());
-        }
-    }
-
-    /** The wait is short, because a stop of the bundle waits for the load. */
-    private Keyspace awaitLinearizable() throws InterruptedException, TimeoutException {
-        Keyspace keyspace = linearizable.waitForService(1_000);
-        if (keyspace == null) {
-            throw new TimeoutException("keyspace " + LINEARIZABLE + " is not offered");
-        }
-        return keyspace;
-    }
-
-    private List<String> acknowledged() {
-        return IntStream.rangeClosed(1, NODES)
-                .boxed()
-                .flatMap(node -> new Ledger(folder, node).entries(Kind.PUT).stream())
-                .map(Entry::detail)
-                .toList();
-    }
-
-    private static <T> T await(CompletionStage<T> stage)
-            throws InterruptedException, ExecutionException, TimeoutException {
-        return stage.toCompletableFuture().get(ANSWER_SECONDS, TimeUnit.SECONDS);
     }
 }

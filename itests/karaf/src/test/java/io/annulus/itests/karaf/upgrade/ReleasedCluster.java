@@ -5,19 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -126,26 +120,7 @@ final class ReleasedCluster {
 
     /** Installs {@link LoadBundle} on a node. */
     void deployLoad(int node, Path ledgers) throws IOException {
-        Manifest manifest = new Manifest();
-        Attributes headers = manifest.getMainAttributes();
-        headers.putValue("Manifest-Version", "1.0");
-        headers.putValue("Bundle-ManifestVersion", "2");
-        headers.putValue("Bundle-SymbolicName", "org.example.load");
-        headers.putValue("Bundle-Activator", LoadBundle.class.getName());
-        headers.putValue(
-                "Import-Package", "io.annulus.api,io.annulus.api.type,org.osgi.framework,org.osgi.util.tracker");
-        headers.putValue(LoadBundle.FOLDER_HEADER, ledgers.toString());
-        headers.putValue(LoadBundle.NODE_HEADER, Integer.toString(node));
-        Path jar = karaf(node).resolve("load.jar");
-        try (JarOutputStream out = new JarOutputStream(Files.newOutputStream(jar), manifest)) {
-            for (Class<?> type : List.of(LoadBundle.class, Ledger.class, Ledger.Kind.class, Ledger.Entry.class)) {
-                String name = type.getName().replace('.', '/') + ".class";
-                out.putNextEntry(new JarEntry(name));
-                try (InputStream in = type.getResourceAsStream("/" + name)) {
-                    in.transferTo(out);
-                }
-            }
-        }
+        Path jar = Files.write(karaf(node).resolve("load.jar"), ConsumerJars.load(ledgers, node, 20));
         Files.move(jar, karaf(node).resolve("deploy/load.jar"), StandardCopyOption.ATOMIC_MOVE);
     }
 

@@ -1,6 +1,6 @@
 package io.annulus.itests.karaf.upgrade;
 
-import static io.annulus.itests.karaf.upgrade.LoadBundle.NODES;
+import static io.annulus.itests.karaf.upgrade.Load.NODES;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -103,10 +103,10 @@ class RollingUpgradeProof {
 
     private void addLinearizableKeyspace(int node) throws Exception {
         Files.writeString(
-                cluster.karaf(node).resolve("etc/annulus.keyspace-" + LoadBundle.LINEARIZABLE + ".cfg"),
+                cluster.karaf(node).resolve("etc/annulus.keyspace-" + Load.LINEARIZABLE + ".cfg"),
                 "mode = linearizable\n");
         await("node " + node + " serves the linearizable keyspace", () -> cluster.exec(node, "kv:keyspaces")
-                .contains(LoadBundle.LINEARIZABLE));
+                .contains(Load.LINEARIZABLE));
     }
 
     private void upgradeInPlace(int node) throws Exception {
@@ -167,13 +167,13 @@ class RollingUpgradeProof {
     }
 
     private void readAllBack() throws Exception {
-        Files.createFile(ledgers.resolve(LoadBundle.STOP));
+        Files.createFile(ledgers.resolve(Load.STOP));
         await("the load has stopped", () -> {
             int before = all(Kind.INCREMENT).size();
             Thread.sleep(2_000);
             return before == all(Kind.INCREMENT).size();
         });
-        Files.createFile(ledgers.resolve(LoadBundle.CHECK));
+        Files.createFile(ledgers.resolve(Load.CHECK));
         awaitEachNode(Kind.CHECKED, 1, 0);
     }
 
@@ -193,7 +193,7 @@ class RollingUpgradeProof {
 
         assertEquals(
                 releasedLevel >= FeatureLevel.SECOND,
-                all(Kind.PUT).stream().anyMatch(put -> put.detail().startsWith(LoadBundle.LINEARIZABLE)),
+                all(Kind.PUT).stream().anyMatch(put -> put.detail().startsWith(Load.LINEARIZABLE)),
                 "whether the linearizable keyspace was under load");
         assertEquals(List.of(), unexcused);
         assertEquals(List.of(), all(Kind.LOST));

@@ -1,0 +1,83 @@
+package io.annulus.itests.karaf.upgrade;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.jar.JarEntry;
+import java.util.jar.JarOutputStream;
+import java.util.jar.Manifest;
+
+/** Packs the consumers as bundles. It names their classes as text, because loading one would wire a Pax Exam probe to the API. */
+final class ConsumerJars {
+    private static final String PACKAGE = ConsumerJars.class.getPackageName() + ".";
+
+    private ConsumerJars() {}
+
+    /** A {@link LoadBundle}, with the import ranges of a decorator of {@code Keyspace} that was built against the first release. */
+    static byte[] load(Path ledgers, int node, long pauseMillis) throws IOException {
+        return jar(
+                Map.of(
+                        "Bundle-SymbolicName",
+                        "org.example.load",
+                        "Bundle-Activator",
+                        PACKAGE + "LoadBundle",
+                        "Import-Package",
+                        "io.annulus.api;version=\"[0.1,0.2)\",io.annulus.api.type;version=\"[0.1,1)\",org.osgi.framework,org.osgi.util.tracker",
+                        LoadBundle.FOLDER_HEADER,
+                        ledgers.toString(),
+                        LoadBundle.NODE_HEADER,
+                        Integer.toString(node),
+                        LoadBundle.PAUSE_HEADER,
+                        Long.toString(pauseMillis)),
+                classes("LoadBundle", "Load", "Load$Source", "Ledger", "Ledger$Kind", "Ledger$Entry"));
+    }
+
+    /** A {@link CacheConsumer}. */
+    static byte[] cache() throws IOException {
+        Map<String, byte[]> entries = classes("CacheConsumer");
+        entries.put("OSGI-INF/cache.xml", """
+                <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="cache" init="1" immediate="true">
+                  <implementation class="CLASS"/>
+                  <service><provide interface="java.util.function.UnaryOperator"/></service>
+                  <reference name="provider" interface="javax.cache.spi.CachingProvider" parameter="0"/>
+                </scr:component>
+                """.replace("CLASS", PACKAGE + "CacheConsumer")
+                .getBytes(UTF_8));
+        return jar(
+                Map.of(
+                        "Bundle-SymbolicName", "org.example.cache",
+                        "Service-Component", "OSGI-INF/cache.xml",
+                        "Import-Package", "javax.cache,javax.cache.configuration,javax.cache.spi"),
+                entries);
+    }
+
+    private static Map<String, byte[]> classes(String... names) throws IOException {
+        Map<String, byte[]> entries = new TreeMap<>();
+        for (String name : names) {
+            try (InputStream in = ConsumerJars.class.getResourceAsStream(name + ".class")) {
+                entries.put(PACKAGE.replace('.', '/') + name + ".class", in.readAllBytes());
+            }
+        }
+        return entries;
+    }
+
+    private static byte[] jar(Map<String, String> headers, Map<String, byte[]> entries) throws IOException {
+        Manifest manifest = new Manifest();
+        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
+        manifest.getMainAttributes().putValue("Bundle-ManifestVersion", "2");
+        headers.forEach(manifest.getMainAttributes()::putValue);
+        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        try (JarOutputStream jar = new JarOutputStream(bytes, manifest)) {
+            for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
+                jar.putNextEntry(new JarEntry(entry.getKey()));
+                jar.write(entry.getValue());
+            }
+        }
+        return bytes.toByteArray();
+    }
+}
