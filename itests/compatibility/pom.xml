@@ -89,6 +89,13 @@
       <artifactId>biz.aQute.bndlib</artifactId>
       <version>${bnd.version}</version>
       <scope>test</scope>
+      <exclusions>
+        <!-- Older than Felix needs; osgi.core and osgi.cmpn have these packages. -->
+        <exclusion>
+          <groupId>org.osgi</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.apache.felix</groupId>

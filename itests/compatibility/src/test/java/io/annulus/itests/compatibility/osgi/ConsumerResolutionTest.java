@@ -26,6 +26,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
+import org.osgi.framework.FrameworkEvent;
 import org.osgi.framework.launch.Framework;
 
 /** Builds consumers with javac and bnd against one version of the API, and starts them in Felix with another. */
@@ -64,7 +65,7 @@ class ConsumerResolutionTest {
     @AfterEach
     void stopFelix() throws BundleException, InterruptedException {
         felix.stop();
-        felix.waitForStop(0);
+        assertEquals(FrameworkEvent.STOPPED, felix.waitForStop(60_000).getType());
     }
 
     @Test
