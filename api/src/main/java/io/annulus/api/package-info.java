@@ -1,11 +1,10 @@
 /**
- * What a consumer of the store sees: keyspaces, options, results, receipts and errors.
+ * The client API: keyspaces, options, results, receipts and errors. Start with {@link io.annulus.api.Keyspace}.
  *
- * <p>Every operation is asynchronous. Stages complete on an executor of the store, never on the node's event loop and
- * never on the caller's thread unless the stage was complete already or the caller waits for it. A callback may block: each consumer
- * has its own threads, and while more than 128 of its callbacks are blocked its calls fail with an {@link
- * io.annulus.api.OverloadedException}. Arrays that are passed in must not be changed
- * until the stage is complete; arrays handed out belong to the receiver.
+ * <p>Every operation is asynchronous. Callbacks run on the store's callback threads and never on the event loop. They run on the caller's
+ * thread only if the stage was already complete or the caller waits for it. A callback may block: each consumer has its own threads, and
+ * while more than 128 of its callbacks are blocked, its calls fail with an {@link io.annulus.api.OverloadedException}. Do not modify an
+ * array that you passed in until the stage completes. Returned arrays belong to the caller.
  */
 @Version("0.2.0")
 package io.annulus.api;

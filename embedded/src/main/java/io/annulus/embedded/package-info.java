@@ -1,6 +1,5 @@
 /**
- * A node of the store in any Java process: the cores that the OSGi components wire, wired by hand. {@link
- * io.annulus.embedded.AnnulusConfig} says what the node is, {@code Annulus.start(config)} starts it, and {@link
- * io.annulus.embedded.AnnulusNode} is what runs then. All other types of this module's class path are internal.
+ * Runs a node in any Java process, with the same code as in Karaf and without OSGi. Pass an {@link io.annulus.embedded.AnnulusConfig} to
+ * {@code Annulus.start(config)} to get an {@link io.annulus.embedded.AnnulusNode}. The other packages of this module's jar are internal.
  */
 package io.annulus.embedded;

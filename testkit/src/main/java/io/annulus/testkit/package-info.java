@@ -1,11 +1,9 @@
 /**
- * Tests of code that uses the store: a JUnit extension that hands out a {@link io.annulus.api.Keyspace} over simulated nodes
- * in memory, and the {@link io.annulus.testkit.TestCluster} to bring faults about. The nodes are the real ones on the virtual
- * time of {@link io.annulus.simulator}, so a deadline of five seconds is over in microseconds, and the same seed gives the
- * same course.
+ * Tests code that uses the store. A JUnit extension supplies a {@link io.annulus.api.Keyspace} on in-memory nodes, and a
+ * {@link io.annulus.testkit.TestCluster} that injects faults. The nodes run the production code on the virtual time of
+ * {@link io.annulus.simulator}, so a timeout of five seconds passes almost instantly, and the same seed gives the same run.
  *
- * <p>Threads: everything public here may be called by any thread. The world is confined by one lock; time moves when a thread
- * waits for a stage of the store, or asks for it by {@link io.annulus.testkit.TestCluster#advance}. What consumers attach to
- * stages runs outside of that lock.
+ * <p>All public types are thread-safe. One lock guards the simulation, and callbacks run outside it. Time advances while a thread waits for
+ * one of the store's stages, or calls {@link io.annulus.testkit.TestCluster#advance}.
  */
 package io.annulus.testkit;

@@ -1,7 +1,7 @@
 /**
- * Nodes and what is believed of them: identity, address, liveness.
+ * The identity, address and liveness of nodes.
  *
- * <p>Liveness is each node's own opinion and moves no data; who owns what is the ring's business.
+ * <p>Each node has its own view of liveness, which moves no data. Only the ring decides ownership.
  */
 @Version("0.2.0")
 package io.annulus.api.cluster;

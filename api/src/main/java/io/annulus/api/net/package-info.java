@@ -1,4 +1,4 @@
-/** What goes between nodes, for those who watch over them. */
+/** Statistics of the traffic between nodes, for monitoring. */
 @Version("0.2.0")
 package io.annulus.api.net;
 

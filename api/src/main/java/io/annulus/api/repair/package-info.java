@@ -1,4 +1,4 @@
-/** How the copies of a record are kept the same on all its owners, and what that has come to. */
+/** Anti-entropy, the repair of corruption, and their status. */
 @Version("0.2.0")
 package io.annulus.api.repair;
 

@@ -1,7 +1,8 @@
 /**
- * Tokens, arcs and preference lists: where a key lives.
+ * Replica placement and topology changes: tokens, arcs and preference lists.
  *
- * <p>The circle of 2^128 tokens is cut into {@code 2^arcBits} equal arcs; a ring is an immutable value with an epoch.
+ * <p>The 2^128 tokens are divided into {@code 2^arcBits} equal arcs, each the token range of one vnode. A ring is an immutable value with
+ * an epoch.
  */
 @Version("0.2.0")
 package io.annulus.api.ring;

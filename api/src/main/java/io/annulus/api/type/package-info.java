@@ -1,9 +1,9 @@
 /**
- * Mergeable data types under keys of causal keyspaces: counter, set, map, register and flag, and merge functions of a consumer's
- * own. Concurrent changes, on whatever nodes, are merged instead of left as siblings.
+ * CRDTs for causal keyspaces (counter, set, map, register and flag), and application-defined merge functions. They merge concurrent changes
+ * from any nodes instead of returning siblings.
  *
- * <p>The views ({@link io.annulus.api.type.Counter} and its like) are immutable and cheap; any thread may use them. Arrays passed
- * in must stay unchanged until the stage is complete; arrays handed out belong to the receiver.
+ * <p>Views such as {@link io.annulus.api.type.Counter} are immutable, cheap and thread-safe. Do not modify an array that you passed in
+ * until the stage completes. Returned arrays belong to the caller.
  */
 @Version("0.1.0")
 package io.annulus.api.type;

@@ -1,4 +1,4 @@
-/** What is told of a node to those who watch over it: whether it fares well, and what has changed. */
+/** The health checks, events and diagnostic dumps of a node. */
 @Version("0.1.0")
 package io.annulus.api.watch;
 
