@@ -16,12 +16,12 @@ import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.consensus.RecentWrites;
 import io.annulus.spi.consensus.Votes;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.MachineState;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -45,15 +45,40 @@ final class Proposer extends Underway {
 
     private static final byte[] ONLY_READ = new byte[0];
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** It has had no command yet. */
         NEW,
-        /** A round, or the pause before one, is running. */
-        RUNNING,
+        /** Chooses the commands of the next round, without waiting. */
+        CHOOSING,
+        /** Waits for the owners' states, which may answer reads without a ballot. */
+        READING,
+        /** Waits for a majority's promises. */
+        PREPARING,
+        /** Has the promises, and runs the functions of updates. */
+        CALLING,
+        /** Waits for a majority to accept the proposal. */
+        PROPOSING,
+        /** Waits for a timer after a round has failed or could not begin. */
+        PAUSED,
         /** Only updates wait, and none of them is ready. */
         PARKED,
         /** It is not used again. */
-        STOPPED,
+        STOPPED;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return switch (next) {
+                case NEW -> false;
+                case CHOOSING ->
+                    this == NEW || this == PARKED || this == PAUSED || this == READING || this == PROPOSING;
+                case READING, PARKED -> this == CHOOSING;
+                case PREPARING -> this == CHOOSING || this == READING;
+                case CALLING -> this == PREPARING;
+                case PROPOSING -> this == CALLING;
+                case PAUSED -> this != NEW && this != PARKED && this != PAUSED && this != STOPPED;
+                case STOPPED -> true;
+            };
+        }
     }
 
     private final NodeContext node;
@@ -107,7 +132,7 @@ final class Proposer extends Underway {
 
     private void resume() {
         if (state == State.NEW || state == State.PARKED) {
-            state = State.RUNNING;
+            state = state.to(State.CHOOSING);
             node.begin(this);
             nextRound();
         }
@@ -115,7 +140,7 @@ final class Proposer extends Underway {
 
     @Override
     public void abandon() {
-        state = State.STOPPED;
+        state = state.to(State.STOPPED);
         pause.cancel();
         phase.ifPresent(Phase::close);
         List.copyOf(waiting).forEach(command -> command.giveUp("The node is stopping.", receipt()));
@@ -150,10 +175,11 @@ final class Proposer extends Underway {
                 batch = new Batch(waiting, pace.expectedMillis(), ballots, keyspace.name());
             }
             if (batch.isEmpty()) {
-                state = State.PARKED;
+                state = state.to(State.PARKED);
             } else if (batch.writes()) {
                 prepare();
             } else {
+                state = state.to(State.READING);
                 ask(ONLY_READ, this::onStates);
             }
         }
@@ -184,6 +210,7 @@ final class Proposer extends Underway {
             retry();
             return;
         }
+        state = state.to(State.PREPARING);
         long askedNanos = node.now();
         long turnMillis = pace.turnMillis(batch.callMillis());
         byte[] promise =
@@ -192,11 +219,12 @@ final class Proposer extends Underway {
                 promise,
                 turnMillis,
                 states -> {
-                    pace.gotTurn(millisSince(askedNanos));
+                    state = state.to(State.CALLING);
+                    pace.gotTurn(node.millisSince(askedNanos));
                     new Turn(ballot.get(), states, turnMillis).callNext();
                 },
                 () -> {
-                    pace.prepareFailed(millisSince(askedNanos), turnMillis);
+                    pace.prepareFailed(node.millisSince(askedNanos), turnMillis);
                     retry();
                 });
     }
@@ -243,7 +271,7 @@ final class Proposer extends Underway {
                 return;
             }
             pace.called(update.callMillis());
-            if (millisSince(beginNanos) < CALLS_MILLIS) {
+            if (node.millisSince(beginNanos) < CALLS_MILLIS) {
                 callNext();
             } else {
                 propose();
@@ -251,7 +279,7 @@ final class Proposer extends Underway {
         }
 
         private void whileCalling() {
-            if (millisSince(beginNanos) >= mostMillis) {
+            if (node.millisSince(beginNanos) >= mostMillis) {
                 propose();
                 return;
             }
@@ -283,18 +311,15 @@ final class Proposer extends Underway {
             isOver = true;
             pause.cancel();
             phase.ifPresent(Phase::close);
-            if (node.ring().epoch() != placement.epoch() || millisSince(beginNanos) > Votes.PHASE_MILLIS) {
+            if (node.ring().epoch() != placement.epoch() || node.millisSince(beginNanos) > Votes.PHASE_MILLIS) {
                 // The ring has changed, or this node was paused for longer than repair allows a promise to count.
                 retry();
             } else {
+                state = state.to(State.PROPOSING);
                 AcceptorState proposal = new AcceptorState(ballot, ballot, batch.applyTo(stored, ballot));
                 ask(records.encode(proposal), states -> finish());
             }
         }
-    }
-
-    private long millisSince(long nanos) {
-        return TimeUnit.NANOSECONDS.toMillis(node.now() - nanos);
     }
 
     private void ask(byte[] record, Consumer<List<AcceptorState>> granted) {
@@ -325,6 +350,7 @@ final class Proposer extends Underway {
     }
 
     private void finish() {
+        state = state.to(State.CHOOSING);
         Receipt receipt = node.sure(phase.orElseThrow().receipt(Guarantee.ATOMIC));
         pace.decided();
         decidedNanos = OptionalLong.of(node.now());
@@ -333,7 +359,11 @@ final class Proposer extends Underway {
     }
 
     private void retry() {
-        pause = node.loop().schedule(pace.pauseNanos(node.runtime().random()), this::nextRound);
+        state = state.to(State.PAUSED);
+        pause = node.loop().schedule(pace.pauseNanos(node.runtime().random()), () -> {
+            state = state.to(State.CHOOSING);
+            nextRound();
+        });
     }
 
     private Receipt receipt() {
@@ -341,7 +371,7 @@ final class Proposer extends Underway {
     }
 
     private void stop() {
-        state = State.STOPPED;
+        state = state.to(State.STOPPED);
         node.ended(this);
         idle.run();
     }

@@ -4,11 +4,12 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.load.WriteWindow;
+import io.annulus.support.loop.MachineState;
 
 /** The place of one write in its client's {@link WriteWindow}, from the wait to the write's end. Owned by the event loop. */
 final class WriteTurn extends Underway {
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** The write waits for a place, or has not asked for one. */
         WAITING,
         /** It has a place, and starts in a later turn of the loop. */
@@ -16,7 +17,12 @@ final class WriteTurn extends Underway {
         /** It may have had an effect. */
         STARTED,
         /** It has no place and wants none. */
-        ENDED,
+        ENDED;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return next == ENDED || next.ordinal() > ordinal();
+        }
     }
 
     private final NodeContext node;
@@ -44,7 +50,7 @@ final class WriteTurn extends Underway {
     void take(long latestNanos) {
         if (window.tryEnter()) {
             enteredNanos = node.now();
-            state = State.STARTED;
+            state = state.to(State.STARTED);
             write.run();
         } else {
             window.await(entered);
@@ -64,7 +70,7 @@ final class WriteTurn extends Underway {
     /** The write has ended. */
     void end() {
         State before = state;
-        state = State.ENDED;
+        state = state.to(State.ENDED);
         stopWaiting();
         if (before == State.WAITING) {
             window.cancel(entered);
@@ -76,11 +82,11 @@ final class WriteTurn extends Underway {
 
     /** The write that has freed the place is still on the stack. */
     private void onEntered() {
-        state = State.ENTERED;
+        state = state.to(State.ENTERED);
         enteredNanos = node.now();
         node.loop().execute(() -> {
             if (state == State.ENTERED) {
-                state = State.STARTED;
+                state = state.to(State.STARTED);
                 stopWaiting();
                 write.run();
             }

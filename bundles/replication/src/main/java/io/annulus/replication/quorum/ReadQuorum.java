@@ -24,6 +24,19 @@ public final class ReadQuorum extends Quorum {
         super(List.of(need), owners);
     }
 
+    /** Gives up all replicas but the reachable ones. */
+    public void askOnly(int[] reachable) {
+        long bits = 0;
+        for (int replica : reachable) {
+            bits |= 1L << replica;
+        }
+        for (int i = 0; i < size(); i++) {
+            if ((bits >>> i & 1) == 0) {
+                notAsked(i);
+            }
+        }
+    }
+
     /** A replica answered. */
     public void answered(int replica, boolean admitted) {
         settle(replica, admitted ? Outcome.ACKNOWLEDGED : Outcome.NOT_ADMITTED, "", admitted);

@@ -13,6 +13,7 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.load.Admission;
 import io.annulus.support.loop.Backoff;
+import io.annulus.support.loop.MachineState;
 import java.util.Optional;
 
 /**
@@ -27,13 +28,18 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
                 KeyspaceState keyspace, Placement placement, GetCommand command, ReadAttempt.Listener listener);
     }
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** An attempt is running. */
         ASKING,
         /** The owners were behind the session, and the next attempt waits for a timer. */
         PAUSED,
         /** The caller has its result or error. */
-        ENDED,
+        ENDED;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return this == ASKING || this == PAUSED && next != PAUSED;
+        }
     }
 
     private static final Backoff PAUSE = new Backoff(10, 320);
@@ -139,7 +145,7 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
 
     @Override
     public void onBehindSession(Throwable cause) {
-        state = State.PAUSED;
+        state = state.to(State.PAUSED);
         behindSession = cause;
         pause = node.after(
                 PAUSE.millis(pauses++),
@@ -149,13 +155,13 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
     /** After a pause the replicas are known to differ, so digests would only add a round trip. */
     private void ask(Placement placement) {
         pause.cancel();
-        state = State.ASKING;
+        state = state.to(State.ASKING);
         attempt = attempts.create(keyspace, placement, command, this);
         attempt.start(pauses == 0 && !command.outline());
     }
 
     private void end() {
-        state = State.ENDED;
+        state = state.to(State.ENDED);
         deadline.cancel();
         pause.cancel();
         node.ended(this);

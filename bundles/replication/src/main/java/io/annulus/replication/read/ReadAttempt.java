@@ -20,6 +20,7 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.quorum.ReadQuorum;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.replica.Answer;
+import io.annulus.support.loop.MachineState;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
@@ -43,13 +44,18 @@ final class ReadAttempt {
         void onBehindSession(Throwable cause);
     }
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** Waits for R answers and the records behind their digests. */
         READING,
         /** An atomic read waits until a majority of the owners holds the result. */
         WRITING_BACK,
         /** The attempt has succeeded, failed or been replaced. */
-        DONE,
+        DONE;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return next == DONE || this == READING && next == WRITING_BACK;
+        }
     }
 
     private static final byte[] NOTHING = new byte[0];
@@ -115,7 +121,7 @@ final class ReadAttempt {
     void start(boolean digests) {
         startNanos = node.now();
         order = plan.order(owners, command.token());
-        skipUnreachable();
+        quorum.askOnly(order);
         if (quorum.verdict() == Verdict.IMPOSSIBLE) {
             fail();
             return;
@@ -155,21 +161,9 @@ final class ReadAttempt {
 
     /** Stops without notifying the listener. */
     void close() {
-        state = State.DONE;
+        state = state.to(State.DONE);
         hedge.cancel();
         link.close();
-    }
-
-    private void skipUnreachable() {
-        long reachable = 0;
-        for (int replica : order) {
-            reachable |= 1L << replica;
-        }
-        for (int i = 0; i < owners.size(); i++) {
-            if ((reachable >>> i & 1) == 0) {
-                quorum.notAsked(i);
-            }
-        }
     }
 
     /**
@@ -408,7 +402,7 @@ final class ReadAttempt {
 
     /** Sends the result to every owner of a write set that is not known to hold it. */
     private void writeBack() {
-        state = State.WRITING_BACK;
+        state = state.to(State.WRITING_BACK);
         hedge.cancel();
         for (RingMember owner : placement.writers()) {
             if (state == State.WRITING_BACK && !holders.contains(owner.node()) && node.isReachable(owner)) {

@@ -199,10 +199,9 @@ public final class PageScan extends Underway {
                 }
                 return;
             }
-            Arrays.stream(reads.order(placement.readers())).forEach(unasked::add);
-            IntStream.range(0, placement.readers().size())
-                    .filter(owner -> !unasked.contains(owner))
-                    .forEach(quorum::notAsked);
+            int[] order = reads.order(placement.readers());
+            Arrays.stream(order).forEach(unasked::add);
+            quorum.askOnly(order);
             if (quorum.verdict() == Verdict.IMPOSSIBLE) {
                 abandon();
                 return;

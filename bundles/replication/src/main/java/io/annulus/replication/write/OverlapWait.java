@@ -1,6 +1,7 @@
 package io.annulus.replication.write;
 
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.support.loop.MachineState;
 
 /**
  * The short wait of one write for admitted owners after W replicas have acknowledged. An owner that is not admitted should not cost
@@ -10,10 +11,15 @@ final class OverlapWait {
 
     private static final long MAX_NANOS = 250_000_000L;
 
-    private enum Phase {
+    private enum Phase implements MachineState<Phase> {
         NOT_BEGUN,
         RUNNING,
-        OVER,
+        OVER;
+
+        @Override
+        public boolean mayBecome(Phase next) {
+            return next.ordinal() == ordinal() + 1;
+        }
     }
 
     private Phase phase = Phase.NOT_BEGUN;
@@ -26,9 +32,9 @@ final class OverlapWait {
      */
     boolean holds(EventLoop loop, long leftNanos, Runnable whenOver) {
         if (phase == Phase.NOT_BEGUN) {
-            phase = Phase.RUNNING;
+            phase = phase.to(Phase.RUNNING);
             loop.schedule(Math.min(MAX_NANOS, leftNanos / 2), () -> {
-                phase = Phase.OVER;
+                phase = phase.to(Phase.OVER);
                 whenOver.run();
             });
         }

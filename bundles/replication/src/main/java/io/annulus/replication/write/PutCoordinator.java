@@ -28,6 +28,7 @@ import io.annulus.replication.context.Underway;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.support.loop.MachineState;
 import java.util.Optional;
 import java.util.function.Function;
 
@@ -50,7 +51,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         WriteOperation create(KeyspaceState keyspace, Placement placement, PutCommand command);
     }
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** Checks the write and composes its record, without waiting. */
         COMPOSING,
         /** Waits in the key's chain for the latest local record. */
@@ -64,7 +65,18 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         /** The write operation has the record and will complete the caller. */
         REPLICATING,
         /** The write was refused or handed back before it had any effect. */
-        REFUSED,
+        REFUSED;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return switch (this) {
+                case COMPOSING -> next != COMPOSING;
+                case QUEUED -> next == COMPOSING;
+                case FETCHING, SETTLING -> next == QUEUED || next == REFUSED;
+                case RESERVING -> next == QUEUED || next == COMPOSING;
+                case REPLICATING, REFUSED -> false;
+            };
+        }
     }
 
     private static final int RESERVATION_POLL_MILLIS = 5;
@@ -160,7 +172,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
 
     /** Brings a record to every owner, and then composes the write with its counts reset. */
     private void settle(byte[] record) {
-        state = State.SETTLING;
+        state = state.to(State.SETTLING);
         int millis = (int) Math.max(1, leftMillis() * 3 / 4);
         WriteOperation copy =
                 replicator.create(keyspace, placement, PutCommand.toAllOwners(command.token(), command.key(), millis));
@@ -277,7 +289,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
 
     /** The deadline timer is set only if the latest record is not available at once. */
     private void enterChain() {
-        state = State.QUEUED;
+        state = state.to(State.QUEUED);
         node.begin(this);
         chains.enter(keyspace.table(), command.token(), command.key(), this);
         if (state == State.QUEUED) {
@@ -296,7 +308,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     }
 
     private void dequeued() {
-        state = State.COMPOSING;
+        state = state.to(State.COMPOSING);
         deadline.cancel();
         node.ended(this);
     }
@@ -306,7 +318,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
      * is kept for the reply to a node that forwarded the write.
      */
     private void fetch() {
-        state = State.FETCHING;
+        state = state.to(State.FETCHING);
         int millis = (int) Math.max(1, leftMillis() * 3 / 4);
         ReadOptions level = keyspace.rules().isBounded() ? ReadOptions.quorum() : ReadOptions.one();
         GetCommand read = new GetCommand(command.token(), command.key(), level, millis).after(command.floor());
@@ -327,7 +339,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     /** If the record may hold a deleted value, the write waits, goes on as a delta, or is refused. */
     private boolean mayBuildOn(byte[] latest) {
         if (local.isChecking() && local.hasSuspects(latest) && leftMillis() > 0) {
-            state = State.RESERVING;
+            state = state.to(State.RESERVING);
             node.begin(this);
             deadline = node.after(RESERVATION_POLL_MILLIS, this::enterChain);
         } else if (local.isChecking() && local.hasSuspects(latest)) {
@@ -356,7 +368,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             return false;
         }
         if (!next.isReader(node.self())) {
-            state = State.REFUSED;
+            state = state.to(State.REFUSED);
             put.handBack(leftMillis());
             return false;
         }
@@ -401,7 +413,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         if (keyspace.rules().isBounded()) {
             composed = composed.with(composer.versioning().counted(composed.record(), tallyDot.get()));
         }
-        state = State.REPLICATING;
+        state = state.to(State.REPLICATING);
         return write.start(composed.record(), left, append, this);
     }
 
@@ -414,7 +426,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                     nobodyAsked()));
             return;
         }
-        state = State.RESERVING;
+        state = state.to(State.RESERVING);
         node.begin(this);
         deadline = node.after(RESERVATION_POLL_MILLIS, this::startAgain);
     }
@@ -424,7 +436,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         dequeued();
         boolean lacksClock = keyspace.needsTrustedClock() && !node.clock().isTrusted();
         if (lacksClock || node.ring().epoch() != placement.epoch()) {
-            state = State.REFUSED;
+            state = state.to(State.REFUSED);
             put.handBack(leftMillis());
         } else {
             start(placement);
@@ -455,7 +467,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     }
 
     private void refuse(Throwable cause) {
-        state = State.REFUSED;
+        state = state.to(State.REFUSED);
         put.completion().onFailure(cause);
     }
 

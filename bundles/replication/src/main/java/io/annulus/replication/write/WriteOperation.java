@@ -21,6 +21,7 @@ import io.annulus.replication.context.Underway;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.support.loop.MachineState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -37,7 +38,7 @@ final class WriteOperation extends Underway {
         void append(byte[] record, Completion<Durability> done);
     }
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** The targets are chosen, and nothing has been sent. */
         PLANNED,
         /** The caller waits for W acknowledgements. */
@@ -45,7 +46,17 @@ final class WriteOperation extends Underway {
         /** The caller has its result or error, and some replicas have not replied yet. */
         LINGERING,
         /** No request or timer is left, and hints have replaced the missing acknowledgements. */
-        FINISHED,
+        FINISHED;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return switch (this) {
+                case PLANNED -> next == AWAITING_QUORUM || next == FINISHED;
+                case AWAITING_QUORUM -> next == LINGERING || next == FINISHED;
+                case LINGERING -> next == FINISHED;
+                case FINISHED -> false;
+            };
+        }
     }
 
     private record Sent(long requestId, long epoch, Target target) {}
@@ -107,14 +118,14 @@ final class WriteOperation extends Underway {
         this.completion = result;
         appendLocally(append);
         if (localRefusal.isPresent()) {
-            state = State.FINISHED;
+            state = state.to(State.FINISHED);
             if (localRefusal.get() instanceof StorageFencedException) {
                 local.logFailed();
             }
             result.onFailure(WriteErrors.refusedHere(localRefusal.get(), receipt()));
             return false;
         }
-        state = State.AWAITING_QUORUM;
+        state = state.to(State.AWAITING_QUORUM);
         deadlineNanos = node.now() + timeoutMillis * 1_000_000L;
         deadline = node.after(timeoutMillis, this::finish);
         node.begin(this);
@@ -152,7 +163,7 @@ final class WriteOperation extends Underway {
         if (before == State.FINISHED) {
             return;
         }
-        state = State.FINISHED;
+        state = state.to(State.FINISHED);
         deadline.cancel();
         patience.ifPresent(Cancellable::cancel);
         node.ended(this);
@@ -202,7 +213,7 @@ final class WriteOperation extends Underway {
             if (verdict == Verdict.PENDING || verdict == Verdict.REACHED && mustWait()) {
                 return;
             }
-            state = State.LINGERING;
+            state = state.to(State.LINGERING);
             if (verdict == Verdict.REACHED) {
                 hintUncovered();
                 completion.onResult(receipt());
