@@ -30,6 +30,7 @@ import io.annulus.replication.write.WriteIntent;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.version.StampedContexts;
+import io.annulus.support.peer.Majority;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -175,7 +176,7 @@ public final class ClientWrites {
         /** While the key moves, a receipt describes only one of its two sets of owners. */
         private boolean isHeldByMajority(Receipt receipt) {
             return node.sure(receipt).guarantee() == Guarantee.OVERLAP
-                    && 2 * receipt.admittedOwners() > receipt.copies()
+                    && Majority.isReached(receipt.admittedOwners(), receipt.copies())
                     && node.ring()
                             .placeAgain(keyspace, request.token())
                             .filter(now -> now.epoch() == receipt.ringEpoch() && !now.isMoving())
