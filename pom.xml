@@ -683,6 +683,46 @@
 
   <profiles>
     <profile>
+      <!-- Mutation tests: mvn -Pmutation test-compile -pl bundles/replication -am. Each module names its targets. -->
+      <id>mutation</id>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.pitest</groupId>
+              <artifactId>pitest-maven</artifactId>
+              <version>1.30.2</version>
+              <dependencies>
+                <dependency>
+                  <!-- It also runs JUnit 6. -->
+                  <groupId>org.pitest</groupId>
+                  <artifactId>pitest-junit5-plugin</artifactId>
+                  <version>1.2.3</version>
+                </dependency>
+              </dependencies>
+              <configuration>
+                <!-- They take seconds, and would run for every surviving mutant. -->
+                <excludedTestClasses>
+                  <param>*FuzzTest</param>
+                  <param>*ModelTest</param>
+                </excludedTestClasses>
+                <parseSurefireConfig>false</parseSurefireConfig>
+                <parseSurefireArgLine>false</parseSurefireArgLine>
+                <jvmArgs>
+                  <param>-XX:TieredStopAtLevel=1</param>
+                  <param>-XX:+UseSerialGC</param>
+                  <param>-Xmx256m</param>
+                </jvmArgs>
+                <timeoutConstant>3000</timeoutConstant>
+                <timeoutFactor>3</timeoutFactor>
+                <outputFormats>HTML,XML</outputFormats>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
+    </profile>
+    <profile>
       <!-- For use while working: every check, and the tests without the slow ones, real clusters and Karaf. -->
       <id>quick</id>
       <properties>

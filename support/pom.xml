@@ -59,4 +59,37 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <id>mutation</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <executions>
+              <execution>
+                <id>quorum</id>
+                <phase>test-compile</phase>
+                <goals>
+                  <goal>mutationCoverage</goal>
+                </goals>
+                <configuration>
+                  <reportsDirectory>${project.build.directory}/mutation/quorum</reportsDirectory>
+                  <targetClasses>
+                    <param>io.annulus.support.peer.Gather*</param>
+                    <param>io.annulus.support.peer.Majority*</param>
+                  </targetClasses>
+                  <targetTests>
+                    <param>io.annulus.support.peer.*</param>
+                  </targetTests>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>
