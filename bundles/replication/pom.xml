@@ -142,6 +142,7 @@
                     <param>io.annulus.replication.ForgetTest</param>
                     <param>io.annulus.replication.StaleCheckTest</param>
                     <param>io.annulus.replication.definition.Retention*</param>
+                    <param>io.annulus.replication.tombstone.*</param>
                   </targetTests>
                 </configuration>
               </execution>

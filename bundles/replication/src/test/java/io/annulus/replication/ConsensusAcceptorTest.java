@@ -326,6 +326,27 @@ class ConsensusAcceptorTest {
         assertEquals("DONE", reply(2, 2));
     }
 
+    @Test
+    void copiedDirectoryGrantsLeasesAfterItsWait() {
+        key = LeaseKeys.reserved("job");
+        restartAs(new CopyMark(false, 1, 1));
+        node.run(30_000);
+        assertEquals("DONE", ask(1, lease(4, 5, 1)));
+    }
+
+    @Test
+    void onlyTheLast4096PromisesAreRemembered() {
+        for (int i = 0; i <= 4_096; i++) {
+            node.receive(
+                    2, new BallotRequest(i, 1, new TimeLeft(500, 0), "ks", bytes("k" + i), FORMAT.encode(promise(4))));
+        }
+        for (int i = 0; i < 2; i++) {
+            key = bytes("k" + i);
+            node.store(key, FORMAT.encode(promise(8)));
+            assertEquals(i == 0 ? "above 8" : "DONE", ask(1, accepted(4, "a")));
+        }
+    }
+
     private void restartAs(CopyMark mark) {
         node.on(() -> mark.store(node.self.storage().system(), LoneNode.succeeding()));
         node.restartAfter(0);

@@ -151,9 +151,9 @@ class ConsensusProposerTest extends ConsensusFixture {
     @Test
     void slowMajorityIsWaitedFor() {
         peers.silent.add(3);
-        peers.delayMillis.put(2, 249);
+        peers.delayMillis.put(2, 250);
         var write = submit(put("a"));
-        node.run(498);
+        node.run(500);
         assertEquals(4, version(write));
     }
 
@@ -396,6 +396,16 @@ class ConsensusProposerTest extends ConsensusFixture {
         assertTrue(outcome(submit(toLeaseKey(bytes("a"), false))).applied().isEmpty());
         assertArrayEquals(
                 claim((1L << 62) + stored().timestamp(), 1), stored().value().orElseThrow());
+    }
+
+    @Test
+    void refusedPhaseDoesNotTimeOutLater() {
+        hold(promise(400), 1);
+        peers.silent.add(3);
+        lostRequests = "A";
+        submit(put("a"));
+        node.run(259);
+        assertEquals("PPA", steps());
     }
 
     private static KeyCommand toLeaseKey(byte[] value, boolean isOfLease) {

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Guarantee;
+import io.annulus.api.Receipt;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.RingState.Standing;
@@ -134,6 +136,47 @@ class PurgeAbsenceTest extends PurgeFixture {
         node.on(node.path.age::close);
         node.run(61_000);
         assertTrue(node.path.local.mayHaveBeenAway());
+    }
+
+    @Test
+    void membersThatAreDeclaredDeadAreNotMissed() {
+        node.believe(MemberStatus.DOWN, 1, 2);
+        node.restartAfter(HOUR);
+        assertTrue(isOutdated());
+        node.rings.ring().dead.addAll(node.members.subList(1, 3));
+        node.stand(Standing.OWNER);
+        assertFalse(isOutdated());
+    }
+
+    @Test
+    void closedNodeWithdrawsItsProblem() {
+        node.believe(MemberStatus.DOWN, 1, 2);
+        node.restartAfter(HOUR);
+        assertEquals(1, node.problems("outdated").size());
+        node.on(node.replication::close);
+        assertEquals(List.of(), node.problems("outdated"));
+    }
+
+    @Test
+    void idleNodeNoticesThatItWasCutOff() {
+        node.believe(MemberStatus.DOWN, 1, 2);
+        node.run(1_000);
+        node.believe(MemberStatus.UP, 1, 2);
+        node.membership.believeInRing(node.id(1), 2);
+        assertEquals(
+                Guarantee.EVENTUAL,
+                node.path
+                        .node
+                        .sure(new Receipt(Guarantee.ATOMIC, 1, 3, 2, 2, List.of()))
+                        .guarantee());
+    }
+
+    @Test
+    void lookAtTheVeryEndOfThePauseStoresTheLastUse() {
+        node.suspend(5_000);
+        node.on(node.path.age::close);
+        node.suspend(60_000);
+        assertFalse(node.path.local.mayHaveBeenAway());
     }
 
     private void learn() {

@@ -22,6 +22,7 @@ import io.annulus.spi.repair.HintCheckRequest;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /** A node whose peers agree to every step of a purge unless a test interferes. Rounds begin every 10 s, and the quiet time is 9 s. */
 abstract class PurgeFixture {
@@ -53,6 +54,13 @@ abstract class PurgeFixture {
 
     static byte[] value(long expiryMillis) {
         return FORMAT.delta(new byte[0], new Stamp(new Dot(8, 1), OLD << 16, expiryMillis), Optional.of(bytes("a")));
+    }
+
+    /** A live record with seven origins that can retire. */
+    static byte[] grown() {
+        byte[] replaced = FORMAT.witness(
+                LongStream.range(10, 17).mapToObj(origin -> new Dot(origin, 1)).toList(), 1);
+        return FORMAT.join(value(0), replaced);
     }
 
     void start() {

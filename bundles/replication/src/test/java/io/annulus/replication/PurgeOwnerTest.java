@@ -153,6 +153,26 @@ class PurgeOwnerTest extends PurgeFixture {
                 node.<Set<NodeId>>results(receiver -> guest.hintHolders(now + 1, receiver)));
     }
 
+    @Test
+    void clientMayBeAGuestButAnAmnesiacMayNot() {
+        start();
+        node.ring(ring -> ring.ownedBy(node.members.subList(1, 3)));
+        node.stand(Standing.CLIENT);
+        assertEquals(List.of("1"), purgeAsGuest(1));
+        node.stand(Standing.AMNESIAC);
+        assertEquals(List.of("its ring is changing"), purgeAsGuest(1));
+    }
+
+    @Test
+    void surveyThatCannotStartClearsNobody() {
+        start(1, LoneNode.CAUSAL, PERIODS, FeatureLevel.FIRST);
+        node.on(node.replication::close);
+        assertEquals(
+                List.of(Set.of(node.id(0))),
+                node.<Set<NodeId>>results(
+                        receiver -> node.path.forgetter.newGuest().hintHolders(node.path.node.now(), receiver)));
+    }
+
     private List<String> purgeAsGuest(long epoch) {
         return node.results(receiver -> node.path
                 .forgetter

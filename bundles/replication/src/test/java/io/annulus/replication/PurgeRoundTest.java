@@ -14,7 +14,6 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.version.Dot;
 import io.annulus.spi.region.OtherRegions;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;
@@ -25,7 +24,6 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -264,9 +262,8 @@ class PurgeRoundTest extends PurgeFixture {
     @CsvSource({"false, 1", "true, 16"})
     void originsOfALiveKeyRetireUnlessHintsWereBypassed(boolean hasHints, int entries) {
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
-        byte[] replaced = FORMAT.witness(
-                LongStream.range(10, 17).mapToObj(origin -> new Dot(origin, 1)).toList(), 1);
-        node.store(KEY, FORMAT.join(value(0), replaced));
+
+        node.store(KEY, grown());
         node.run(21_000);
         assertEquals(START + 20_000, FORMAT.markedMillis(node.stored(KEY)));
         peersHave(hasHints, 0);

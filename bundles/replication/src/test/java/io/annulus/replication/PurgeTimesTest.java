@@ -46,6 +46,7 @@ class PurgeTimesTest extends PurgeFixture {
         node.believe(MemberStatus.DOWN, 2);
         assertEquals(YES, announceTime(5));
         assertEquals(NO, announceTime(6));
+        assertEquals(NO, announceTime(6), "a failure must not be remembered as announced");
     }
 
     @Test

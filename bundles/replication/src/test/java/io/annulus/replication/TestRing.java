@@ -12,6 +12,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.ring.AgreedValues;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -28,6 +29,9 @@ final class TestRing implements Ring {
      * @param switched epoch from which reads go to the new owners, 0 as long as they do not
      */
     private record Move(Layout to, long copying, long switched) {}
+
+    /** Those that this ring declares dead; the following rings do not. */
+    final Set<RingMember> dead = new HashSet<>();
 
     private final long epoch;
     private final long writesSince;
@@ -117,6 +121,11 @@ final class TestRing implements Ring {
     @Override
     public AgreedValues agreed() {
         return agreed;
+    }
+
+    @Override
+    public boolean isDead(RingMember member) {
+        return dead.contains(member);
     }
 
     Layout layout() {

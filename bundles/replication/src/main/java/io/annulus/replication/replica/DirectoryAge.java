@@ -117,7 +117,6 @@ public final class DirectoryAge {
             // It may have been removed long ago by nodes that it could not reach.
             backMillis = NEVER;
             memberSinceMillis = NEVER;
-            past.mayHaveMissedOne();
         }
     }
 
