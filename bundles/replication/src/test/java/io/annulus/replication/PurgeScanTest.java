@@ -137,7 +137,7 @@ class PurgeScanTest extends PurgeFixture {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {10_000, 15_500, 25_500})
+    @ValueSource(ints = {10_000, 15_500, 35_500})
     void closedNodeLeavesNoTimer(int stopMillis) {
         storeTombstones(0, 1);
         node.run(stopMillis);

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.version.Dot;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
@@ -241,5 +242,12 @@ class DotSourceTest {
         assertTrue(assertInstanceOf(CorruptDataException.class, ended.get(0))
                 .getMessage()
                 .contains("is corrupt"));
+    }
+
+    @Test
+    void fullDiskFailsTheStart() {
+        node.disk().setFull(true);
+        start();
+        assertInstanceOf(StorageFullException.class, ended.get(0));
     }
 }

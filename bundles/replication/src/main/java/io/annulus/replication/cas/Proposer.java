@@ -45,7 +45,7 @@ final class Proposer extends Underway {
 
     private static final byte[] ONLY_READ = new byte[0];
 
-    private enum State implements MachineState<State> {
+    enum State implements MachineState<State> {
         /** It has had no command yet. */
         NEW,
         /** Chooses the commands of the next round, without waiting. */

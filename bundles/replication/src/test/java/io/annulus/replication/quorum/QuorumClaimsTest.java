@@ -79,6 +79,15 @@ class QuorumClaimsTest {
         assertEquals(Guarantee.EVENTUAL, quorum.guarantee());
     }
 
+    @Test
+    void unreachableReplicasAreGivenUp() {
+        ReadQuorum quorum = new ReadQuorum(FIRST, REPLICAS);
+        quorum.askOnly(new int[] {3, 1});
+        assertEquals(
+                List.of(1, 3),
+                IntStream.range(0, 5).filter(quorum::isIdle).boxed().toList());
+    }
+
     /** @param answers for each replica: S synced, W written without a sync, N not admitted, ? awaited, - refused */
     private static WriteQuorum write(String answers, Spread spread, Need... needs) {
         WriteQuorum quorum = new WriteQuorum(List.of(needs), REPLICAS, spread, true);
