@@ -2,9 +2,9 @@ package io.annulus.api;
 
 /** How a keyspace treats concurrent writes of one key. */
 public enum KeyspaceMode {
-    /** They are kept side by side, as siblings, until a write that has seen them replaces them. */
+    /** They are kept as siblings until a write that has seen them replaces them. */
     CAUSAL("causal"),
-    /** The one with the later timestamp is kept; the other is shown to nobody, and a {@link DiscardListener} is told of it. */
+    /** The write with the later timestamp is kept and the other is discarded; see {@link DiscardListener}. */
     LAST_WRITE_WINS("last-write-wins");
 
     private final String text;
@@ -13,7 +13,7 @@ public enum KeyspaceMode {
         this.text = text;
     }
 
-    /** As configurations write it. */
+    /** The name in configuration files. */
     public String text() {
         return text;
     }

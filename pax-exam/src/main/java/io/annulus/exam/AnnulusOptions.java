@@ -20,13 +20,13 @@ import org.ops4j.pax.exam.options.CompositeOption;
 import org.ops4j.pax.exam.options.extra.VMOption;
 
 /**
- * An option of Pax Exam that stands for all that a Karaf with Annulus needs: {@code options(annulus(), bundle(...))}. Karaf and its
- * data are in {@code target/exam} until the tests of a class are over, and its ports are free ones. What lies in the local Maven
- * repository is taken from there. Immutable; made in the JVM of the tests.
+ * A Pax Exam option that configures a Karaf with Annulus: {@code options(annulus(), bundle(...))}. Karaf uses free ports, and stays in
+ * {@code target/exam} with its data until the test class has finished. Artifacts come from the local Maven repository if it has them.
+ * Immutable; create it in the JVM that starts the tests.
  */
 public final class AnnulusOptions implements CompositeOption {
 
-    /** Name of the system property that has the port of Karaf's HTTP service, for tests in Karaf. */
+    /** The system property with the port of Karaf's HTTP service, for tests that run in Karaf. */
     public static final String HTTP_PORT = "org.osgi.service.http.port";
 
     private static final int MOST_PEERS = 6;
@@ -69,7 +69,7 @@ public final class AnnulusOptions implements CompositeOption {
         return new AnnulusOptions(karaf, ports, keyspaces, 0);
     }
 
-    /** One more keyspace, on all nodes, with three copies and the other defaults. */
+    /** Returns a copy with one more keyspace on all nodes, with N = 3 and default settings. */
     public AnnulusOptions withKeyspace(String name, KeyspaceMode mode) {
         TreeMap<String, KeyspaceMode> more = new TreeMap<>(keyspaces);
         more.put(name, mode);
@@ -81,10 +81,10 @@ public final class AnnulusOptions implements CompositeOption {
     }
 
     /**
-     * So many more nodes, which form one cluster with that in Karaf. They are plain-Java nodes in processes of their own; a test has
-     * them as {@link Peers}.
+     * Returns a copy with further nodes in the cluster. They are embedded nodes in separate processes, which a test controls through
+     * {@link Peers}.
      *
-     * @param count 1 to 6; two make a ring in which one of three may be lost
+     * @param count 1 to 6; with two, the cluster tolerates the loss of one node
      */
     public AnnulusOptions withPeers(int count) {
         if (count < 1 || count > MOST_PEERS) {

@@ -2,23 +2,23 @@ package io.annulus.exam;
 
 import java.util.List;
 
-/** A node in a process of its own, beside the one in Karaf. One thread at a time. */
+/** A node in a separate process, in the same cluster as the Karaf node. Not thread-safe. */
 public interface Peer {
 
     /** Its name in the cluster. */
     String name();
 
     /**
-     * Asks this node for the values of a key, from a quorum: none when there is none, several when they were written concurrently.
+     * Reads a key at a quorum through this node, and returns its value, its siblings or an empty list.
      *
-     * @throws IllegalStateException when that fails, with what the node says
+     * @throws IllegalStateException if the read fails, with the node's error message
      */
     List<byte[]> get(String keyspace, byte[] key);
 
     /**
-     * Has this node write a value to a quorum.
+     * Writes a value at a quorum through this node.
      *
-     * @throws IllegalStateException when that fails, with what the node says
+     * @throws IllegalStateException if the write fails, with the node's error message
      */
     void put(String keyspace, byte[] key, byte[] value);
 

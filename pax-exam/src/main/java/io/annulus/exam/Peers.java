@@ -1,15 +1,15 @@
 package io.annulus.exam;
 
 /**
- * The nodes beside the one in Karaf, in processes of their own, for tests that run in Karaf: {@code @Inject Peers peers}. They are
- * there with {@link AnnulusOptions#withPeers}, and end with Karaf.
+ * The nodes that {@link AnnulusOptions#withPeers} starts in separate processes. A test in Karaf gets them by injection, with {@code @Inject
+ * Peers peers}. They stop with Karaf.
  */
 public interface Peers {
 
     /**
-     * One of them.
+     * Returns one peer.
      *
-     * @param number from 1 on
+     * @param number from 1
      */
     Peer peer(int number);
 }

@@ -3,18 +3,18 @@ package io.annulus.api.watch;
 import java.io.OutputStream;
 import org.osgi.annotation.versioning.ProviderType;
 
-/** Tells a maintainer what is needed to understand a node, whether it has started or not: no key and no value of a consumer is in it. */
+/** Writes a diagnostic dump of a node, even one that has not started. The dump contains no application keys or values. */
 @ProviderType
 public interface DumpSource {
 
-    /** Takes files of text. */
+    /** Receives the text files of a dump. */
     @FunctionalInterface
     interface Destination {
 
-        /** A new file, which its writer closes. */
+        /** Opens a new file, which the caller closes. */
         OutputStream file(String name) throws Exception;
     }
 
-    /** Writes them all. Any thread but the event loop; takes some seconds. */
+    /** Writes all files, which takes a few seconds. Do not call it on the event loop. */
     void write(Destination destination) throws Exception;
 }
