@@ -8,6 +8,7 @@ import io.annulus.runtime.system.CompiledApart;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.List;
+import java.util.regex.Pattern;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +40,6 @@ class CompiledApartTest {
                         new Object[0],
                         new String[0]));
         String method = CompiledApart.methods().get(0);
-        assertEquals(2, known.split("-" + method, -1).length, known);
+        assertEquals(2, known.split(Pattern.quote("-" + method), -1).length, known);
     }
 }
