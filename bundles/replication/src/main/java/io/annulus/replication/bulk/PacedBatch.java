@@ -12,7 +12,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.replication.context.Underway;
 import io.annulus.replication.operation.Caller;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -182,35 +181,24 @@ final class PacedBatch<T> {
 
     private boolean pause(long millis) {
         isPaused = node.loop().fault().isEmpty()
-                && node.loop().tryExecute(() -> new Pause().start(Math.max(1, Math.min(millis, MOST_PAUSE_MILLIS))));
+                && node.loop().tryExecute(() -> resumeAfter(Math.max(1, Math.min(millis, MOST_PAUSE_MILLIS))));
         return isPaused;
     }
 
-    /** It also ends when the node stops, so that the remaining keys fail. Owned by the event loop. */
-    private final class Pause extends Underway {
-        private Cancellable timer = () -> {};
-        private Cancellable faults = () -> {};
-
-        void start(long millis) {
-            node.begin(this);
-            timer = node.after(millis, this::abandon);
-            faults = node.loop().onFault(fault -> resume());
-        }
-
-        @Override
-        public void abandon() {
-            timer.cancel();
+    /** The pause also ends when the node stops, so that the remaining keys fail. Event loop only. */
+    private void resumeAfter(long millis) {
+        Cancellable faults = node.loop().onFault(fault -> resume());
+        Runnable ended = () -> {
             faults.cancel();
-            node.ended(this);
             resume();
-        }
+        };
+        node.delay(millis, ended, ended);
+    }
 
-        /** Any thread. */
-        private void resume() {
-            synchronized (PacedBatch.this) {
-                isPaused = false;
-            }
-            pump();
+    private void resume() {
+        synchronized (this) {
+            isPaused = false;
         }
+        pump();
     }
 }

@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -38,6 +39,7 @@ import java.util.function.LongFunction;
  */
 public final class NodeContext implements Peers {
 
+    private static final int HELD_MILLIS = 20;
     private static final Set<Verb> ANSWERS = EnumSet.of(
             Verb.WRITE_REPLY,
             Verb.READ_REPLY,
@@ -248,9 +250,46 @@ public final class NodeContext implements Peers {
         underway.add(operation);
     }
 
-    /** Unregisters an operation, if it is registered. */
-    public void ended(Underway operation) {
+    /** Registers an operation, and runs a task unless it is unregistered in time. */
+    public void begin(Underway operation, long millis, Runnable due) {
+        begin(operation);
+        operation.timer = after(millis, due);
+    }
+
+    /** Runs {@code due} after a time, or {@code abandoned} if the node closes first; neither once the result is unregistered. */
+    public Underway delay(long millis, Runnable due, Runnable abandoned) {
+        Underway wait = new Underway() {
+            @Override
+            public void abandon() {
+                if (ended(this)) {
+                    abandoned.run();
+                }
+            }
+        };
+        begin(wait, millis, () -> {
+            ended(wait);
+            due.run();
+        });
+        return wait;
+    }
+
+    /** Unregisters an operation and cancels its timer. Returns false if it was not registered. */
+    public boolean ended(Underway operation) {
+        boolean wasUnderway = operation.isUnderway();
+        operation.timer.cancel();
         underway.remove(operation);
+        return wasUnderway;
+    }
+
+    /** Runs an operation again in a moment, if its keyspace is {@linkplain ServedKeyspaces#hold held} and there is time left. Returns whether it will. */
+    public boolean awaitsKeyspace(String keyspace, long leftNanos, Runnable operation) {
+        boolean waits = leftNanos > TimeUnit.MILLISECONDS.toNanos(2 * HELD_MILLIS)
+                && !closed
+                && keyspaces.heldBecause(keyspace).isPresent();
+        if (waits) {
+            delay(HELD_MILLIS, operation, operation);
+        }
+        return waits;
     }
 
     /** The number of registered operations. */

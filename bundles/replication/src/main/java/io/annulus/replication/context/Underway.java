@@ -1,6 +1,7 @@
 package io.annulus.replication.context;
 
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.runtime.Cancellable;
 
 /** An operation that waits for replies or timers, registered with {@link NodeContext#begin}. Owned by the event loop. */
 public abstract class Underway {
@@ -10,6 +11,9 @@ public abstract class Underway {
 
     Underway following;
 
+    /** Cancelled when the operation is unregistered. */
+    Cancellable timer = () -> {};
+
     /** Ends the operation, completes its caller and cancels its requests and timers. Does nothing once it has ended. */
     public abstract void abandon();
 
@@ -18,4 +22,9 @@ public abstract class Underway {
 
     /** Repeats the unanswered requests to a node that has restarted, if a caller still waits. */
     public void resendTo(NodeId restarted) {}
+
+    /** Whether it is registered. */
+    protected final boolean isUnderway() {
+        return following != null;
+    }
 }

@@ -57,7 +57,6 @@ final class Poll extends Underway {
     private final Map<NodeId, Endpoint> missing = new TreeMap<>();
     private final Map<NodeId, DefinitionsReply> answers = new TreeMap<>();
     private final long endNanos;
-    private boolean isEnded;
 
     private Poll(NodeContext node, String keyspace, Predicate<DefinitionsReply> accepts, Consumer<Answers> receiver) {
         this.node = node;
@@ -93,7 +92,7 @@ final class Poll extends Underway {
                         .filter(view -> view.status() == MemberStatus.DOWN)
                         .isEmpty())
                 .toList();
-        if (isEnded || node.isClosed() || nodes.isEmpty() || node.now() - endNanos > 0) {
+        if (!isUnderway() || node.isClosed() || nodes.isEmpty() || node.now() - endNanos > 0) {
             abandon();
             return;
         }
@@ -126,9 +125,7 @@ final class Poll extends Underway {
 
     @Override
     public void abandon() {
-        if (!isEnded) {
-            isEnded = true;
-            node.ended(this);
+        if (node.ended(this)) {
             receiver.accept(new Answers(new TreeMap<>(answers), new TreeSet<>(missing.keySet())));
         }
     }

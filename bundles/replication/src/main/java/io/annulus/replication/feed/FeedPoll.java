@@ -63,7 +63,6 @@ public final class FeedPoll extends Underway {
     private long epoch;
     private int replies;
     private boolean hasMore;
-    private boolean isEnded;
 
     public FeedPoll(
             NodeContext node,
@@ -97,7 +96,7 @@ public final class FeedPoll extends Underway {
 
     /** A ring that no running node has shown during the wait was undone by a restore, and this node would wait for it for ever. */
     private void pollUnlessBehind(int leftMillis) {
-        if (isEnded) {
+        if (!isUnderway()) {
             return;
         }
         epoch = node.ring().epoch();
@@ -106,7 +105,7 @@ public final class FeedPoll extends Underway {
                         .anyMatch(view -> view.status() != MemberStatus.DOWN
                                 && view.member().ringEpoch() > epoch);
         if (isBehind) {
-            end();
+            node.ended(this);
             completion.onFailure(laterCursor());
         } else {
             poll(leftMillis);
@@ -145,7 +144,7 @@ public final class FeedPoll extends Underway {
 
     @Override
     public void abandon() {
-        if (end()) {
+        if (node.ended(this)) {
             completion.onFailure(new StoreClosedException("The node is stopping.", Receipt.none(0)));
         }
     }
@@ -220,16 +219,8 @@ public final class FeedPoll extends Underway {
         return outline.length == 0 || keyspace.hasAcceptors() ? Floor.NONE : versioning.floor(outline);
     }
 
-    /** Returns false if the poll had already ended. */
-    private boolean end() {
-        boolean wasRunning = !isEnded;
-        isEnded = true;
-        node.ended(this);
-        return wasRunning;
-    }
-
     private void finish() {
-        if (!end()) {
+        if (!node.ended(this)) {
             return;
         }
         if (replies == 0 || isNow() && !withoutFeed.isEmpty()) {

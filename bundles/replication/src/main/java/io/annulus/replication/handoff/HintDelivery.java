@@ -7,11 +7,11 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.HintOffer;
+import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.version.Versioning;
@@ -109,10 +109,8 @@ final class HintDelivery implements HintTransport {
         private static final int MOST_TRIES = 5;
 
         private final Consumer<Boolean> receiver;
-        private Cancellable next = () -> {};
         private int tries;
         private long id;
-        private boolean ended;
 
         Offer(Consumer<Boolean> receiver) {
             this.receiver = receiver;
@@ -126,7 +124,7 @@ final class HintDelivery implements HintTransport {
 
         private void repeat(Endpoint owner, HintOffer offer) {
             if (tries++ < MOST_TRIES && node.send(owner, offer)) {
-                next = node.after(REPEAT_MILLIS, () -> repeat(owner, offer));
+                node.begin(this, REPEAT_MILLIS, () -> repeat(owner, offer));
             } else {
                 end(false);
             }
@@ -138,11 +136,8 @@ final class HintDelivery implements HintTransport {
         }
 
         private void end(boolean granted) {
-            if (!ended) {
-                ended = true;
-                next.cancel();
+            if (node.ended(this)) {
                 node.requests().forget(id);
-                node.ended(this);
                 receiver.accept(granted);
             }
         }
@@ -321,8 +316,8 @@ final class HintDelivery implements HintTransport {
     }
 
     /** What nobody serves any more would be offered for ever, and no delete be forgotten as long as there are hints. */
-    private boolean isRetired(RecordDelivery delivery, String keyspace, byte[] record) {
-        boolean isRetired = delivery.isUnknownThere()
+    private boolean isRetired(ReplicaStatus status, String keyspace, byte[] record) {
+        boolean isRetired = status == ReplicaStatus.UNKNOWN_KEYSPACE
                 && node.keyspaces().findOnWire(keyspace).isEmpty()
                 && node.now() - startNanos > OPENED_NANOS
                 && age.isOld(record);
@@ -341,11 +336,10 @@ final class HintDelivery implements HintTransport {
 
     private void send(
             NodeId to, Endpoint endpoint, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
-        RecordDelivery[] delivery = new RecordDelivery[1];
-        delivery[0] =
-                new RecordDelivery(node, to, held -> receiver.accept(held || isRetired(delivery[0], keyspace, record)));
-        delivery[0].start(
-                endpoint, id -> new WriteRequest(id, node.ring().epoch(), keyspace, Optional.empty(), key, record));
+        new RecordDelivery(node, to, status -> receiver.accept(status.isDone() || isRetired(status, keyspace, record)))
+                .start(
+                        endpoint,
+                        id -> new WriteRequest(id, node.ring().epoch(), keyspace, Optional.empty(), key, record));
     }
 
     /** Sends one hint to several owners. The receiver gets whether each holds it, or has a hint of its own on this node. */

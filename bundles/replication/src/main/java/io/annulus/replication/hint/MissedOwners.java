@@ -127,8 +127,8 @@ final class MissedOwners {
             leaveElsewhere(owner, holders);
             return;
         }
-        new RecordDelivery(node, holder.node(), held -> {
-                    if (!held) {
+        new RecordDelivery(node, holder.node(), status -> {
+                    if (!status.isDone()) {
                         leaveElsewhere(owner, holders);
                     }
                 })

@@ -5,7 +5,6 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import java.util.function.Consumer;
@@ -18,14 +17,11 @@ public final class RecordDelivery extends Underway {
 
     private final NodeContext node;
     private final NodeId replica;
-    private final Consumer<Boolean> receiver;
+    private final Consumer<ReplicaStatus> receiver;
     private long id;
-    private boolean ended;
-    private boolean isUnknownThere;
-    private Cancellable deadline = () -> {};
 
-    /** {@code receiver} is told once whether the replica holds the record. */
-    public RecordDelivery(NodeContext node, NodeId replica, Consumer<Boolean> receiver) {
+    /** {@code receiver} gets the status of the reply once, or {@code FAILED} if there is none. */
+    public RecordDelivery(NodeContext node, NodeId replica, Consumer<ReplicaStatus> receiver) {
         this.node = node;
         this.replica = replica;
         this.receiver = receiver;
@@ -36,37 +32,28 @@ public final class RecordDelivery extends Underway {
         node.begin(this);
         id = node.requests().register(replica, answer -> onReply(endpoint, ((WriteReply) answer).status()));
         if (node.send(endpoint, request.apply(id))) {
-            deadline = node.after(TIMEOUT_MILLIS, this::abandon);
+            node.begin(this, TIMEOUT_MILLIS, this::abandon);
         } else {
-            end(false);
+            end(ReplicaStatus.FAILED);
         }
     }
 
     @Override
     public void abandon() {
-        end(false);
+        end(ReplicaStatus.FAILED);
     }
 
     private void onReply(Endpoint endpoint, ReplicaStatus status) {
         if (status == ReplicaStatus.WRONG_EPOCH) {
             node.ring().learnFrom(endpoint);
         }
-        isUnknownThere = status == ReplicaStatus.UNKNOWN_KEYSPACE;
-        end(status.isDone());
+        end(status);
     }
 
-    /** Whether the replica does not serve the keyspace. */
-    public boolean isUnknownThere() {
-        return isUnknownThere;
-    }
-
-    private void end(boolean held) {
-        if (!ended) {
-            ended = true;
-            deadline.cancel();
+    private void end(ReplicaStatus status) {
+        if (node.ended(this)) {
             node.requests().forget(id);
-            node.ended(this);
-            receiver.accept(held);
+            receiver.accept(status);
         }
     }
 }

@@ -7,7 +7,6 @@ import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
-import io.annulus.replication.context.KeyspaceWait;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.lease.KeyRegisters;
 import java.util.Optional;
@@ -58,7 +57,7 @@ final class LeaseRegisters implements KeyRegisters {
     private void submit(KeyCommand command, Deadline deadline, Completion<Decided> done) {
         long leftNanos = deadline.endNanos() - node.now();
         Optional<KeyspaceState> served = node.keyspaces().find(keyspace);
-        if (served.isEmpty() && KeyspaceWait.delays(node, keyspace, leftNanos, () -> submit(command, deadline, done))) {
+        if (served.isEmpty() && node.awaitsKeyspace(keyspace, leftNanos, () -> submit(command, deadline, done))) {
             return;
         }
         lastServed = served.or(() -> lastServed);

@@ -16,7 +16,6 @@ import io.annulus.replication.client.OpenOperation;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
-import io.annulus.replication.context.KeyspaceWait;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.load.Admission;
@@ -183,9 +182,7 @@ public final class Operations {
             Optional<KeyspaceState> state = node.keyspaces().find(asked.keyspace());
             long now = node.now();
             int leftMillis = timeoutMillis - (int) ((now - beginNanos) / 1_000_000);
-            if (ended
-                    || state.isEmpty()
-                            && KeyspaceWait.delays(node, asked.keyspace(), latestNanos() - now, this::start)) {
+            if (ended || state.isEmpty() && node.awaitsKeyspace(asked.keyspace(), latestNanos() - now, this::start)) {
                 return;
             }
             if (state.isEmpty() || node.isClosed()) {

@@ -68,8 +68,6 @@ final class OutcomeCoordinator extends Underway {
     private Placement placement;
     private ReplicaLink link;
     private boolean settling;
-    private boolean ended;
-    private Cancellable deadline = () -> {};
     private Cancellable next = () -> {};
 
     /**
@@ -101,8 +99,7 @@ final class OutcomeCoordinator extends Underway {
     }
 
     void start() {
-        node.begin(this);
-        deadline = node.after(command.timeoutMillis(), this::abandon);
+        node.begin(this, command.timeoutMillis(), this::abandon);
         look();
     }
 
@@ -113,7 +110,7 @@ final class OutcomeCoordinator extends Underway {
 
     @Override
     public void ringChanged() {
-        if (!ended && !settling) {
+        if (isUnderway() && !settling) {
             node.ring()
                     .placeAgain(keyspace, command.token())
                     .filter(placement::isOutdatedBy)
@@ -123,7 +120,7 @@ final class OutcomeCoordinator extends Underway {
 
     /** Asks all owners, of both sets while the key moves, for what they hold. */
     private void look() {
-        if (ended) {
+        if (!isUnderway()) {
             return;
         }
         settling = false;
@@ -184,7 +181,7 @@ final class OutcomeCoordinator extends Underway {
     }
 
     private void lookAgain() {
-        if (ended) {
+        if (!isUnderway()) {
             return;
         }
         link.close();
@@ -218,12 +215,9 @@ final class OutcomeCoordinator extends Underway {
     }
 
     private void end(WriteFate fate) {
-        if (!ended) {
-            ended = true;
-            deadline.cancel();
+        if (node.ended(this)) {
             next.cancel();
             link.close();
-            node.ended(this);
             completion.onResult(fate);
         }
     }

@@ -59,7 +59,6 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
     private Throwable behindSession;
 
     private Cancellable pause = () -> {};
-    private Cancellable deadline = () -> {};
 
     GetCoordinator(
             NodeContext node,
@@ -87,8 +86,7 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
             return;
         }
         epochSeen = placement.epoch();
-        node.begin(this);
-        deadline = node.after(command.timeoutMillis(), this::abandon);
+        node.begin(this, command.timeoutMillis(), this::abandon);
         ask(placement);
     }
 
@@ -162,7 +160,6 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
 
     private void end() {
         state = state.to(State.ENDED);
-        deadline.cancel();
         pause.cancel();
         node.ended(this);
     }

@@ -6,7 +6,6 @@ import io.annulus.api.ReplicaHolding.State;
 import io.annulus.api.Sibling;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Versioning;
@@ -27,8 +26,6 @@ final class HoldingsQuery extends Underway {
     private final ReplicaLink link;
     private final ReplicaHolding[] holdings;
     private long askedNanos;
-    private boolean done;
-    private Cancellable deadline = () -> {};
 
     HoldingsQuery(
             NodeContext node, Versioning versioning, ReplicaLink link, Completion<List<ReplicaHolding>> completion) {
@@ -42,8 +39,7 @@ final class HoldingsQuery extends Underway {
     }
 
     void start() {
-        node.begin(this);
-        deadline = node.after(command.timeoutMillis(), this::finish);
+        node.begin(this, command.timeoutMillis(), this::abandon);
         Steps answers = new Steps();
         askedNanos = node.now();
         for (int i = 0; i < owners.size(); i++) {
@@ -54,18 +50,18 @@ final class HoldingsQuery extends Underway {
                 ended.run();
             }
         }
-        answers.then(this::finish);
+        answers.then(this::abandon);
     }
 
     @Override
     public void abandon() {
-        finish();
+        if (node.ended(this)) {
+            link.close();
+            completion.onResult(List.of(holdings));
+        }
     }
 
     private void onAnswer(int replica, Answer answer, Runnable ended) {
-        if (done) {
-            return;
-        }
         long micros = Math.max(1, (node.now() - askedNanos) / 1_000);
         if (!answer.isDone()) {
             holdings[replica] = holding(replica, State.FAILED, List.of(), micros, answer);
@@ -92,16 +88,5 @@ final class HoldingsQuery extends Underway {
                 answer.digest(),
                 micros,
                 answer.where());
-    }
-
-    private void finish() {
-        if (done) {
-            return;
-        }
-        done = true;
-        deadline.cancel();
-        node.ended(this);
-        link.close();
-        completion.onResult(List.of(holdings));
     }
 }

@@ -1,9 +1,10 @@
 package io.annulus.replication.read;
 
+import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
+import java.util.function.Consumer;
 
 /** Sends the result of a read to stale replicas after the read has returned. Owned by the event loop. */
 final class ReadRepairs {
@@ -26,45 +27,25 @@ final class ReadRepairs {
             return;
         }
         running++;
-        Repair repair = new Repair(link);
-        node.begin(repair);
-        repair.deadline = node.after(link.command().timeoutMillis(), repair::abandon);
-        if (!link.writeBack(replica, record, status -> repair.end(status.isDone()))) {
-            repair.end(false);
+        Runnable missed = () -> end(link, false);
+        Underway repair = node.delay(link.command().timeoutMillis(), missed, missed);
+        Consumer<ReplicaStatus> replied = status -> {
+            if (node.ended(repair)) {
+                end(link, status.isDone());
+            }
+        };
+        if (!link.writeBack(replica, record, replied)) {
+            repair.abandon();
         }
+    }
+
+    private void end(ReplicaLink link, boolean held) {
+        link.close();
+        running--;
+        failed += held ? 0 : 1;
     }
 
     long failed() {
         return failed;
-    }
-
-    private final class Repair extends Underway {
-
-        private final ReplicaLink link;
-        private Cancellable deadline = () -> {};
-        private boolean ended;
-
-        Repair(ReplicaLink link) {
-            this.link = link;
-        }
-
-        @Override
-        public void abandon() {
-            end(false);
-        }
-
-        private void end(boolean held) {
-            if (ended) {
-                return;
-            }
-            ended = true;
-            deadline.cancel();
-            link.close();
-            node.ended(this);
-            running--;
-            if (!held) {
-                failed++;
-            }
-        }
     }
 }

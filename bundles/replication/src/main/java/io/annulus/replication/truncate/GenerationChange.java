@@ -43,7 +43,6 @@ public final class GenerationChange extends Underway {
     private final Set<RingMember> behind = new LinkedHashSet<>();
     private Generation before = Generation.FIRST;
     private long endNanos;
-    private boolean isEnded;
 
     /** @param completion gets the members that have not confirmed it */
     public GenerationChange(
@@ -75,9 +74,7 @@ public final class GenerationChange extends Underway {
 
     @Override
     public void abandon() {
-        if (!isEnded) {
-            isEnded = true;
-            node.ended(this);
+        if (node.ended(this)) {
             completion.onResult(behind.stream().map(RingMember::node).collect(Collectors.toCollection(TreeSet::new)));
         }
     }
@@ -111,7 +108,7 @@ public final class GenerationChange extends Underway {
     /** A member has followed a truncation when it serves the new generation, and a drop when it no longer serves the old one. */
     private void look(Generation generation) {
         List<RingMember> asked = behind.stream().filter(node::isReachable).toList();
-        if (isEnded || node.now() - endNanos > 0 || asked.isEmpty() && !generations.isEmptying(keyspace)) {
+        if (!isUnderway() || node.now() - endNanos > 0 || asked.isEmpty() && !generations.isEmptying(keyspace)) {
             abandon();
             return;
         }

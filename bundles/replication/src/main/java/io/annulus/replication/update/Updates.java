@@ -7,7 +7,6 @@ import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
@@ -209,21 +208,17 @@ public final class Updates implements Executor {
     /** Releases the updates that wait for a stalled round, and fails them when the node closes. Owned by the event loop. */
     private final class StallCheck extends Underway {
 
-        private Cancellable timer = () -> {};
-
         void schedule() {
             if (node.isClosed()) {
                 abandon();
             } else {
-                node.begin(this);
-                timer = node.after(CHECK_MILLIS, this::releaseStalled);
+                node.begin(this, CHECK_MILLIS, this::releaseStalled);
             }
         }
 
         @Override
         public void abandon() {
             node.ended(this);
-            timer.cancel();
             release(
                     takeAll(),
                     (request, updates) -> updates.forEach(update -> update.fail(

@@ -52,7 +52,6 @@ final class ForwardCoordinator extends Underway {
     private final Completion<PutOutcome> completion;
     private final int[] order;
     private final long startNanos;
-    private Cancellable deadline = () -> {};
     private Cancellable pause = () -> {};
     private Optional<RingMember> asked = Optional.empty();
     private int tried;
@@ -77,8 +76,7 @@ final class ForwardCoordinator extends Underway {
         if (!askNext() && !awaitStarting()) {
             return false;
         }
-        node.begin(this);
-        deadline = node.after(command.timeoutMillis(), this::deadlineOver);
+        node.begin(this, command.timeoutMillis(), this::deadlineOver);
         reads.probeBeside(
                 keyspace,
                 placement,
@@ -233,7 +231,6 @@ final class ForwardCoordinator extends Underway {
 
     private void end() {
         ended = true;
-        deadline.cancel();
         pause.cancel();
         node.ended(this);
         node.requests().forget(requestId);

@@ -1,5 +1,7 @@
 package io.annulus.replication.write;
 
+import io.annulus.api.StoreClosedException;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
 import java.util.function.Consumer;
@@ -18,5 +20,15 @@ record Put(
     /** Returns the unwritten command, with the time that is left, to whoever chose the coordinator. */
     void handBack(long leftMillis) {
         reroute.accept(command.within(leftMillis));
+    }
+
+    /** Fails the unwritten command, because the node closes. */
+    void abandon() {
+        completion.onFailure(new StoreClosedException("The node is stopping.", Acks.nobodyAsked(command.acks())));
+    }
+
+    /** Fails the unwritten command as unavailable. */
+    void refuse(String why) {
+        completion.onFailure(new UnavailableException(why, Acks.nobodyAsked(command.acks())));
     }
 }

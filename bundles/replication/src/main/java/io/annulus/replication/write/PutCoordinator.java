@@ -13,7 +13,6 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteId;
 import io.annulus.api.ring.ReplicaSet;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Durability;
@@ -99,8 +98,6 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
 
     /** Whether the count of unsettled writes came from a range in doubt, where it may be too low. */
     private boolean isCountInDoubt;
-
-    private Cancellable deadline = () -> {};
 
     PutCoordinator(
             NodeContext node,
@@ -293,7 +290,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         node.begin(this);
         chains.enter(keyspace.table(), command.token(), command.key(), this);
         if (state == State.QUEUED) {
-            deadline = node.after(Math.max(0, leftMillis()), () -> stopWaiting(tooLate()));
+            node.begin(this, Math.max(0, leftMillis()), () -> stopWaiting(tooLate()));
         }
     }
 
@@ -309,7 +306,6 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
 
     private void dequeued() {
         state = state.to(State.COMPOSING);
-        deadline.cancel();
         node.ended(this);
     }
 
@@ -340,8 +336,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     private boolean mayBuildOn(byte[] latest) {
         if (local.isChecking() && local.hasSuspects(latest) && leftMillis() > 0) {
             state = state.to(State.RESERVING);
-            node.begin(this);
-            deadline = node.after(RESERVATION_POLL_MILLIS, this::enterChain);
+            node.begin(this, RESERVATION_POLL_MILLIS, this::enterChain);
         } else if (local.isChecking() && local.hasSuspects(latest)) {
             refuse(tooLate());
         } else if (local.mayUse(keyspace, command.token(), latest)) {
@@ -427,8 +422,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
             return;
         }
         state = state.to(State.RESERVING);
-        node.begin(this);
-        deadline = node.after(RESERVATION_POLL_MILLIS, this::startAgain);
+        node.begin(this, RESERVATION_POLL_MILLIS, this::startAgain);
     }
 
     /** The choice of the coordinator depends on the ring and, for last-write-wins, on the clock. */

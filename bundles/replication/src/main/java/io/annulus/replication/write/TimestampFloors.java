@@ -3,12 +3,9 @@ package io.annulus.replication.write;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
-import io.annulus.api.StoreClosedException;
-import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteId;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.version.Floor;
@@ -114,10 +111,8 @@ final class TimestampFloors {
         private final long startNanos = node.now();
         private final int patienceMillis;
         private final ReplicaLink link;
-        private Cancellable deadline = () -> {};
         private long held;
         private int silentOwners;
-        private boolean isOver;
 
         Query(Put put, Placement placement) {
             this.put = put;
@@ -132,8 +127,7 @@ final class TimestampFloors {
 
         void start() {
             List<RingMember> owners = placement.readers();
-            node.begin(this);
-            deadline = node.after(patienceMillis, this::proceed);
+            node.begin(this, patienceMillis, this::proceed);
             silentOwners = owners.size();
             Steps.each(owners, this::ask, this::proceed);
         }
@@ -147,8 +141,7 @@ final class TimestampFloors {
         @Override
         public void abandon() {
             if (end()) {
-                put.completion()
-                        .onFailure(new StoreClosedException("The node is stopping.", Acks.nobodyAsked(command.acks())));
+                put.abandon();
             }
         }
 
@@ -172,18 +165,14 @@ final class TimestampFloors {
             if (!node.clock().isTrusted() || node.ring().epoch() != placement.epoch()) {
                 put.handBack(leftMillis);
             } else if (fixed != 0 && !isReplaced && Long.compareUnsigned(hidden, fixed) > 0 && isFuture(hidden)) {
-                put.completion()
-                        .onFailure(new UnavailableException(
-                                "A clock was set back, and a replica that did not reply may hold a later timestamp than write id "
-                                        + command.writeId().orElseThrow()
-                                        + ". This attempt was not applied. Start all owners of the key, or write without an id.",
-                                Acks.nobodyAsked(command.acks())));
+                put.refuse(
+                        "A clock was set back, and a replica that did not reply may hold a later timestamp than write id "
+                                + command.writeId().orElseThrow()
+                                + ". This attempt was not applied. Start all owners of the key, or write without an id.");
             } else if (isFuture(fixed) && !isFuture(later(held, hidden))) {
-                put.completion()
-                        .onFailure(new UnavailableException(
-                                "Write id " + command.writeId().orElseThrow()
-                                        + " was issued under a clock that was ahead, so its value would beat later writes. This attempt was not applied. Take a new id.",
-                                Acks.nobodyAsked(command.acks())));
+                put.refuse(
+                        "Write id " + command.writeId().orElseThrow()
+                                + " was issued under a clock that was ahead, so its value would beat later writes. This attempt was not applied. Take a new id.");
             } else {
                 Floor floor = command.floor().join(new Floor(later(held, hidden), List.of()));
                 coordinator.accept(recorded(put, command.within(leftMillis).after(floor), isReplaced), placement);
@@ -195,14 +184,8 @@ final class TimestampFloors {
         }
 
         private boolean end() {
-            if (isOver) {
-                return false;
-            }
-            isOver = true;
-            deadline.cancel();
             link.close();
-            node.ended(this);
-            return true;
+            return node.ended(this);
         }
     }
 }

@@ -80,7 +80,6 @@ final class WriteOperation extends Underway {
     private Optional<Throwable> localRefusal = Optional.empty();
     private long epochSeen;
     private long deadlineNanos;
-    private Cancellable deadline = () -> {};
     private Optional<Cancellable> patience = Optional.empty();
 
     WriteOperation(
@@ -127,8 +126,7 @@ final class WriteOperation extends Underway {
         }
         state = state.to(State.AWAITING_QUORUM);
         deadlineNanos = node.now() + timeoutMillis * 1_000_000L;
-        deadline = node.after(timeoutMillis, this::finish);
-        node.begin(this);
+        node.begin(this, timeoutMillis, this::finish);
         sendToIdle();
         return true;
     }
@@ -164,7 +162,6 @@ final class WriteOperation extends Underway {
             return;
         }
         state = state.to(State.FINISHED);
-        deadline.cancel();
         patience.ifPresent(Cancellable::cancel);
         node.ended(this);
         forgetRequests();

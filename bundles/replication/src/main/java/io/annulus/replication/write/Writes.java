@@ -3,19 +3,16 @@ package io.annulus.replication.write;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.Receipt;
-import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.message.CoordinateReply;
 import io.annulus.api.message.CoordinateRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteReply;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Routes;
-import io.annulus.replication.context.Underway;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.LoadConfig;
@@ -151,53 +148,18 @@ public final class Writes {
         PutCommand command = put.command();
         boolean needsClock = put.keyspace().needsTrustedClock();
         if (needsClock && node.clock().isUndecided() && command.timeoutMillis() > CLOCK_PAUSE_MILLIS) {
-            new ClockWait(put).start();
+            // Shortly after the node's start, it is not known yet whether the clock can be trusted.
+            node.delay(
+                    CLOCK_PAUSE_MILLIS, () -> put.handBack(command.timeoutMillis() - CLOCK_PAUSE_MILLIS), put::abandon);
         } else if (needsClock) {
-            put.completion()
-                    .onFailure(new UnavailableException(
-                            "This node's clock is not trusted (see kv:status), and no other owner of the key is"
-                                    + " reachable to timestamp the write. The write was not applied. Correct the clock.",
-                            Acks.nobodyAsked(command.acks())));
+            put.refuse("This node's clock is not trusted (see kv:status), and no other owner of the key is"
+                    + " reachable to timestamp the write. The write was not applied. Correct the clock.");
         } else if (command.demand().sloppy()) {
             coordinate(put, placement);
         } else {
-            put.completion()
-                    .onFailure(new UnavailableException(
-                            "None of the " + placement.copies()
-                                    + " owners of the key is reachable. The write was not applied."
-                                    + " Restart the owners, or allow stand-ins (sloppy quorum).",
-                            Acks.nobodyAsked(command.acks())));
-        }
-    }
-
-    /** Delays a put shortly after the node's start, until it is known whether the clock can be trusted. */
-    private final class ClockWait extends Underway {
-
-        private final Put put;
-        private Cancellable timer = () -> {};
-
-        ClockWait(Put put) {
-            this.put = put;
-        }
-
-        void start() {
-            node.begin(this);
-            timer = node.after(CLOCK_PAUSE_MILLIS, this::retry);
-        }
-
-        @Override
-        public void abandon() {
-            node.ended(this);
-            timer.cancel();
-            put.completion()
-                    .onFailure(new StoreClosedException(
-                            "The node is stopping.",
-                            Acks.nobodyAsked(put.command().acks())));
-        }
-
-        private void retry() {
-            node.ended(this);
-            put.handBack(put.command().timeoutMillis() - CLOCK_PAUSE_MILLIS);
+            put.refuse("None of the " + placement.copies()
+                    + " owners of the key is reachable. The write was not applied."
+                    + " Restart the owners, or allow stand-ins (sloppy quorum).");
         }
     }
 }
