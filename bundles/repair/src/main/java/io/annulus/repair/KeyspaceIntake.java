@@ -6,11 +6,14 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.storage.Durability;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.StaleRecords;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.Predicate;
 
@@ -20,12 +23,13 @@ final class KeyspaceIntake {
     private final Served keyspace;
     private final List<RangeCopy> ranges;
     private final Copied copied;
-    private final long generation;
     private final Deque<RangeTask> open = new ArrayDeque<>();
     private final RepairEnvironment environment;
 
-    /** By range: how many tasks are not done; more than one once it was split. */
-    private final int[] openParts;
+    /** The place of a task among those of its range, of which there are several once it was split. */
+    private record Part(Steps range, Runnable ended) {}
+
+    private final Map<RangeTask, Part> parts = new HashMap<>();
 
     private Ring ring;
 
@@ -45,16 +49,18 @@ final class KeyspaceIntake {
             long generation,
             RepairEnvironment environment) {
         this.environment = environment;
-        this.openParts = new int[ranges.size()];
         this.keyspace = keyspace;
         this.ring = ring;
         this.ranges = ranges;
         this.copied = copied;
-        this.generation = generation;
         for (int i = 0; i < ranges.size(); i++) {
             if (!copied.contains(i)) {
-                openParts[i] = 1;
-                open.add(new RangeTask(keyspace, i, ranges.get(i), environment));
+                RangeTask task = new RangeTask(keyspace, i, ranges.get(i), environment);
+                Steps range = new Steps();
+                parts.put(task, new Part(range, range.add()));
+                open.add(task);
+                range.then(() ->
+                        copied.add(task.index(), keyspace.settings().durability() == Durability.SYNCED, generation));
             }
         }
     }
@@ -131,9 +137,12 @@ final class KeyspaceIntake {
     boolean giveBack(RangeTask task, Predicate<RingMember> isGone) {
         boolean isDone = isDone(task, isGone);
         if (!isDone) {
-            List<RangeTask> parts = task.parts();
-            openParts[task.index()] += parts.size() - 1;
-            parts.forEach(open::addFirst);
+            Part whole = parts.remove(task);
+            for (RangeTask part : task.parts()) {
+                parts.put(part, new Part(whole.range(), whole.range().add()));
+                open.addFirst(part);
+            }
+            whole.ended().run();
         }
         return isDone;
     }
@@ -145,8 +154,8 @@ final class KeyspaceIntake {
 
     private boolean isDone(RangeTask task, Predicate<RingMember> isGone) {
         boolean isDone = task.settle(isGone);
-        if (isDone && --openParts[task.index()] == 0) {
-            copied.add(task.index(), keyspace.settings().durability() == Durability.SYNCED, generation);
+        if (isDone) {
+            parts.remove(task).ended().run();
         }
         return isDone;
     }

@@ -50,7 +50,6 @@ final class PacedBatch<T> {
     private final Deque<Integer> refused = new ArrayDeque<>();
     private int next;
     private int inFlight;
-    private int unfinished;
     private int window = FIRST_WINDOW;
     private long successNanos;
     private long readBytes;
@@ -71,7 +70,6 @@ final class PacedBatch<T> {
         this.patienceNanos = TimeUnit.MILLISECONDS.toNanos(caller.orDefault(timeoutMillis));
         this.stage = caller.newStage();
         this.results = new ArrayList<>(Collections.nCopies(keys.size(), null));
-        this.unfinished = keys.size();
         this.successNanos = node.now();
     }
 
@@ -121,7 +119,8 @@ final class PacedBatch<T> {
     }
 
     private synchronized Optional<List<KeyResult<T>>> finished() {
-        return unfinished == 0 ? Optional.of(List.copyOf(results)) : Optional.empty();
+        boolean isFinished = inFlight == 0 && next == keys.size() && refused.isEmpty();
+        return isFinished ? Optional.of(List.copyOf(results)) : Optional.empty();
     }
 
     /** The index of the next key to begin, or -1. */
@@ -176,7 +175,6 @@ final class PacedBatch<T> {
 
     private void record(int index, Optional<T> result, Optional<AnnulusException> failure) {
         results.set(index, new KeyResult<>(keys.get(index), result, failure));
-        unfinished--;
     }
 
     private boolean pause(long millis) {

@@ -5,6 +5,8 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.CorruptRecordException;
+import io.annulus.support.loop.Completions;
+import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.HashMap;
@@ -28,10 +30,7 @@ final class HintGrowth {
     private record Waiting(byte[] record, HintLimit limit, Completion<Durability> completion) {}
 
     /** A key with an append or a read in flight. */
-    private static final class Active {
-        final Queue<Waiting> waiting = new ArrayDeque<>(1);
-        int inFlight;
-    }
+    private record Active(Steps inFlight, Queue<Waiting> waiting) {}
 
     private final Table table;
 
@@ -54,9 +53,9 @@ final class HintGrowth {
                     waitingBytes + " bytes of hints are waiting for the disk. The hint was not stored; retry."));
         } else {
             waitingBytes += record.length;
-            Active key = begin(hint);
-            key.waiting.add(new Waiting(record, limit, completion));
-            end(hint, key);
+            Runnable queued = begin(hint);
+            active.get(hint).waiting().add(new Waiting(record, limit, completion));
+            queued.run();
         }
     }
 
@@ -74,48 +73,42 @@ final class HintGrowth {
 
     private void write(HintKey hint, byte[] record, Completion<Durability> completion) {
         bounds[bucket(hint)] += HintLimit.weight(record);
-        Active key = begin(hint);
-        table.append(
-                hint.token(),
-                hint.encode(),
-                record,
-                Completion.of(
-                        durability -> {
-                            end(hint, key);
-                            completion.onResult(durability);
-                        },
-                        cause -> {
-                            end(hint, key);
-                            completion.onFailure(cause);
-                        }));
+        table.append(hint.token(), hint.encode(), record, Completions.after(begin(hint), completion));
     }
 
-    private Active begin(HintKey hint) {
-        Active key = active.computeIfAbsent(hint, same -> new Active());
-        key.inFlight++;
-        return key;
+    private Runnable begin(HintKey hint) {
+        Active key = active.get(hint);
+        return key == null
+                ? activate(hint, new ArrayDeque<>(1))
+                : key.inFlight().add();
+    }
+
+    private Runnable activate(HintKey hint, Queue<Waiting> waiting) {
+        Steps inFlight = new Steps();
+        Runnable first = inFlight.add();
+        active.put(hint, new Active(inFlight, waiting));
+        inFlight.then(() -> readFor(hint, waiting));
+        return first;
     }
 
     /** The read starts only when no append is in flight, so that it sees them all. An unreadable hint must not block new ones. */
-    private void end(HintKey hint, Active key) {
-        if (--key.inFlight > 0) {
-            return;
-        }
-        if (key.waiting.isEmpty()) {
+    private void readFor(HintKey hint, Queue<Waiting> waiting) {
+        if (waiting.isEmpty()) {
             active.remove(hint);
             return;
         }
-        key.inFlight++;
+        Runnable ended = activate(hint, waiting);
         table.read(
                 hint.token(),
                 hint.encode(),
-                Completion.of(stored -> decide(hint, key, stored), cause -> decide(hint, key, Optional.empty())));
+                Completion.of(stored -> decide(hint, ended, stored), cause -> decide(hint, ended, Optional.empty())));
     }
 
-    private void decide(HintKey hint, Active key, Optional<byte[]> stored) {
+    private void decide(HintKey hint, Runnable ended, Optional<byte[]> stored) {
+        Queue<Waiting> waiting = active.get(hint).waiting();
         Optional<byte[]> held = stored;
-        while (!key.waiting.isEmpty()) {
-            Waiting next = key.waiting.remove();
+        while (!waiting.isEmpty()) {
+            Waiting next = waiting.remove();
             waitingBytes -= next.record().length;
             try {
                 held = Optional.of(
@@ -126,7 +119,7 @@ final class HintGrowth {
             }
             write(hint, next.record(), next.completion());
         }
-        end(hint, key);
+        ended.run();
     }
 
     private static int bucket(HintKey hint) {

@@ -3,6 +3,7 @@ package io.annulus.replication.lease;
 import io.annulus.api.Singleton;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.support.loop.MachineState;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.slf4j.Logger;
@@ -15,7 +16,7 @@ import org.slf4j.LoggerFactory;
 final class SingletonTerm {
     private static final Logger LOG = LoggerFactory.getLogger(SingletonTerm.class);
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** The singleton has not been called. */
         GRANTED,
         /** Its start has not returned. */
@@ -23,7 +24,12 @@ final class SingletonTerm {
         /** It needs a stop. */
         RUNNING,
         /** It is not called again. */
-        OVER
+        OVER;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return next == OVER || next.ordinal() == ordinal() + 1;
+        }
     }
 
     private final HeldLease lease;
@@ -63,7 +69,7 @@ final class SingletonTerm {
                 return CompletableFuture.completedFuture(false);
             }
             if (state == State.GRANTED) {
-                state = State.OVER;
+                state = state.to(State.OVER);
             }
         }
         stop();
@@ -77,14 +83,14 @@ final class SingletonTerm {
             try {
                 if (mayStart()) {
                     singleton.start(lease.token());
-                    state = State.RUNNING;
+                    state = state.to(State.RUNNING);
                 }
             } catch (Exception | Error e) {
                 LOG.error(
                         "Singleton '{}' failed to start. Its lease expires, and then any node may try again.",
                         lease.key().name(),
                         e);
-                state = State.OVER;
+                state = state.to(State.OVER);
                 lease.letExpire();
             }
         }
@@ -92,7 +98,7 @@ final class SingletonTerm {
     }
 
     private synchronized boolean mayStart() {
-        state = state == State.GRANTED && lease.isValid() ? State.STARTING : State.OVER;
+        state = state.to(state == State.GRANTED && lease.isValid() ? State.STARTING : State.OVER);
         return state == State.STARTING;
     }
 
@@ -111,7 +117,7 @@ final class SingletonTerm {
 
     private synchronized void stop() {
         if (state == State.RUNNING) {
-            state = State.OVER;
+            state = state.to(State.OVER);
             callStop();
         }
     }

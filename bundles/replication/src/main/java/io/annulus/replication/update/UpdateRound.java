@@ -6,6 +6,7 @@ import io.annulus.api.Context;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.support.loop.MachineState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -22,13 +23,18 @@ import java.util.concurrent.Executor;
  */
 final class UpdateRound {
 
-    private enum State {
+    private enum State implements MachineState<State> {
         /** No function has been called. */
         READING,
         /** A callback thread applies the functions. */
         APPLYING,
         /** The updates in {@link #applied} are fixed and share the outcome of the write. */
-        WRITING,
+        WRITING;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return this != WRITING && next != READING;
+        }
     }
 
     private final UpdateStore keyspace;
@@ -138,7 +144,7 @@ final class UpdateRound {
      */
     private synchronized Turn nextTurn() {
         boolean isDue = unapplied.isEmpty() || readContext.isNone() && !applied.isEmpty();
-        state = isDue ? State.WRITING : State.APPLYING;
+        state = state.to(isDue ? State.WRITING : State.APPLYING);
         return isDue ? null : new Turn(unapplied.poll(), applied.size());
     }
 

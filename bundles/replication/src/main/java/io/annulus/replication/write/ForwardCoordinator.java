@@ -26,6 +26,7 @@ import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
+import io.annulus.support.loop.MachineState;
 import java.util.List;
 import java.util.Optional;
 
@@ -36,6 +37,20 @@ import java.util.Optional;
  * waits in the same way instead of going to an owner that is starting. Owned by the event loop.
  */
 final class ForwardCoordinator extends Underway {
+
+    private enum State implements MachineState<State> {
+        /** Asks the owners, one at a time. */
+        ASKING,
+        /** No owner has the write, which waits for a new ring or a timer. */
+        PAUSED,
+        /** The write was completed or handed back. */
+        ENDED;
+
+        @Override
+        public boolean mayBecome(State next) {
+            return next.ordinal() > ordinal();
+        }
+    }
 
     private static final long PAUSE_MILLIS = 20;
 
@@ -57,7 +72,7 @@ final class ForwardCoordinator extends Underway {
     private int tried;
     private long requestId;
     private boolean skippedStarting;
-    private boolean ended;
+    private State state = State.ASKING;
 
     ForwardCoordinator(NodeContext node, Reads reads, Put put, Placement placement) {
         this.node = node;
@@ -102,6 +117,7 @@ final class ForwardCoordinator extends Underway {
     /** Pauses if an owner was skipped because it is starting, and returns whether it did. */
     private boolean awaitStarting() {
         if (skippedStarting) {
+            state = state.to(State.PAUSED);
             pause = node.after(PAUSE_MILLIS, this::decideAnew);
         }
         return skippedStarting;
@@ -140,7 +156,7 @@ final class ForwardCoordinator extends Underway {
 
     @Override
     public void ringChanged() {
-        if (!ended && asked.isEmpty()) {
+        if (state == State.PAUSED) {
             decideAnew();
         }
     }
@@ -175,6 +191,7 @@ final class ForwardCoordinator extends Underway {
         if (node.ring().epoch() != placement.epoch()) {
             decideAnew();
         } else if (!askNext()) {
+            state = state.to(State.PAUSED);
             pause = node.after(PAUSE_MILLIS, this::decideAnew);
         }
     }
@@ -209,7 +226,7 @@ final class ForwardCoordinator extends Underway {
 
     /** An owner that has not replied may have applied the write. One that rejected it has not. */
     private void giveUp(String why) {
-        if (ended) {
+        if (state == State.ENDED) {
             return;
         }
         end();
@@ -230,7 +247,7 @@ final class ForwardCoordinator extends Underway {
     }
 
     private void end() {
-        ended = true;
+        state = state.to(State.ENDED);
         pause.cancel();
         node.ended(this);
         node.requests().forget(requestId);
