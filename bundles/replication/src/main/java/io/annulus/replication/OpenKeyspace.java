@@ -157,7 +157,7 @@ final class OpenKeyspace {
     }
 
     private Optional<Ring> ring() {
-        return node.ring().state().ring();
+        return node.ring().current();
     }
 
     private Generation generation() {

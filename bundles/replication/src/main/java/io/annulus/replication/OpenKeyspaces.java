@@ -15,6 +15,7 @@ import io.annulus.replication.definition.LocalKeyspaces;
 import io.annulus.replication.definition.Terms;
 import io.annulus.replication.operation.MergeFunctions;
 import io.annulus.spi.ring.Generation;
+import io.annulus.support.loop.Completions;
 import java.util.ArrayDeque;
 import java.util.Collection;
 import java.util.Deque;
@@ -78,18 +79,13 @@ final class OpenKeyspaces implements LocalKeyspaces {
                         .isStored(means.environment().storage().system(), name)) {
             configure(file, opened);
         } else if (means.modes().mayChange(name, node)) {
-            TableCheck.hasRecords(
-                    means,
-                    name,
-                    Completion.of(
-                            hasRecords -> {
-                                if (hasRecords) {
-                                    opened.onFailure(objection.get());
-                                } else {
-                                    configure(file, opened);
-                                }
-                            },
-                            opened::onFailure));
+            TableCheck.hasRecords(means, name, Completions.then(opened, hasRecords -> {
+                if (hasRecords) {
+                    opened.onFailure(objection.get());
+                } else {
+                    configure(file, opened);
+                }
+            }));
         } else {
             opened.onFailure(objection.get());
         }
@@ -212,7 +208,7 @@ final class OpenKeyspaces implements LocalKeyspaces {
     }
 
     private boolean isAlone() {
-        return node.ring().state().ring().filter(means.path().used::isAlone).isPresent();
+        return node.ring().current().filter(means.path().used::isAlone).isPresent();
     }
 
     @Override

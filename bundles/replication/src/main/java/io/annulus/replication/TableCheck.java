@@ -5,6 +5,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.support.loop.Completions;
 import java.util.Optional;
 
 /** Finds out whether this node's table of a keyspace is empty. Event loop only. */
@@ -32,6 +33,6 @@ final class TableCheck {
                         new Token(-1, -1),
                         Optional.empty(),
                         1,
-                        Completion.of(records -> completion.onResult(!records.isEmpty()), completion::onFailure)));
+                        Completions.then(completion, records -> completion.onResult(!records.isEmpty()))));
     }
 }

@@ -8,7 +8,6 @@ import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -38,14 +37,7 @@ public final class Batches {
         StoreStage<T> stage = caller.newStage();
         long endNanos = caller.node().now() + TimeUnit.MILLISECONDS.toNanos(3L * caller.orDefault(timeoutMillis));
         PacedBatch.failWhenStarved(stage, () -> caller.node().now() - endNanos > 0);
-        steps.whenComplete((result, failure) -> {
-            if (failure == null) {
-                stage.complete(result);
-            } else {
-                stage.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
-            }
-        });
-        return stage;
+        return stage.following(steps);
     }
 
     public static void checkKeys(List<byte[]> keys) {

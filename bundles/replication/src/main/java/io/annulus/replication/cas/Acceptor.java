@@ -73,9 +73,7 @@ final class Acceptor {
         if (leftMillis <= 0) {
             return;
         }
-        if (request.ringEpoch() > node.ring().epoch()) {
-            node.ring().learnFrom(from.endpoint());
-        }
+        node.ring().learnFrom(from.endpoint(), request.ringEpoch());
         Optional<KeyspaceState> keyspace =
                 node.keyspaces().findOnWire(request.keyspace()).filter(KeyspaceState::hasAcceptors);
         if (keyspace.isEmpty()) {
@@ -185,8 +183,7 @@ final class Acceptor {
         private boolean grantsLowToken() {
             return LeaseKeys.isShared(request.key())
                     && node.ring()
-                            .state()
-                            .ring()
+                            .current()
                             .filter(ring -> Claims.grantsLowToken(asked, ring))
                             .isPresent();
         }

@@ -59,7 +59,7 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
                 expiryMillis,
                 before.recent().with(write));
         return Claims.isLeaseKey(command.key())
-                ? Claims.stamped(written, before, node.ring().state().ring().orElseThrow(), keyspace)
+                ? Claims.stamped(written, before, node.ring().current().orElseThrow(), keyspace)
                 : written;
     }
 

@@ -68,11 +68,7 @@ final class Arrears {
     }
 
     private boolean isAlone() {
-        return node.ring()
-                .state()
-                .ring()
-                .filter(ring -> ring.members().size() > 1)
-                .isEmpty();
+        return node.ring().members().size() <= 1;
     }
 
     private boolean seesOthers() {

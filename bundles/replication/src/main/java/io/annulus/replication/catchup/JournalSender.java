@@ -22,6 +22,7 @@ import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.journal.JournalOffer.Backlog;
 import io.annulus.spi.journal.JournalOffer.Detail;
 import io.annulus.spi.journal.JournalReply;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -235,7 +236,7 @@ final class JournalSender {
             return;
         }
         Map<NodeId, RingMember> members = new HashMap<>();
-        node.ring().state().ring().orElseThrow().members().forEach(member -> members.put(member.node(), member));
+        node.ring().current().orElseThrow().members().forEach(member -> members.put(member.node(), member));
         cursors.lagging.keySet().retainAll(members.keySet());
         long served =
                 cursors.lagging.values().stream().filter(lag -> lag.isServed).count();
@@ -309,24 +310,17 @@ final class JournalSender {
 
     /** Fails if the entries cannot be offered yet. */
     private void read(long from, long to, Completion<KeyLog.Batch> completion) {
-        log.read(
-                from,
-                to,
-                PASS_PAGES,
-                Completion.of(
-                        batch -> {
-                            boolean areServed = ticks > KEYSPACE_TICKS
-                                    || batch.entries().stream().allMatch(write -> node.keyspaces()
-                                            .find(write.keyspace())
-                                            .isPresent());
-                            if (areServed && mayOffer()) {
-                                completion.onResult(batch);
-                            } else {
-                                completion.onFailure(
-                                        new IllegalStateException("The node does not serve these writes yet."));
-                            }
-                        },
-                        completion::onFailure));
+        log.read(from, to, PASS_PAGES, Completions.then(completion, batch -> {
+            boolean areServed = ticks > KEYSPACE_TICKS
+                    || batch.entries().stream()
+                            .allMatch(write ->
+                                    node.keyspaces().find(write.keyspace()).isPresent());
+            if (areServed && mayOffer()) {
+                completion.onResult(batch);
+            } else {
+                completion.onFailure(new IllegalStateException("The node does not serve these writes yet."));
+            }
+        }));
     }
 
     /** The writes of keys that this node still owns, by their other owners. */

@@ -4,6 +4,7 @@ import io.annulus.api.runtime.Waits;
 import io.annulus.spi.health.Callbacks;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -89,15 +90,19 @@ public final class StoreStage<T> extends CompletableFuture<T> {
 
     /** A stage of the result in another form, never made on the event loop; it fails as this one does. */
     public <U> StoreStage<U> mapped(Function<? super T, ? extends U> form) {
-        StoreStage<U> stage = new StoreStage<>(this);
-        this.<U>thenApply(form).whenComplete((result, failure) -> {
+        return new StoreStage<U>(this).following(thenApply(form));
+    }
+
+    /** Makes this stage end as another does, on the same thread, and returns it. */
+    public StoreStage<T> following(CompletionStage<T> steps) {
+        steps.whenComplete((result, failure) -> {
             if (failure == null) {
-                stage.complete(result);
+                complete(result);
             } else {
-                stage.completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
+                completeExceptionally(failure instanceof CompletionException ? failure.getCause() : failure);
             }
         });
-        return stage;
+        return this;
     }
 
     /** For a stage that only callbacks complete: what a waiting thread runs, again and again, while these are starved. */

@@ -180,7 +180,8 @@ public record Placement(Replicas replicas, boolean isNarrowed) {
         return most;
     }
 
-    private static boolean isSame(ReplicaSet one, ReplicaSet other) {
+    /** Whether two sets have the same owners and quorums. */
+    public static boolean isSame(ReplicaSet one, ReplicaSet other) {
         return one.copies() == other.copies()
                 && one.reads() == other.reads()
                 && one.writes() == other.writes()

@@ -35,6 +35,16 @@ public final class RingInUse {
         return rings.state();
     }
 
+    /** The current ring, if there is one. Any thread. */
+    public Optional<Ring> current() {
+        return rings.state().ring();
+    }
+
+    /** The members of the current ring; none without a ring. Any thread. */
+    public List<RingMember> members() {
+        return current().map(Ring::members).orElse(List.of());
+    }
+
     /** The agreed values of the current ring. Any thread. */
     public AgreedValues agreed() {
         return AgreedValues.of(rings.state());
@@ -109,6 +119,13 @@ public final class RingInUse {
         rings.askFor(node);
     }
 
+    /** The same, if the node has shown a later epoch than this one has. */
+    public void learnFrom(Endpoint node, long itsEpoch) {
+        if (itsEpoch > epoch()) {
+            learnFrom(node);
+        }
+    }
+
     /**
      * Checks that the cluster has committed the upgrade that an operation needs. Without a ring the operation fails for that reason instead.
      *
@@ -126,9 +143,7 @@ public final class RingInUse {
     /** Whether this node answers the reads of a coordinator. It rejects one that has missed a change of the token's owners. */
     public boolean answers(Endpoint coordinator, KeyspaceState keyspace, Token token, long ringEpoch) {
         long epoch = epoch();
-        if (ringEpoch > epoch) {
-            learnFrom(coordinator);
-        }
+        learnFrom(coordinator, ringEpoch);
         return epoch != 0
                 && (ringEpoch >= epoch
                         || placeAgain(keyspace, token)

@@ -96,9 +96,7 @@ public final class DefinitionKeeper {
 
     private void onRequest(Sender from, DefinitionsRequest request) {
         long epoch = node.ring().epoch();
-        if (request.ringEpoch() > epoch) {
-            node.ring().learnFrom(from.endpoint());
-        }
+        node.ring().learnFrom(from.endpoint(), request.ringEpoch());
         String keyspace = request.keyspace();
         Map<String, String> configured = new TreeMap<>();
         if (keyspace.isEmpty()) {
@@ -161,7 +159,7 @@ public final class DefinitionKeeper {
     }
 
     private Work work() {
-        Optional<Ring> ring = node.ring().state().ring();
+        Optional<Ring> ring = node.ring().current();
         if (node.isClosed()
                 || node.ring().featureLevel() < FeatureLevel.THIRD
                 || node.ring().state().standing() == RingState.Standing.CONFLICT
@@ -184,8 +182,7 @@ public final class DefinitionKeeper {
     private boolean mayNotVote() {
         return rings.votesOnlyOnRequest()
                 && node.ring()
-                        .state()
-                        .ring()
+                        .current()
                         .filter(ring -> ring.featureLevel() >= FeatureLevel.THIRD)
                         .filter(used::isAlone)
                         .isPresent();
@@ -204,7 +201,7 @@ public final class DefinitionKeeper {
 
     /** This node's place among the members; their number if it is none. */
     private int rank() {
-        List<RingMember> members = node.ring().state().ring().orElseThrow().members();
+        List<RingMember> members = node.ring().current().orElseThrow().members();
         return (int) members.stream().takeWhile(member -> !node.isSelf(member)).count();
     }
 

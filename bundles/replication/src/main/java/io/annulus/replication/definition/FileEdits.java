@@ -71,7 +71,7 @@ final class FileEdits {
     }
 
     private boolean isCommon(Poll.Answers answers, String name, String text) {
-        return node.ring().state().ring().orElseThrow().members().stream()
+        return node.ring().current().orElseThrow().members().stream()
                 .allMatch(member -> Optional.ofNullable(answers.byNode().get(member.node()))
                         .filter(reply -> text.equals(reply.configured().get(name)))
                         .isPresent());

@@ -3,7 +3,6 @@ package io.annulus.replication.definition;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.ring.Ring;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.spi.ring.DefinitionsReply;
@@ -74,12 +73,7 @@ final class Poll extends Underway {
                 .filter(view -> view.status() != MemberStatus.DOWN)
                 .forEach(view ->
                         poll.missing.put(view.member().node(), view.member().endpoint()));
-        node.ring()
-                .state()
-                .ring()
-                .map(Ring::members)
-                .orElse(List.of())
-                .forEach(member -> poll.missing.put(member.node(), node.endpointOf(member)));
+        node.ring().members().forEach(member -> poll.missing.put(member.node(), node.endpointOf(member)));
         node.begin(poll);
         poll.ask();
     }

@@ -39,7 +39,7 @@ public final class UsedDefinitions {
 
     /** Whether this node must keep what it has used where the ring has no definition. The files of a sole member are the files of all members. */
     public boolean binds() {
-        return node.ring().state().ring().filter(ring -> !isAlone(ring)).isPresent();
+        return node.ring().current().filter(ring -> !isAlone(ring)).isPresent();
     }
 
     /** Whether no other node can have changed the ring, or can disagree with this one. */
@@ -90,7 +90,7 @@ public final class UsedDefinitions {
     }
 
     private Optional<Ring> unagreedRing() {
-        return node.ring().state().ring().filter(ring -> !Definitions.areAgreed(ring));
+        return node.ring().current().filter(ring -> !Definitions.areAgreed(ring));
     }
 
     private void put(String name, String text) {

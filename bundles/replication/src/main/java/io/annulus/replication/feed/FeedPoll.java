@@ -113,7 +113,7 @@ public final class FeedPoll extends Underway {
     }
 
     private boolean isOfThisCluster() {
-        return node.ring().state().ring().orElseThrow().members().stream()
+        return node.ring().current().orElseThrow().members().stream()
                 .anyMatch(member ->
                         positions.getOrDefault(member.node().name(), UNKNOWN).storeId() == member.storeId());
     }
@@ -132,8 +132,7 @@ public final class FeedPoll extends Underway {
             gaps.add("The ring changed " + (epoch - cursor.ringEpoch()) + " times since the cursor was made.");
         }
         node.ring()
-                .state()
-                .ring()
+                .current()
                 .orElseThrow()
                 .members()
                 .forEach(member -> members.put(member.node().name(), node.endpointOf(member)));
@@ -155,7 +154,7 @@ public final class FeedPoll extends Underway {
 
     /** Other votes, such as those about leases, leave every change log where it is. */
     private boolean hasMovedOrBeenRestored() {
-        Ring ring = node.ring().state().ring().orElseThrow();
+        Ring ring = node.ring().current().orElseThrow();
         return ring.movement().isPresent()
                 || Math.max(ring.settledEpoch(), EpochFloor.of(ring.agreed())) > cursor.ringEpoch();
     }

@@ -1,6 +1,5 @@
 package io.annulus.replication.feed;
 
-import io.annulus.api.message.ReadReply;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Token;
@@ -65,10 +64,7 @@ public final class OutlineHandler {
     }
 
     private void reply(Sender to, OutlineRequest request, Answer answer) {
-        node.send(
-                to.endpoint(),
-                new ReadReply(
-                        request.requestId(), answer.status(), answer.present(), answer.digest(), answer.record()));
+        node.send(to.endpoint(), answer.toReply(request.requestId()));
     }
 
     private Waiters listenTo(KeyspaceState keyspace) {

@@ -8,6 +8,7 @@ import io.annulus.api.storage.SystemStore;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.Dot;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -94,17 +95,10 @@ public final class Intake {
                 return;
             }
         }
-        appendCounted(
-                table,
-                token,
-                key,
-                record,
-                Completion.of(
-                        durability -> {
-                            fenced.forEach(dot -> settle(id, dot));
-                            completion.onResult(durability);
-                        },
-                        completion::onFailure));
+        appendCounted(table, token, key, record, Completions.then(completion, durability -> {
+            fenced.forEach(dot -> settle(id, dot));
+            completion.onResult(durability);
+        }));
     }
 
     private void appendOnceResolved(
@@ -150,9 +144,7 @@ public final class Intake {
             return;
         }
         appends.after(() -> table.read(
-                token,
-                key,
-                Completion.of(record -> barUnlessSeen(id, dot, record, completion), completion::onFailure)));
+                token, key, Completions.then(completion, record -> barUnlessSeen(id, dot, record, completion))));
     }
 
     /**
@@ -178,9 +170,7 @@ public final class Intake {
                                 completion.onResult(false);
                             } else {
                                 table.remove(
-                                        token,
-                                        key,
-                                        Completion.of(done -> completion.onResult(true), completion::onFailure));
+                                        token, key, Completions.then(completion, done -> completion.onResult(true)));
                             }
                         },
                         cause -> {
@@ -253,7 +243,7 @@ public final class Intake {
             }
             completion.onResult(false);
         } else {
-            bars.save(Completion.of(name -> completion.onResult(true), completion::onFailure));
+            bars.save(Completions.then(completion, name -> completion.onResult(true)));
         }
     }
 

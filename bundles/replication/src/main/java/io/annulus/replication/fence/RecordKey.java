@@ -8,7 +8,7 @@ import java.util.Arrays;
  * @param keyspace name of the keyspace
  * @param key the key; handed over, not copied
  */
-record RecordKey(String keyspace, byte[] key) {
+public record RecordKey(String keyspace, byte[] key) {
 
     @Override
     public boolean equals(Object other) {

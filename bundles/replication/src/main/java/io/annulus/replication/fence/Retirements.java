@@ -7,6 +7,7 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.Iterator;
@@ -110,8 +111,7 @@ final class Retirements {
                 completion.onResult(false);
                 return;
             }
-            table.replace(
-                    token, key, changed.get(), Completion.of(done -> completion.onResult(true), completion::onFailure));
+            table.replace(token, key, changed.get(), Completions.then(completion, done -> completion.onResult(true)));
         };
         appends.after(() -> table.read(token, key, Completion.of(replace, cause -> {
             reading.remove(id);

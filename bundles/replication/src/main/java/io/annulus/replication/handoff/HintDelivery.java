@@ -302,17 +302,13 @@ final class HintDelivery implements HintTransport {
     }
 
     private boolean isMoving() {
-        return ring().flatMap(Ring::movement).isPresent();
-    }
-
-    private Optional<Ring> ring() {
-        return node.ring().state().ring();
+        return node.ring().current().flatMap(Ring::movement).isPresent();
     }
 
     private Optional<RingMember> memberOf(NodeId owner) {
-        return ring().flatMap(ring -> ring.members().stream()
+        return node.ring().members().stream()
                 .filter(member -> member.node().equals(owner))
-                .findFirst());
+                .findFirst();
     }
 
     /** What nobody serves any more would be offered for ever, and no delete be forgotten as long as there are hints. */

@@ -13,6 +13,7 @@ import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.repair.StaleRecords;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.scan.PageReader;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -155,7 +156,7 @@ final class LeftoverSweep implements StaleRecords.Sweep {
                                             entry.token(),
                                             entry.key(),
                                             safe.get(),
-                                            Completion.of(stored -> step.onResult(entry), step::onFailure)));
+                                            Completions.then(step, stored -> step.onResult(entry))));
         }
     }
 

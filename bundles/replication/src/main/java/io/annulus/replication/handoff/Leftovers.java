@@ -19,6 +19,7 @@ import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -81,7 +82,7 @@ public final class Leftovers implements StaleRecords {
 
     @Override
     public void clear(String name, List<Entry> entries, int enough, Completion<List<Entry>> completion) {
-        learnPurges(Completion.of(check -> clear(name, entries, check, enough, completion), completion::onFailure));
+        learnPurges(Completions.then(completion, check -> clear(name, entries, check, enough, completion)));
     }
 
     /** Gives the {@link #check} once it covers every purge that this node may have missed. */
@@ -113,12 +114,12 @@ public final class Leftovers implements StaleRecords {
                                     safe.add(new Entry(entry.token(), entry.key(), part));
                                     ended.onResult(entry);
                                 }),
-                                Completion.of(count -> completion.onResult(safe), completion::onFailure))));
+                                Completions.then(completion, count -> completion.onResult(safe)))));
     }
 
     @Override
     public void handOver(String name, List<Entry> entries, Completion<Integer> completion) {
-        learnPurges(Completion.of(check -> handOver(name, entries, check, completion), completion::onFailure));
+        learnPurges(Completions.then(completion, check -> handOver(name, entries, check, completion)));
     }
 
     private void handOver(String name, List<Entry> entries, StaleCheck check, Completion<Integer> completion) {
@@ -170,7 +171,7 @@ public final class Leftovers implements StaleRecords {
                 new OldRecords.Old(OldRecords.LEFTOVERS, keyspace, entry.key(), entry.record()),
                 check,
                 enough,
-                Completion.of(part -> part.ifPresentOrElse(next, () -> step.onResult(entry)), step::onFailure));
+                Completions.then(step, part -> part.ifPresentOrElse(next, () -> step.onResult(entry))));
     }
 
     private void deliver(KeyspaceState keyspace, Entry entry, byte[] record, Completion<Entry> step) {

@@ -15,6 +15,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.spi.repair.StaleCheck;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
 import java.util.Optional;
 import java.util.Set;
@@ -185,7 +186,7 @@ public final class OldRecords {
                         old.keyspace().wireName(),
                         old.key(),
                         verdict.held().get(),
-                        Completion.of(stored -> completion.onResult(verdict.safe()), completion::onFailure));
+                        Completions.then(completion, stored -> completion.onResult(verdict.safe())));
             } else {
                 completion.onFailure(new IllegalStateException("owners " + missing + " do not say what they hold"));
             }

@@ -2,25 +2,27 @@ package io.annulus.replication.hint;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Custody;
+import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Placement;
+import io.annulus.support.loop.Steps;
+import java.util.Iterator;
 import java.util.List;
+import java.util.Optional;
 
-/** Stores hints for the write path, as a coordinator or as a stand-in. Owned by the event loop. */
-public final class HintKeeper {
+/**
+ * Stores hints for the write path, as a coordinator or as a stand-in. If this node cannot store a hint, a replica that holds the record does.
+ * Otherwise an acknowledged write could stay only on a stand-in for as long as its owner is down, although the
+ * other owners are up. Owned by the event loop.
+ */
+public record HintKeeper(NodeContext node, HintStore hints, Versioning versioning) {
 
-    private final NodeContext node;
-    private final HintStore hints;
-    private final Versioning versioning;
-
-    public HintKeeper(NodeContext node, HintStore hints, Versioning versioning) {
-        this.node = node;
-        this.hints = hints;
-        this.versioning = versioning;
-    }
+    private record Missed(String keyspace, byte[] key, byte[] record) {}
 
     /**
      * Stores a hint for an owner that missed a write.
@@ -28,11 +30,111 @@ public final class HintKeeper {
      * @param holders replicas that hold the record, which are asked in order if this node cannot store the hint
      */
     public void leave(NodeId owner, String keyspace, byte[] key, byte[] record, List<RingMember> holders) {
-        new MissedOwners(node, hints, versioning, keyspace, key, record).leave(owner, holders);
+        Missed write = new Missed(keyspace, key, record);
+        if (owner.equals(node.self())) {
+            leaveElsewhere(owner, write, holders.iterator());
+        } else if (hints.hasGivenUp(owner)) {
+            hints.noneKept();
+        } else {
+            keep(
+                    owner,
+                    write,
+                    Completion.of(durability -> {}, cause -> leaveElsewhere(owner, write, holders.iterator())));
+        }
+    }
+
+    private void keep(NodeId owner, Missed write, Completion<Durability> done) {
+        hints.keep(owner, write.keyspace(), write.key(), write.record(), HintLimit.of(versioning), done);
     }
 
     /** Stores a record as a stand-in. Completes when the hints of all owners in the custody are stored or one fails. */
     public void standInFor(Custody custody, String keyspace, byte[] key, byte[] record, Completion<Durability> done) {
-        new MissedOwners(node, hints, versioning, keyspace, key, record).standInFor(custody, done);
+        Missed write = new Missed(keyspace, key, record);
+        if (!custody.ofAll()) {
+            keep(custody.owner(), write, done);
+            return;
+        }
+        Optional<Placement> placement = node.keyspaces().findOnWire(keyspace).flatMap(known -> node.ring()
+                .placeAgain(known, Token.of(key)));
+        if (placement.isEmpty()) {
+            done.onFailure(new IllegalStateException("This node does not know the owners of the key."));
+            return;
+        }
+        List<NodeId> others = placement.get().writers().stream()
+                .map(RingMember::node)
+                .filter(other -> !other.equals(custody.owner()))
+                .toList();
+        new StandIn(done).start(write, custody.owner(), others);
+    }
+
+    /** A record on its way to the disk for several owners. */
+    private final class StandIn {
+
+        private final Completion<Durability> done;
+        private Optional<Durability> kept = Optional.empty();
+        private boolean failed;
+
+        /** Whether some owner may get the record: then nothing is a refusal, which would mean that none does. */
+        private boolean begun;
+
+        StandIn(Completion<Durability> done) {
+            this.done = done;
+        }
+
+        void start(Missed write, NodeId first, List<NodeId> others) {
+            Steps appends = new Steps();
+            keepFor(write, first, appends.add(durability -> kept = Optional.of(durability)));
+            begun = !failed;
+            for (int i = 0; i < others.size() && !failed; i++) {
+                keepFor(write, others.get(i), appends.add(durability -> {}));
+            }
+            appends.then(() -> done.onResult(kept.orElseThrow()));
+        }
+
+        /** A failure is reported without waiting for the other hints, and leaves its step open. */
+        private void keepFor(Missed write, NodeId owner, Completion<Durability> step) {
+            keep(owner, write, Completion.of(step::onResult, this::failed));
+        }
+
+        /** What fails at once is taken for a refusal. */
+        void failed(Throwable cause) {
+            if (failed) {
+                return;
+            }
+            failed = true;
+            if (begun) {
+                IllegalStateException inPart =
+                        new IllegalStateException("Hints were stored for only some of the owners.", cause);
+                node.loop().execute(() -> done.onFailure(inPart));
+            } else {
+                done.onFailure(cause);
+            }
+        }
+    }
+
+    private void leaveElsewhere(NodeId owner, Missed write, Iterator<RingMember> holders) {
+        if (node.isClosed() || !holders.hasNext()) {
+            hints.noneKept();
+            return;
+        }
+        RingMember holder = holders.next();
+        if (holder.node().equals(owner) || node.isSelf(holder)) {
+            leaveElsewhere(owner, write, holders);
+            return;
+        }
+        new RecordDelivery(node, holder.node(), status -> {
+                    if (!status.isDone()) {
+                        leaveElsewhere(owner, write, holders);
+                    }
+                })
+                .start(
+                        node.endpointOf(holder),
+                        id -> new WriteRequest(
+                                id,
+                                node.ring().epoch(),
+                                write.keyspace(),
+                                Optional.of(new Custody(owner, false)),
+                                write.key(),
+                                write.record()));
     }
 }

@@ -10,6 +10,7 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
+import io.annulus.support.loop.Completions;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -133,20 +134,11 @@ public final class HintStore {
         appending.merge(
                 hint, new InFlight(1, time.nanos()), (now, one) -> new InFlight(now.appends() + 1, now.sinceNanos()));
         largestBytes.merge(owner, bytes, Math::max);
-        growth.append(
-                hint,
-                record,
-                limit,
-                Completion.of(
-                        durability -> {
-                            appended(hint);
-                            completion.onResult(durability);
-                        },
-                        cause -> {
-                            appended(hint);
-                            counts.less(owner, bytes);
-                            completion.onFailure(cause);
-                        }));
+        Completion<Durability> counted = Completion.of(completion::onResult, cause -> {
+            counts.less(owner, bytes);
+            completion.onFailure(cause);
+        });
+        growth.append(hint, record, limit, Completions.after(() -> appended(hint), counted));
     }
 
     /** Hints kept in all; hints of one key that joined may count each until the next census. */
@@ -223,7 +215,7 @@ public final class HintStore {
                 new Token(-1, -1),
                 after.map(Entry::key),
                 limit,
-                Completion.of(entries -> completion.onResult(counted(entries, limit)), completion::onFailure));
+                Completions.then(completion, entries -> completion.onResult(counted(entries, limit))));
     }
 
     /** How many hints of an owner may be taken at a time, so that they have about so many bytes, or one. */
@@ -322,15 +314,10 @@ public final class HintStore {
     }
 
     private void remove(NodeId owner, Entry hint, Completion<Durability> completion) {
-        table.remove(
-                hint.token(),
-                hint.key(),
-                Completion.of(
-                        durability -> {
-                            counts.less(owner, bytesOf(hint));
-                            completion.onResult(durability);
-                        },
-                        completion::onFailure));
+        table.remove(hint.token(), hint.key(), Completions.then(completion, durability -> {
+            counts.less(owner, bytesOf(hint));
+            completion.onResult(durability);
+        }));
     }
 
     private static long bytesOf(Entry hint) {

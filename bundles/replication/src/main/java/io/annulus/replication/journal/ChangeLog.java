@@ -7,6 +7,7 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.spi.region.Backlog;
+import io.annulus.support.loop.Completions;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -196,15 +197,15 @@ public final class ChangeLog {
                     from,
                     to,
                     entries,
-                    Completion.of(
+                    Completions.then(
+                            completion,
                             batch -> completion.onResult(new Batch(
                                     batch.entries().stream()
                                             .filter(entry -> entry.hash() != RELAYED && entry.key().length > 0)
                                             .map(entry -> new Write(entry.keyspace(), entry.key()))
                                             .toList(),
                                     batch.next(),
-                                    batch.isWhole())),
-                            completion::onFailure));
+                                    batch.isWhole()))));
         }
 
         @Override

@@ -9,6 +9,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -57,12 +58,10 @@ public final class Journal {
         if (maxBytes > 0) {
             log.add(new LoggedKey(keyspace.name(), key, hash));
         }
-        return Completion.of(
-                durability -> {
-                    recent.add(hash);
-                    done.onResult(durability);
-                },
-                done::onFailure);
+        return Completions.then(done, durability -> {
+            recent.add(hash);
+            done.onResult(durability);
+        });
     }
 
     /** Whether this node has recently stored the write with that hash. False proves nothing. */
@@ -79,7 +78,7 @@ public final class Journal {
     }
 
     private boolean isShared(KeyspaceState keyspace) {
-        Optional<Ring> ring = node.ring().state().ring();
+        Optional<Ring> ring = node.ring().current();
         return keyspace.settings().copies() > 1
                 && ring.isPresent()
                 && ring.get().featureLevel() >= FeatureLevel.SECOND

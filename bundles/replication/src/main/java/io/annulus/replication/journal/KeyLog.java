@@ -12,6 +12,7 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.spi.storage.LaterWins;
+import io.annulus.support.loop.Completions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -144,17 +145,15 @@ public final class KeyLog {
                 new Token(0, to - 1),
                 Optional.empty(),
                 pages,
-                Completion.of(
-                        found -> {
-                            List<LoggedKey> entries = new ArrayList<>();
-                            found.forEach(entry -> KeyPage.decode(entry.record(), entries));
-                            long until = found.size() < pages ? to : endOf(found);
-                            long bytes = found.stream()
-                                    .mapToLong(entry -> entry.record().length)
-                                    .sum();
-                            completion.onResult(new Batch(entries, until, from + bytes == until));
-                        },
-                        completion::onFailure));
+                Completions.then(completion, found -> {
+                    List<LoggedKey> entries = new ArrayList<>();
+                    found.forEach(entry -> KeyPage.decode(entry.record(), entries));
+                    long until = found.size() < pages ? to : endOf(found);
+                    long bytes = found.stream()
+                            .mapToLong(entry -> entry.record().length)
+                            .sum();
+                    completion.onResult(new Batch(entries, until, from + bytes == until));
+                }));
     }
 
     /** Lets compaction drop the entries before a position, and stores the reader's cursors. */

@@ -11,6 +11,7 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.version.SessionLog;
+import io.annulus.support.loop.Completions;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -76,22 +77,14 @@ final class Arrivals {
                 .orElseThrow(() -> new UnavailableException(
                         "The session comes from another region, and this node has no links. The operation was not applied. Install the feature annulus-regions on every node.",
                         Receipt.none(0)))
-                .catchUp(
-                        regions,
-                        leftMillis,
-                        Completion.of(
-                                caughtUp -> {
-                                    try {
-                                        operation.accept(Math.max(
-                                                1,
-                                                leftMillis
-                                                        - (int) TimeUnit.NANOSECONDS.toMillis(
-                                                                node.now() - startNanos)));
-                                    } catch (AnnulusException e) {
-                                        done.onFailure(e);
-                                    }
-                                },
-                                done::onFailure));
+                .catchUp(regions, leftMillis, Completions.then(done, caughtUp -> {
+                    try {
+                        operation.accept(
+                                Math.max(1, leftMillis - (int) TimeUnit.NANOSECONDS.toMillis(node.now() - startNanos)));
+                    } catch (AnnulusException e) {
+                        done.onFailure(e);
+                    }
+                }));
     }
 
     /** The other region cannot write a linearizable keyspace that it only receives. */

@@ -15,6 +15,7 @@ import io.annulus.replication.read.Reads;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -51,18 +52,16 @@ public final class AwayKeys {
         IntConsumer read = left -> reads.get(
                 keyspace,
                 new GetCommand(Token.of(command.key()), command.key(), ReadOptions.quorum(), left),
-                Completion.of(
-                        outcome -> {
-                            KeyValue value = outcome.record()
-                                    .map(versioning::decode)
-                                    .orElse(AcceptorState.NONE)
-                                    .value();
-                            done.onResult(new KeyOutcome(
-                                    OptionalLong.empty(),
-                                    value.at(node.clock().millis()),
-                                    outcome.receipt().promisingNothing()));
-                        },
-                        done::onFailure));
+                Completions.then(done, outcome -> {
+                    KeyValue value = outcome.record()
+                            .map(versioning::decode)
+                            .orElse(AcceptorState.NONE)
+                            .value();
+                    done.onResult(new KeyOutcome(
+                            OptionalLong.empty(),
+                            value.at(node.clock().millis()),
+                            outcome.receipt().promisingNothing()));
+                }));
         String home = homeOf(keyspace).orElseThrow();
         if (command.hasSession()
                 && node.ring()

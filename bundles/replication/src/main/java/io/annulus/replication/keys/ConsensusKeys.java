@@ -35,6 +35,7 @@ import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.update.Updates;
 import io.annulus.spi.consensus.KeyValue;
+import io.annulus.support.loop.Completions;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
@@ -187,8 +188,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
         Deadline deadline = new Deadline(node.now(), caller.orDefault(timeoutMillis));
         long bytes = command.bytes() + caller.operations().answerBytes();
         return caller.submit(operation, command.writeId(), bytes, timeoutMillis, stage, (state, leftMillis, done) -> {
-            Completion<KeyOutcome> decided =
-                    Completion.of(outcome -> done.onResult(result.apply(outcome)), done::onFailure);
+            Completion<KeyOutcome> decided = Completions.then(done, outcome -> done.onResult(result.apply(outcome)));
             if (Claims.isLeaseKey(command.key())) {
                 new SharedKeyCommand(stored, state, command, deadline, decided).start();
             } else {

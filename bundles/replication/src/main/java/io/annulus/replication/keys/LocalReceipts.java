@@ -51,17 +51,11 @@ final class LocalReceipts {
         if (entry == null
                 || entry.epoch() != epoch
                 || entry.required() != required
-                || !isSame(entry.owners(), owners)) {
+                || !Placement.isSame(entry.owners(), owners)) {
             entry = new Entry(epoch, owners, required, build(command, placement.get()));
             entries.setRelease(range, entry);
         }
         return entry.receipt().filter(receipt -> isOnlyMember || receipt.guarantee() == Guarantee.EVENTUAL);
-    }
-
-    private static boolean isSame(ReplicaSet one, ReplicaSet other) {
-        return one.copies() == other.copies()
-                && one.writes() == other.writes()
-                && one.list().owners().equals(other.list().owners());
     }
 
     private Optional<Receipt> build(GetCommand command, Placement placement) {

@@ -75,8 +75,4 @@ final class SharedReads {
                     completion.onFailure(cause);
                 });
     }
-
-    int size() {
-        return flights.size();
-    }
 }

@@ -98,7 +98,7 @@ public final class ClockTokens {
 
         void look() {
             node.ended(this);
-            Optional<Ring> ring = node.ring().state().ring();
+            Optional<Ring> ring = node.ring().current();
             Map<Integer, NodeId> behind =
                     ring.map(known -> behind(known, startNanos)).orElse(Map.of());
             if (behind.containsKey(FeatureLevel.SECOND)) {

@@ -39,7 +39,7 @@ final class CopiedDirectory {
         this.mark = CopyMark.of(
                 system,
                 storage.lineage().provenance(),
-                node.ring().state().ring().map(Ring::epoch).orElse(0L),
+                node.ring().current().map(Ring::epoch).orElse(0L),
                 node.clock().millis());
     }
 
@@ -53,10 +53,8 @@ final class CopiedDirectory {
      * age, so one may hold a ballot whose promises the others have forgotten. Only a later epoch is sure to beat it.
      */
     boolean awaitsEpoch() {
-        Optional<Ring> unrecorded = mark.flatMap(copied -> node.ring()
-                .state()
-                .ring()
-                .filter(ring -> ring.members().size() > 1 && !isRecorded(ring.agreed(), copied)));
+        Optional<Ring> unrecorded = mark.flatMap(copied ->
+                node.ring().current().filter(ring -> ring.members().size() > 1 && !isRecorded(ring.agreed(), copied)));
         unrecorded.ifPresent(ring -> tick(ring, true));
         return unrecorded.isPresent();
     }

@@ -9,6 +9,7 @@ import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.lease.LeaseRecord.Stored;
+import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
@@ -202,41 +203,31 @@ final class HeldLease extends Underway implements Lease {
             return;
         }
         long askedNanos = node.now();
-        key.replace(
-                last,
-                Optional.of(claim),
-                Completion.of(
-                        stored -> {
-                            if (!stored.isOf(claim) || !isHeld()) {
-                                lose();
-                                done.onResult(false);
-                                return;
-                            }
-                            last = stored;
-                            if (stored.isWritten()) {
-                                validUntilNanos += Math.max(0, askedNanos + claim.durationNanos() - validUntilNanos);
-                                done.onResult(true);
-                            } else {
-                                extend(done);
-                            }
-                        },
-                        done::onFailure));
+        key.replace(last, Optional.of(claim), Completions.then(done, stored -> {
+            if (!stored.isOf(claim) || !isHeld()) {
+                lose();
+                done.onResult(false);
+                return;
+            }
+            last = stored;
+            if (stored.isWritten()) {
+                validUntilNanos += Math.max(0, askedNanos + claim.durationNanos() - validUntilNanos);
+                done.onResult(true);
+            } else {
+                extend(done);
+            }
+        }));
     }
 
     private void remove(Completion<Boolean> done) {
-        key.replace(
-                last,
-                Optional.empty(),
-                Completion.of(
-                        stored -> {
-                            if (stored.isOf(claim)) {
-                                last = stored;
-                                remove(done);
-                            } else {
-                                done.onResult(stored.isWritten());
-                            }
-                        },
-                        done::onFailure));
+        key.replace(last, Optional.empty(), Completions.then(done, stored -> {
+            if (stored.isOf(claim)) {
+                last = stored;
+                remove(done);
+            } else {
+                done.onResult(stored.isWritten());
+            }
+        }));
     }
 
     /** Any thread. */

@@ -7,6 +7,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LeaseKeys;
+import io.annulus.support.loop.Completions;
 import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -102,22 +103,20 @@ public final class LeaseRecord {
 
     private Completion<KeyRegisters.Decided> answering(
             boolean isReserved, Optional<Claim> written, Completion<Stored> done) {
-        return Completion.of(
-                decided -> {
-                    Optional<Claim> found = Claims.claimOf(decided.seen());
-                    if (isReserved != usesReserved()) {
-                        boolean isDeleted = decided.applied().isPresent() && written.isEmpty();
-                        read(Completion.of(now -> done.onResult(isDeleted ? now.asWritten() : now), done::onFailure));
-                    } else if (decided.applied().isPresent()) {
-                        done.onResult(new Stored(written, decided.applied().getAsLong(), isReserved, true));
-                    } else if (found.isEmpty() && decided.seen().value().isPresent()) {
-                        done.onFailure(taken());
-                    } else {
-                        done.onResult(new Stored(
-                                found, found.isPresent() ? decided.seen().version() : 0, isReserved, false));
-                    }
-                },
-                done::onFailure);
+        return Completions.then(done, decided -> {
+            Optional<Claim> found = Claims.claimOf(decided.seen());
+            if (isReserved != usesReserved()) {
+                boolean isDeleted = decided.applied().isPresent() && written.isEmpty();
+                read(Completions.then(done, now -> done.onResult(isDeleted ? now.asWritten() : now)));
+            } else if (decided.applied().isPresent()) {
+                done.onResult(new Stored(written, decided.applied().getAsLong(), isReserved, true));
+            } else if (found.isEmpty() && decided.seen().value().isPresent()) {
+                done.onFailure(taken());
+            } else {
+                done.onResult(
+                        new Stored(found, found.isPresent() ? decided.seen().version() : 0, isReserved, false));
+            }
+        });
     }
 
     private WrongTypeException taken() {

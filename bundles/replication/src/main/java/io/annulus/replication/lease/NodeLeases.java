@@ -174,7 +174,7 @@ public final class NodeLeases {
 
     /** What keeps this node from writing a claim now. It begins what ends the obstacle; ask again. */
     Optional<Obstacle> obstacle(LeaseKey key, Claim claim) {
-        Optional<Ring> ring = node.ring().state().ring();
+        Optional<Ring> ring = node.ring().current();
         if (ring.isEmpty()) {
             return Optional.of(NO_VOTERS);
         }
@@ -221,7 +221,7 @@ public final class NodeLeases {
     }
 
     private boolean isMember() {
-        return node.ring().state().ring().stream()
+        return node.ring().current().stream()
                 .anyMatch(ring -> ring.members().stream().anyMatch(node::isSelf));
     }
 
@@ -296,7 +296,7 @@ public final class NodeLeases {
 
     private void tick() {
         timer = node.atNextTick(TICK_MILLIS, this::tick);
-        node.ring().state().ring().ifPresent(ring -> {
+        node.ring().current().ifPresent(ring -> {
             copy.tick(ring, !linearizable().isEmpty());
             if (!held.isEmpty() && !hasContactWithin(isMember() ? MEMBER_CONTACT_NANOS : CONTACT_NANOS)) {
                 contact.askVoters(ring);

@@ -151,8 +151,7 @@ public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<I
     /** How many copies of a key there are by the ring, 0 when there is none; any thread. */
     public int mostCopies(byte[] key) {
         return node.ring()
-                .state()
-                .ring()
+                .current()
                 .filter(ring -> ring.owningMembers() > 0)
                 .map(ring -> new Placement(ring.replicas(Token.of(key), settings())).mostCopies())
                 .orElse(0);

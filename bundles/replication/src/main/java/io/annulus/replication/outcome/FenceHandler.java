@@ -25,9 +25,7 @@ final class FenceHandler {
     void onRequest(Sender from, FenceRequest request) {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         Token token = Token.of(request.key());
-        if (request.ringEpoch() > node.ring().epoch()) {
-            node.ring().learnFrom(from.endpoint());
-        }
+        node.ring().learnFrom(from.endpoint(), request.ringEpoch());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, false);
         } else if (local.isFenced()) {

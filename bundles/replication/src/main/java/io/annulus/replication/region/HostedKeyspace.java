@@ -27,6 +27,7 @@ import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
 import java.util.List;
 import java.util.Optional;
@@ -94,15 +95,13 @@ public final class HostedKeyspace implements LinkedKeyspace {
     }
 
     private void isEmptyFrom(Cursor cursor, Completion<Boolean> completion) {
-        Completion<Chunk<PageScan.Scanned>> scanned = Completion.of(
-                page -> {
-                    if (page.items().isEmpty() && page.next().isPresent()) {
-                        isEmptyFrom(page.next().get(), completion);
-                    } else {
-                        completion.onResult(page.items().isEmpty());
-                    }
-                },
-                completion::onFailure);
+        Completion<Chunk<PageScan.Scanned>> scanned = Completions.then(completion, page -> {
+            if (page.items().isEmpty() && page.next().isPresent()) {
+                isEmptyFrom(page.next().get(), completion);
+            } else {
+                completion.onResult(page.items().isEmpty());
+            }
+        });
         try {
             new PageScan(
                             node,
@@ -123,7 +122,7 @@ public final class HostedKeyspace implements LinkedKeyspace {
                 .get(
                         keyspace,
                         new GetCommand(Token.of(key), key, replicas, TIMEOUT_MILLIS),
-                        Completion.of(outcome -> completion.onResult(outcome.record()), completion::onFailure));
+                        Completions.then(completion, outcome -> completion.onResult(outcome.record())));
     }
 
     @Override
@@ -205,7 +204,7 @@ public final class HostedKeyspace implements LinkedKeyspace {
                             keyspace,
                             KeyCommand.read(key, Optional.empty()),
                             TIMEOUT_MILLIS,
-                            Completion.of(outcome -> choose.accept(outcome.seen()), completion::onFailure));
+                            Completions.then(completion, outcome -> choose.accept(outcome.seen())));
         } catch (AnnulusException e) {
             completion.onFailure(e);
         }

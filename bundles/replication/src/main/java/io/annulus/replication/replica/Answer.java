@@ -41,4 +41,8 @@ public record Answer(ReplicaStatus status, boolean present, long digest, Optiona
     public boolean isDone() {
         return status.isDone();
     }
+
+    public ReadReply toReply(long requestId) {
+        return new ReadReply(requestId, status, present, digest, record, where);
+    }
 }

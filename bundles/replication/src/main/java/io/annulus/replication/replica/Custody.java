@@ -12,6 +12,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.support.loop.Completions;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -86,14 +87,9 @@ public final class Custody {
     public void swept(String keyspace, long movement, Completion<String> completion) {
         Swept next = written.with(movement, keyspace);
         written = next;
-        system.write(
-                NAME,
-                next.encode(),
-                Completion.of(
-                        name -> {
-                            stored = next;
-                            completion.onResult(keyspace);
-                        },
-                        completion::onFailure));
+        system.write(NAME, next.encode(), Completions.then(completion, name -> {
+            stored = next;
+            completion.onResult(keyspace);
+        }));
     }
 }

@@ -260,7 +260,7 @@ public final class DirectoryAge {
     }
 
     private boolean isNewestRing() {
-        long epoch = node.ring().state().ring().map(Ring::epoch).orElse(0L);
+        long epoch = node.ring().current().map(Ring::epoch).orElse(0L);
         return node.membership().members().stream()
                 .allMatch(view -> view.member().ringEpoch() <= epoch);
     }

@@ -1,11 +1,8 @@
 package io.annulus.replication.replica;
 
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.support.peer.Majority;
-import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -56,13 +53,9 @@ public final class PastPurges {
             return;
         }
         horizon.confirmed(announced -> times.confirm(isConfirmed -> {
-            isKnown = announced.isPresent() && isConfirmed || !reachesMajority();
+            isKnown = announced.isPresent() && isConfirmed
+                    || !Majority.among(node.ring().members(), node::isReachable);
             receiver.accept(isKnown);
         }));
-    }
-
-    private boolean reachesMajority() {
-        List<RingMember> members = node.ring().state().ring().map(Ring::members).orElse(List.of());
-        return Majority.among(members, node::isReachable);
     }
 }

@@ -1,7 +1,6 @@
 package io.annulus.replication.replica;
 
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Completion;
@@ -136,7 +135,7 @@ public final class PurgeHorizon {
 
     /** Tells the reachable members this node's horizon and learns theirs. */
     private void exchange(Consumer<Boolean> receiver) {
-        List<RingMember> members = node.ring().state().ring().map(Ring::members).orElse(List.of());
+        List<RingMember> members = node.ring().members();
         List<RingMember> asked = members.stream().filter(node::isReachable).toList();
         long told = known;
         new Gather<RingMember, Boolean>(asked, (member, isStored) -> tell(member, told, isStored))

@@ -1,6 +1,5 @@
 package io.annulus.replication.replica;
 
-import io.annulus.api.message.ReadReply;
 import io.annulus.api.message.ReadRequest;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
@@ -55,14 +54,6 @@ final class ReplicaReadHandler {
     }
 
     private boolean isSent(Sender to, ReadRequest request, Answer answer) {
-        return node.send(
-                to.endpoint(),
-                new ReadReply(
-                        request.requestId(),
-                        answer.status(),
-                        answer.present(),
-                        answer.digest(),
-                        answer.record(),
-                        answer.where()));
+        return node.send(to.endpoint(), answer.toReply(request.requestId()));
     }
 }

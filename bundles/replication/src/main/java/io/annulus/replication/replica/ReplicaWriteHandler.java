@@ -42,9 +42,7 @@ final class ReplicaWriteHandler {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         Token token = Token.of(request.key());
         long epoch = node.ring().epoch();
-        if (request.ringEpoch() > epoch) {
-            node.ring().learnFrom(from.endpoint());
-        }
+        node.ring().learnFrom(from.endpoint(), request.ringEpoch());
         Optional<ReplicaStatus> refusal = refusal(keyspace, request, token, epoch);
         if (refusal.isPresent()) {
             reply(from, request, refusal.get(), Durability.MEMORY, false);

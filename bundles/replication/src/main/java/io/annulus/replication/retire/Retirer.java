@@ -16,6 +16,7 @@ import io.annulus.replication.write.Writes;
 import io.annulus.spi.version.RecordFormat;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
@@ -68,54 +69,7 @@ public final class Retirer implements LiveKeys {
     public void advance(
             KeyspaceState keyspace, byte[] key, long tag, BooleanSupplier isSettled, Consumer<Boolean> receiver) {
         Token token = Token.of(key);
-        Step step = new Step(keyspace, token, key, isSettled, receiver);
-        reads.get(
-                keyspace,
-                new GetCommand(token, key, ReadOptions.all(), TIMEOUT_MILLIS),
-                Completion.of(
-                        outcome -> {
-                            Optional<byte[]> record = outcome.record()
-                                    .filter(found ->
-                                            !versioning.isTombstone(found) && versioning.markedMillis(found) == tag);
-                            if (record.isEmpty()) {
-                                receiver.accept(false);
-                            } else if (tag == UNMARKED) {
-                                step.mark(record.get());
-                            } else {
-                                step.finish(record.get());
-                            }
-                        },
-                        cause -> receiver.accept(false)));
-    }
-
-    /** One step for one key. */
-    private final class Step {
-        private final KeyspaceState keyspace;
-        private final Token token;
-        private final byte[] key;
-        private final BooleanSupplier isSettled;
-        private final Consumer<Boolean> receiver;
-
-        Step(KeyspaceState keyspace, Token token, byte[] key, BooleanSupplier isSettled, Consumer<Boolean> receiver) {
-            this.keyspace = keyspace;
-            this.token = token;
-            this.key = key;
-            this.isSettled = isSettled;
-            this.receiver = receiver;
-        }
-
-        /** Sessions stop asking for marked entries, so all owners must have them before any has the marks. */
-        void mark(byte[] record) {
-            toAllOwners(
-                    record,
-                    () -> toAllOwners(versioning.marked(record, node.clock().millis()), () -> receiver.accept(false)));
-        }
-
-        void finish(byte[] record) {
-            toAllOwners(record, () -> receiver.accept(true));
-        }
-
-        private void toAllOwners(byte[] record, Runnable next) {
+        BiConsumer<byte[], Runnable> toAllOwners = (record, next) -> {
             boolean isStarted = isSettled.getAsBoolean()
                     && node.clock().isTrusted()
                     && writes.replicate(
@@ -127,6 +81,30 @@ public final class Retirer implements LiveKeys {
             if (!isStarted) {
                 receiver.accept(false);
             }
-        }
+        };
+        reads.get(
+                keyspace,
+                new GetCommand(token, key, ReadOptions.all(), TIMEOUT_MILLIS),
+                Completion.of(
+                        outcome -> {
+                            Optional<byte[]> record = outcome.record()
+                                    .filter(found ->
+                                            !versioning.isTombstone(found) && versioning.markedMillis(found) == tag);
+                            if (record.isEmpty()) {
+                                receiver.accept(false);
+                            } else if (tag == UNMARKED) {
+                                mark(record.get(), toAllOwners, () -> receiver.accept(false));
+                            } else {
+                                toAllOwners.accept(record.get(), () -> receiver.accept(true));
+                            }
+                        },
+                        cause -> receiver.accept(false)));
+    }
+
+    /** Sessions stop asking for marked entries, so all owners must have them before any has the marks. */
+    private void mark(byte[] record, BiConsumer<byte[], Runnable> toAllOwners, Runnable next) {
+        toAllOwners.accept(
+                record,
+                () -> toAllOwners.accept(versioning.marked(record, node.clock().millis()), next));
     }
 }

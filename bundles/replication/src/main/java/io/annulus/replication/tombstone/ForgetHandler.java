@@ -16,6 +16,7 @@ import io.annulus.replication.replica.BallotFloors;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.identity.DirectoryCheck;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
@@ -132,10 +133,10 @@ final class ForgetHandler {
                         .read(
                                 token,
                                 tombstone.key(),
-                                Completion.of(
-                                        record ->
-                                                done.onResult(isHeld(record, tombstone) || hasMarks(record, tombstone)),
-                                        done::onFailure));
+                                Completions.then(
+                                        done,
+                                        record -> done.onResult(
+                                                isHeld(record, tombstone) || hasMarks(record, tombstone))));
             }
         }
         steps.then(() -> receiver.accept(others));
@@ -166,15 +167,13 @@ final class ForgetHandler {
                 token,
                 asked.key(),
                 record -> isHeld(record, asked) && isBelowFloor(keyspace, record),
-                Completion.of(
-                        isGone -> {
-                            if (isGone) {
-                                done.onResult(isGone);
-                            } else {
-                                intake.retire(keyspace.table(), token, asked.key(), asked.digest(), done);
-                            }
-                        },
-                        done::onFailure));
+                Completions.then(done, isGone -> {
+                    if (isGone) {
+                        done.onResult(isGone);
+                    } else {
+                        intake.retire(keyspace.table(), token, asked.key(), asked.digest(), done);
+                    }
+                }));
     }
 
     private boolean isOwner() {

@@ -87,7 +87,7 @@ final class PurgeScan {
     }
 
     void start() {
-        if (owners.isSettled() && node.ring().state().ring().orElseThrow().owningMembers() > 0) {
+        if (owners.isSettled() && node.ring().current().orElseThrow().owningMembers() > 0) {
             node.keyspaces().all().forEach(this::plan);
         }
         next();
@@ -104,7 +104,7 @@ final class PurgeScan {
     }
 
     private void plan(KeyspaceState keyspace) {
-        int bits = node.ring().state().ring().orElseThrow().arcBits();
+        int bits = node.ring().current().orElseThrow().arcBits();
         int start = positions
                 .computeIfAbsent(
                         keyspace.name(),

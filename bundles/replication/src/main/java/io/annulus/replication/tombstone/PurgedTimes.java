@@ -116,7 +116,7 @@ public final class PurgedTimes implements PastPurges.Times {
             receiver.accept(true);
             return;
         }
-        List<RingMember> members = members();
+        List<RingMember> members = node.ring().members();
         times.merge(name, millis, Math::max);
         exchange(members, replies -> {
             boolean isMajority = Majority.isReached(replies, members.size());
@@ -137,7 +137,7 @@ public final class PurgedTimes implements PastPurges.Times {
         }
         waiting.add(receiver);
         if (waiting.size() == 1) {
-            List<RingMember> members = members();
+            List<RingMember> members = node.ring().members();
             exchange(members, replies -> {
                 boolean isKnown = Majority.isBlocked(replies, members.size())
                         && node.now() - began
@@ -241,16 +241,12 @@ public final class PurgedTimes implements PastPurges.Times {
     }
 
     private List<RingMember> neighbours() {
-        List<RingMember> up =
-                new ArrayList<>(members().stream().filter(node::isReachable).toList());
+        List<RingMember> up = new ArrayList<>(
+                node.ring().members().stream().filter(node::isReachable).toList());
         while (up.size() > MOST_NEIGHBOURS) {
             up.remove(node.runtime().random().nextInt(up.size()));
         }
         return up;
-    }
-
-    private List<RingMember> members() {
-        return node.ring().state().ring().map(Ring::members).orElse(List.of());
     }
 
     private boolean isKept() {

@@ -14,6 +14,7 @@ import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.scan.OutlineRequest;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -60,16 +61,12 @@ public final class GenerationChange extends Underway {
 
     /** @param isKnown whether this node has ever served the keyspace */
     public void start(RingService rings, boolean isKnown) {
-        rings.agree(
-                ring -> next(ring, isKnown),
-                Completion.of(
-                        ring -> {
-                            behind.addAll(ring.members());
-                            endNanos = node.now() + PATIENCE_NANOS;
-                            node.begin(this);
-                            look(Generation.of(ring.agreed(), keyspace));
-                        },
-                        completion::onFailure));
+        rings.agree(ring -> next(ring, isKnown), Completions.then(completion, ring -> {
+            behind.addAll(ring.members());
+            endNanos = node.now() + PATIENCE_NANOS;
+            node.begin(this);
+            look(Generation.of(ring.agreed(), keyspace));
+        }));
     }
 
     @Override

@@ -21,6 +21,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
@@ -64,43 +65,38 @@ final class CoordinateHandler {
         if (leftMillis <= 0 || !seen.isFirst(from, request.requestId())) {
             return;
         }
-        if (request.ringEpoch() > node.ring().epoch()) {
-            node.ring().learnFrom(from.endpoint());
-        }
+        node.ring().learnFrom(from.endpoint(), request.ringEpoch());
         Completion<PutOutcome> completion =
                 Completion.of(outcome -> replyDone(from, request, outcome), cause -> replyFailed(from, request, cause));
         Optional<KeyspaceState> keyspace = node.keyspaces().findForwarded(request.keyspace());
         if (isStopping) {
-            reply(
+            refuse(
                     from,
-                    refusal(
-                            request,
-                            WriteOutcome.UNAVAILABLE,
-                            "Node " + node.self() + " is stopping, and no other owner could coordinate the write."
-                                    + " The write was not applied; retry."));
+                    request,
+                    WriteOutcome.UNAVAILABLE,
+                    "Node " + node.self() + " is stopping, and no other owner could coordinate the write."
+                            + " The write was not applied; retry.");
         } else if (keyspace.isEmpty()) {
-            reply(
+            refuse(
                     from,
-                    refusal(
-                            request,
-                            WriteOutcome.UNAVAILABLE,
-                            "Node " + node.self() + " has no keyspace '" + request.keyspace()
-                                    + "'. The write was not applied. Configure the keyspace on every node."));
+                    request,
+                    WriteOutcome.UNAVAILABLE,
+                    "Node " + node.self() + " has no keyspace '" + request.keyspace()
+                            + "'. The write was not applied. Configure the keyspace on every node.");
         } else if (!peers.enter(bytesOf(request))) {
-            reply(
+            refuse(
                     from,
-                    refusal(
-                            request,
-                            WriteOutcome.OVERLOADED,
-                            "Node " + node.self()
-                                    + " has reached its limit of operations in flight. The write was not applied; retry later."));
+                    request,
+                    WriteOutcome.OVERLOADED,
+                    "Node " + node.self()
+                            + " has reached its limit of operations in flight. The write was not applied; retry later.");
         } else {
             coordinate(
                     keyspace.get(),
                     request,
                     (int) leftMillis,
                     () -> replyNotOwner(from, request),
-                    releasing(request, completion));
+                    Completions.after(() -> peers.leave(bytesOf(request)), completion));
         }
     }
 
@@ -145,18 +141,6 @@ final class CoordinateHandler {
         }
     }
 
-    private Completion<PutOutcome> releasing(CoordinateRequest request, Completion<PutOutcome> completion) {
-        return Completion.of(
-                outcome -> {
-                    peers.leave(bytesOf(request));
-                    completion.onResult(outcome);
-                },
-                cause -> {
-                    peers.leave(bytesOf(request));
-                    completion.onFailure(cause);
-                });
-    }
-
     private static long bytesOf(CoordinateRequest request) {
         return (long) request.key().length
                 + request.change().context().length
@@ -166,13 +150,12 @@ final class CoordinateHandler {
     /** Nothing was written, so the sender tries another owner. */
     private void replyNotOwner(Sender from, CoordinateRequest request) {
         peers.leave(bytesOf(request));
-        reply(
+        refuse(
                 from,
-                refusal(
-                        request,
-                        WriteOutcome.NOT_OWNER,
-                        "Node " + node.self() + " does not coordinate this key in ring epoch "
-                                + node.ring().epoch() + ". The write was not applied; retry."));
+                request,
+                WriteOutcome.NOT_OWNER,
+                "Node " + node.self() + " does not coordinate this key in ring epoch "
+                        + node.ring().epoch() + ". The write was not applied; retry.");
     }
 
     private void replyDone(Sender from, CoordinateRequest request, PutOutcome outcome) {
@@ -227,8 +210,8 @@ final class CoordinateHandler {
         return failure instanceof CorruptRangeException ? WriteOutcome.CORRUPT : WriteOutcome.UNAVAILABLE;
     }
 
-    private static CoordinateReply refusal(CoordinateRequest request, WriteOutcome outcome, String explanation) {
-        return new CoordinateReply(
+    private void refuse(Sender to, CoordinateRequest request, WriteOutcome outcome, String explanation) {
+        CoordinateReply refusal = new CoordinateReply(
                 request.requestId(),
                 outcome,
                 Optional.empty(),
@@ -239,6 +222,7 @@ final class CoordinateHandler {
                 new byte[0],
                 Acks.nobodyAsked(request.demand().acks()),
                 explanation);
+        reply(to, refusal);
     }
 
     /** A reply that cannot be sent is lost, and the sender times out. */

@@ -3,8 +3,8 @@ package io.annulus.replication.write;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
+import io.annulus.replication.fence.RecordKey;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.Map;
@@ -33,19 +33,6 @@ final class KeyChains {
         void latestFailed(Throwable cause);
     }
 
-    private record Key(String table, byte[] key) {
-
-        @Override
-        public boolean equals(Object other) {
-            return other instanceof Key that && table.equals(that.table) && Arrays.equals(key, that.key);
-        }
-
-        @Override
-        public int hashCode() {
-            return 31 * table.hashCode() + Arrays.hashCode(key);
-        }
-    }
-
     private static final class Chain {
         private final Deque<Composer> waiting = new ArrayDeque<>();
         private Optional<byte[]> latest = Optional.empty();
@@ -54,11 +41,11 @@ final class KeyChains {
         private int open;
     }
 
-    private final Map<Key, Chain> chains = new HashMap<>();
+    private final Map<RecordKey, Chain> chains = new HashMap<>();
 
     /** Composes a write once the latest record of its key is known; perhaps before this method returns. */
     void enter(Table table, Token token, byte[] key, Composer composer) {
-        Key id = new Key(table.name(), key);
+        RecordKey id = new RecordKey(table.name(), key);
         Chain chain = chains.get(id);
         if (chain != null) {
             chain.waiting.add(composer);
@@ -78,12 +65,12 @@ final class KeyChains {
 
     /** An append that a composer began is still on its way to the log: its record stays the base of later ones. */
     void appendBegan(Table table, byte[] key) {
-        chains.get(new Key(table.name(), key)).open++;
+        chains.get(new RecordKey(table.name(), key)).open++;
     }
 
     /** That append has ended. */
     void appendEnded(Table table, byte[] key) {
-        Key id = new Key(table.name(), key);
+        RecordKey id = new RecordKey(table.name(), key);
         Chain chain = chains.get(id);
         chain.open--;
         dropIfDone(id, chain);
@@ -91,7 +78,7 @@ final class KeyChains {
 
     /** A write waits no longer. */
     void leave(Table table, byte[] key, Composer composer) {
-        Chain chain = chains.get(new Key(table.name(), key));
+        Chain chain = chains.get(new RecordKey(table.name(), key));
         if (chain != null) {
             chain.waiting.remove(composer);
         }
@@ -101,14 +88,14 @@ final class KeyChains {
         return chains.size();
     }
 
-    private void latestKnown(Key id, Chain chain, Optional<byte[]> record) {
+    private void latestKnown(RecordKey id, Chain chain, Optional<byte[]> record) {
         chain.latest = record;
         chain.known = true;
         drain(chain);
         dropIfDone(id, chain);
     }
 
-    private void latestFailed(Key id, Chain chain, Throwable cause) {
+    private void latestFailed(RecordKey id, Chain chain, Throwable cause) {
         chains.remove(id, chain);
         for (Composer composer : chain.waiting) {
             composer.latestFailed(cause);
@@ -130,7 +117,7 @@ final class KeyChains {
         }
     }
 
-    private void dropIfDone(Key id, Chain chain) {
+    private void dropIfDone(RecordKey id, Chain chain) {
         if (chain.known && chain.open == 0 && chain.waiting.isEmpty()) {
             chains.remove(id, chain);
         }

@@ -29,8 +29,4 @@ final class SeenRequests {
         }
         return true;
     }
-
-    int size() {
-        return seen.size();
-    }
 }

@@ -16,6 +16,7 @@ import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.read.ReplicaLink;
 import io.annulus.replication.replica.Answer;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
 import java.util.List;
 import java.util.function.BiConsumer;
@@ -75,14 +76,12 @@ final class TimestampFloors {
     }
 
     private Put recorded(Put put, PutCommand command, boolean isReplaced) {
-        Completion<PutOutcome> completion = Completion.of(
-                outcome -> {
-                    Receipt receipt = outcome.receipt();
-                    long[] level = acknowledged[Math.min(LEVELS - 1, receipt.admittedOwners())];
-                    level[slotOf(command)] = later(level[slotOf(command)], outcome.timestamp());
-                    put.completion().onResult(isReplaced ? outcome.asDiscarded() : outcome);
-                },
-                put.completion()::onFailure);
+        Completion<PutOutcome> completion = Completions.then(put.completion(), outcome -> {
+            Receipt receipt = outcome.receipt();
+            long[] level = acknowledged[Math.min(LEVELS - 1, receipt.admittedOwners())];
+            level[slotOf(command)] = later(level[slotOf(command)], outcome.timestamp());
+            put.completion().onResult(isReplaced ? outcome.asDiscarded() : outcome);
+        });
         return new Put(put.keyspace(), command, put.reroute(), completion);
     }
 
