@@ -27,34 +27,17 @@ import java.util.function.LongFunction;
 /**
  * Makes sure that one other owner has up to {@value JournalOffer#MOST_ITEMS} writes of one keyspace, in the steps of
  * {@link Detail}. It sends the records as they are now, so it never sends a value that was replaced since. Used once, on the event loop.
+ *
+ * @param ended takes {@code DONE} if the owner has all the writes, and otherwise the reason why it may not
  */
-final class Exchange {
+record Exchange(
+        NodeContext node, Versioning versioning, Target target, KeyspaceState keyspace, Consumer<ReplicaStatus> ended) {
     static final int TIMEOUT_MILLIS = 5_000;
     private static final int RECORD_BYTES = 128 << 10;
     private static final byte[] NOTHING = new byte[0];
 
     /** The owner, and what its offers say. */
     record Target(RingMember owner, long ringEpoch, Backlog backlog) {}
-
-    private final NodeContext node;
-    private final Versioning versioning;
-    private final Target target;
-    private final KeyspaceState keyspace;
-    private final Consumer<ReplicaStatus> ended;
-
-    /** @param ended takes {@code DONE} if the owner has all the writes, and otherwise the reason why it may not */
-    Exchange(
-            NodeContext node,
-            Versioning versioning,
-            Target target,
-            KeyspaceState keyspace,
-            Consumer<ReplicaStatus> ended) {
-        this.node = node;
-        this.versioning = versioning;
-        this.target = target;
-        this.keyspace = keyspace;
-        this.ended = ended;
-    }
 
     /** Only asks whether the owner has the writes, and ends with {@code IN_DOUBT} if it does not confirm them all. */
     void confirm(List<LoggedKey> writes) {

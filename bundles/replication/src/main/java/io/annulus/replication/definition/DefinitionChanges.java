@@ -25,15 +25,7 @@ import java.util.function.Function;
  * old definition and the tables stay as they are, so the second vote can safely put the new one in force. If a node does not confirm, the
  * second vote restores the old one. Any node can end a pause. Event loop only.
  */
-final class DefinitionChanges {
-
-    private final NodeContext node;
-    private final RingService rings;
-
-    DefinitionChanges(NodeContext node, RingService rings) {
-        this.node = node;
-        this.rings = rings;
-    }
+record DefinitionChanges(NodeContext node, RingService rings) {
 
     /** The change refuses with an {@link IllegalStateException} or {@link IllegalArgumentException}. */
     void vote(Function<Ring, Amendment> change, Consumer<Ring> next, Completion<?> completion) {

@@ -15,28 +15,14 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Has the ring follow the edits of this node's files that the files of all other members have too. Event loop only. */
-final class FileEdits {
+record FileEdits(
+        NodeContext node,
+        LocalKeyspaces local,
+        KnownDefinitions known,
+        AgreedRetention retention,
+        DefinitionChanges changes) {
 
     private static final Logger LOG = LoggerFactory.getLogger(FileEdits.class);
-
-    private final NodeContext node;
-    private final LocalKeyspaces local;
-    private final KnownDefinitions known;
-    private final AgreedRetention retention;
-    private final DefinitionChanges changes;
-
-    FileEdits(
-            NodeContext node,
-            LocalKeyspaces local,
-            KnownDefinitions known,
-            AgreedRetention retention,
-            DefinitionChanges changes) {
-        this.node = node;
-        this.local = local;
-        this.known = known;
-        this.retention = retention;
-        this.changes = changes;
-    }
 
     boolean exist() {
         return retention.isEdited() || !edited().isEmpty();

@@ -22,16 +22,7 @@ import java.util.OptionalLong;
 import java.util.function.IntConsumer;
 
 /** The operations of a linearizable keyspace outside its home region, where it is a read-only copy that may lag. Owned by the event loop. */
-public final class AwayKeys {
-    private final NodeContext node;
-    private final Reads reads;
-    private final RecordFormat versioning;
-
-    public AwayKeys(NodeContext node, Reads reads, RecordFormat versioning) {
-        this.node = node;
-        this.reads = reads;
-        this.versioning = versioning;
-    }
+public record AwayKeys(NodeContext node, Reads reads, RecordFormat versioning) {
 
     /** The region of whose keyspace this is a copy, if any. */
     Optional<String> homeOf(KeyspaceState keyspace) {

@@ -10,14 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** Checks requests that use only the first owners, and passes them on. Any thread. */
-final class NarrowedKeyspace implements FirstOwners {
-    private final CheckedKeys store;
-    private final int owners;
-
-    NarrowedKeyspace(CheckedKeys store, int owners) {
-        this.store = store;
-        this.owners = owners;
-    }
+record NarrowedKeyspace(CheckedKeys store, int owners) implements FirstOwners {
 
     @Override
     public CompletionStage<ReadResult> get(byte[] key, ReadOptions options) {

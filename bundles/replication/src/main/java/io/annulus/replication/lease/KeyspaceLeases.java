@@ -19,7 +19,14 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.Supplier;
 
 /** The leases of one consumer's handle of a linearizable keyspace. Any thread. */
-public final class KeyspaceLeases implements Leases {
+public record KeyspaceLeases(
+        NodeContext node,
+        String keyspace,
+        Access access,
+        NodeLeases leases,
+        KeyRegisters registers,
+        Supplier<CompletionStage<List<LeaseHolder>>> listing)
+        implements Leases {
 
     private static final int MOST_CHARACTERS = 200;
     private static final Duration LEAST_DURATION = Duration.ofMillis(100);
@@ -30,28 +37,6 @@ public final class KeyspaceLeases implements Leases {
 
     /** Short enough for a singleton to move within a second of its release. */
     private static final Duration SINGLETON_PAUSE = Duration.ofMillis(250);
-
-    private final NodeContext node;
-    private final String keyspace;
-    private final Access access;
-    private final NodeLeases leases;
-    private final KeyRegisters registers;
-    private final Supplier<CompletionStage<List<LeaseHolder>>> listing;
-
-    public KeyspaceLeases(
-            NodeContext node,
-            String keyspace,
-            Access access,
-            NodeLeases leases,
-            KeyRegisters registers,
-            Supplier<CompletionStage<List<LeaseHolder>>> listing) {
-        this.node = node;
-        this.keyspace = keyspace;
-        this.access = access;
-        this.leases = leases;
-        this.registers = registers;
-        this.listing = listing;
-    }
 
     @Override
     public CompletionStage<Optional<Lease>> acquire(String name, String holder, Duration duration, Duration wait) {

@@ -12,15 +12,7 @@ import io.annulus.replication.replica.LocalReplica;
 import java.util.Optional;
 
 /** Bars versions as an owner, under the same rings as it takes records. Owned by the event loop. */
-final class FenceHandler {
-
-    private final NodeContext node;
-    private final LocalReplica local;
-
-    FenceHandler(NodeContext node, LocalReplica local) {
-        this.node = node;
-        this.local = local;
-    }
+record FenceHandler(NodeContext node, LocalReplica local) {
 
     void onRequest(Sender from, FenceRequest request) {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());

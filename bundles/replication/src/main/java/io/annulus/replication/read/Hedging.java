@@ -10,7 +10,7 @@ import java.util.List;
  * The requests that reads send beyond R, within one budget. A hedge asks one more replica when a read is late. A probe
  * asks an idle or slow replica for a digest that nobody waits for, to measure its latency. Owned by the event loop.
  */
-final class Hedging {
+record Hedging(NodeContext node, ReplicaTimes times, ReadPlan plan, ExtraReads budget, long longestMillis) {
 
     /** A shorter hedge delay would be lost in the resolution of the loop's timers. */
     static final long LEAST_NANOS = 1_000_000;
@@ -20,20 +20,6 @@ final class Hedging {
 
     /** Time without a request after which any replica is probed. */
     private static final long IDLE_NANOS = 1_000_000_000;
-
-    private final NodeContext node;
-    private final ReplicaTimes times;
-    private final ReadPlan plan;
-    private final ExtraReads budget;
-    private final long longestMillis;
-
-    Hedging(NodeContext node, ReplicaTimes times, ReadPlan plan, ExtraReads budget, long longestMillis) {
-        this.node = node;
-        this.times = times;
-        this.plan = plan;
-        this.budget = budget;
-        this.longestMillis = longestMillis;
-    }
 
     /** The wait after which a read is hedged regardless of the budget. */
     long longestNanos() {

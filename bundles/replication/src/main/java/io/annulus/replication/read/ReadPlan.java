@@ -17,26 +17,13 @@ import java.util.List;
  * <p>An owner is slow if it is in maintenance or takes more than twice as long as the fastest other owner, plus a
  * margin (compare the badness threshold of Cassandra's dynamic snitch). Owned by the event loop.
  */
-final class ReadPlan {
+record ReadPlan(
+        NodeContext node, ReplicaTimes times, HotKeys hotKeys, Maintenance maintenance, StartingMembers starting) {
 
     private static final long MARGIN_NANOS = 2_000_000;
 
     /** Stands for the latency of the fastest other owner when there is none. */
     private static final long NO_LATENCY = Long.MAX_VALUE / 4;
-
-    private final NodeContext node;
-    private final ReplicaTimes times;
-    private final HotKeys hotKeys;
-    private final Maintenance maintenance;
-    private final StartingMembers starting;
-
-    ReadPlan(NodeContext node, ReplicaTimes times, HotKeys hotKeys, Maintenance maintenance, StartingMembers starting) {
-        this.node = node;
-        this.times = times;
-        this.hotKeys = hotKeys;
-        this.maintenance = maintenance;
-        this.starting = starting;
-    }
 
     /** Indices into {@code owners}, best first, without the owners that are marked down. */
     int[] order(List<RingMember> owners) {

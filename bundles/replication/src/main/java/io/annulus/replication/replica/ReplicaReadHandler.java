@@ -12,15 +12,7 @@ import java.util.Optional;
  * Answers a read with this node's record or its digest. It drops an expired request, and rejects a coordinator
  * that has missed a change of the key's owners. Owned by the event loop.
  */
-final class ReplicaReadHandler {
-
-    private final NodeContext node;
-    private final LocalReplica local;
-
-    ReplicaReadHandler(NodeContext node, LocalReplica local) {
-        this.node = node;
-        this.local = local;
-    }
+record ReplicaReadHandler(NodeContext node, LocalReplica local) {
 
     void onRequest(Sender from, ReadRequest request) {
         if (node.leftMillis(from, request.requestId(), request.left()) <= 0) {

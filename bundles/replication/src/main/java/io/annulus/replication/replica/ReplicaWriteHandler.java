@@ -23,17 +23,7 @@ import java.util.Optional;
  * because hints go to whoever owns the key at delivery. It makes an exception for old siblings, which a coordinator
  * that has missed a change may have from before its removal.
  */
-final class ReplicaWriteHandler {
-
-    private final NodeContext node;
-    private final LocalReplica local;
-    private final HintKeeper hints;
-
-    ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hints) {
-        this.node = node;
-        this.local = local;
-        this.hints = hints;
-    }
+record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hints) {
 
     void onRequest(Sender from, WriteRequest request) {
         if (node.leftMillis(from, request.requestId(), request.left()) <= 0) {

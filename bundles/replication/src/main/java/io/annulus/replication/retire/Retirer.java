@@ -31,23 +31,11 @@ import java.util.function.Consumer;
  *
  * <p>Neither step creates a version, so clients' contexts stay valid. A step that fails or is overwritten is repeated by a later round.
  */
-public final class Retirer implements LiveKeys {
+public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Writes writes) implements LiveKeys {
     /** A key may keep this many retirable origins. */
     private static final int TOLERATED = 6;
 
     private static final int TIMEOUT_MILLIS = 2_000;
-
-    private final NodeContext node;
-    private final RecordFormat versioning;
-    private final Reads reads;
-    private final Writes writes;
-
-    public Retirer(NodeContext node, RecordFormat versioning, Reads reads, Writes writes) {
-        this.node = node;
-        this.versioning = versioning;
-        this.reads = reads;
-        this.writes = writes;
-    }
 
     @Override
     public OptionalLong due(KeyspaceState keyspace, Entry entry, long oldMillis) {

@@ -26,22 +26,8 @@ import java.util.function.Consumer;
 import java.util.stream.IntStream;
 
 /** Says which tombstones this owner holds, and forgets those that all owners hold. Owned by the event loop. */
-final class ForgetHandler {
-
-    private final NodeContext node;
-    private final RecordFormat versioning;
-    private final Intake intake;
-    private final BallotFloors floors;
-    private final DirectoryCheck directory;
-
-    ForgetHandler(
-            NodeContext node, RecordFormat versioning, Intake intake, BallotFloors floors, DirectoryCheck directory) {
-        this.directory = directory;
-        this.floors = floors;
-        this.node = node;
-        this.versioning = versioning;
-        this.intake = intake;
-    }
+record ForgetHandler(
+        NodeContext node, RecordFormat versioning, Intake intake, BallotFloors floors, DirectoryCheck directory) {
 
     void onRequest(Sender from, ForgetRequest request) {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());

@@ -11,14 +11,7 @@ import java.util.Set;
 import java.util.function.Consumer;
 
 /** This ring's part in a purge that another region leads. Owned by the event loop. */
-public final class GuestPurge {
-    private final NodeContext node;
-    private final HintClearance clearance;
-
-    GuestPurge(NodeContext node, HintClearance clearance) {
-        this.node = node;
-        this.clearance = clearance;
-    }
+public record GuestPurge(NodeContext node, HintClearance clearance) {
 
     /** See {@link io.annulus.spi.region.LinkedKeyspace#tombstones}. */
     public void ask(

@@ -23,25 +23,14 @@ import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Asks the other owners of tombstones whether they hold them, or tells them to purge them. Owned by the event loop. */
-final class OwnerPoll {
+/**
+ * Asks the other owners of tombstones whether they hold them, or tells them to purge them. Owned by the event loop.
+ *
+ * @param asksSelf whether this node is asked too, where it is an owner
+ * @param refusals is told why an owner did not take part
+ */
+record OwnerPoll(NodeContext node, long epoch, boolean asksSelf, Consumer<String> refusals) {
     private static final int TIMEOUT_MILLIS = 5_000;
-
-    private final NodeContext node;
-    private final long epoch;
-    private final Consumer<String> refusals;
-    private final boolean asksSelf;
-
-    /**
-     * @param asksSelf whether this node is asked too, where it is an owner
-     * @param refusals is told why an owner did not take part
-     */
-    OwnerPoll(NodeContext node, long epoch, boolean asksSelf, Consumer<String> refusals) {
-        this.asksSelf = asksSelf;
-        this.refusals = refusals;
-        this.node = node;
-        this.epoch = epoch;
-    }
 
     /** Whether the ring is still the same one, and at rest. Under any other ring nothing that was agreed may be purged. */
     boolean isSettled() {
