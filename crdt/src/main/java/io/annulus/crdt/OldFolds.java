@@ -13,7 +13,7 @@ import java.util.stream.LongStream;
  * writers. Each ring numbered its folds from 1, so a plain join of two rings' counts keeps the twins of both and the sum of one. This
  * join restores the remainder. Twins stay in the state, because a node of that release may still remove them with their writers.
  */
-final class OldFolds {
+record OldFolds(Token key) {
     /** The bits in which a twin's id differs from its writer's. */
     static final long TWIN = 0xa0761d6478bd642fL;
 
@@ -25,12 +25,6 @@ final class OldFolds {
 
     /** A writer could be folded if these bits of its id were a hash of its other bits and the key. */
     private static final long CHECK_MASK = (1 << 14) - 1;
-
-    private final Token key;
-
-    OldFolds(Token key) {
-        this.key = key;
-    }
 
     /** An id for a node's writer, which the earlier release does not fold, whether it runs in this ring or another. */
     long newId(long random) {

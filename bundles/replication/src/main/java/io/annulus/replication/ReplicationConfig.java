@@ -40,21 +40,6 @@ public record ReplicationConfig(
         Objects.requireNonNull(tombstones, "tombstones");
     }
 
-    /** One that remembers deletes as long as is usual. */
-    public ReplicationConfig(
-            LoadConfig load, long maxHintBytes, long maxHintHours, long hintBytesPerSecond, long maxRecentBytes) {
-        this(
-                load,
-                maxHintBytes,
-                maxHintHours,
-                hintBytesPerSecond,
-                maxRecentBytes,
-                ReplicationKeys.MAX_JOURNAL_BYTES.defaultValue(),
-                ReplicationKeys.MAX_FEED_BYTES.defaultValue(),
-                MemoryLimit.WRITE_IDS.defaultBytes(Long.MAX_VALUE),
-                TombstoneConfig.defaults());
-    }
-
     /** The same with other rules for tombstones. */
     public ReplicationConfig with(TombstoneConfig other) {
         return new ReplicationConfig(

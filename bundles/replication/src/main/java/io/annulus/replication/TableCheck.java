@@ -3,8 +3,6 @@ package io.annulus.replication;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.replication.context.KeyspaceState;
 import io.annulus.support.loop.Completions;
 import java.util.Optional;
 
@@ -19,13 +17,7 @@ final class TableCheck {
             completion.onResult(false);
             return;
         }
-        Environment environment = means.environment();
-        Table table = means.path()
-                .node
-                .keyspaces()
-                .configured(keyspace)
-                .map(KeyspaceState::table)
-                .orElseGet(() -> environment.storage().openTable(new TableSpec(keyspace, environment.versioning())));
+        Table table = means.path().generations.table(keyspace);
         means.path()
                 .intake
                 .afterAppends(() -> table.scan(

@@ -39,8 +39,7 @@ import java.util.concurrent.atomic.AtomicLong;
 /** Simulated nodes that serve one keyspace. */
 final class Cluster {
 
-    static final ReplicationConfig CONFIG =
-            new ReplicationConfig(new LoadConfig(1000, 8 << 20, 50, 5), 10 << 20, 0, 1 << 20, 1 << 20);
+    static final ReplicationConfig CONFIG = config(new LoadConfig(1000, 8 << 20, 50, 5), 10 << 20, 0, 1 << 20, 1 << 20);
 
     static final RecordFormat FORMAT = new RecordVersioning();
 
@@ -241,5 +240,19 @@ final class Cluster {
             Host host = hosts.get(node.settings().node());
             assertTrue(!node.isRunning() || host.isQuiet(), host.toString());
         }
+    }
+
+    static ReplicationConfig config(LoadConfig load, long hintBytes, long hintHours, long hintRate, long recentBytes) {
+        ReplicationConfig usual = ReplicationConfig.defaults();
+        return new ReplicationConfig(
+                load,
+                hintBytes,
+                hintHours,
+                hintRate,
+                recentBytes,
+                usual.journalBytes(),
+                usual.feedBytes(),
+                usual.writeIdBytes(),
+                usual.tombstones());
     }
 }

@@ -355,7 +355,7 @@ final class GetTest {
 
     @Test
     void repairsBehindAreBoundedAndLeaveNoTimer() {
-        ReplicationConfig two = new ReplicationConfig(new LoadConfig(2, 8 << 20, 50, 5), 1 << 20, 0, 1 << 20, 1 << 20);
+        ReplicationConfig two = Cluster.config(new LoadConfig(2, 8 << 20, 50, 5), 1 << 20, 0, 1 << 20, 1 << 20);
         Cluster cluster = new Cluster(1, 3, Cluster.settings(KeyspaceMode.CAUSAL), two);
         put(cluster, 5, "a", 0);
         Host host = cluster.owner(KEY, 0);

@@ -79,7 +79,7 @@ final class HintRoutingTest {
 
     @Test
     void ownerThatIsAwayForLongIsLeftToRepair() {
-        ReplicationConfig hour = new ReplicationConfig(Cluster.CONFIG.load(), 10 << 20, 1, 1 << 20, 1 << 20);
+        ReplicationConfig hour = Cluster.config(Cluster.CONFIG.load(), 10 << 20, 1, 1 << 20, 1 << 20);
         Cluster small = new Cluster(3, 3, Cluster.settings(KeyspaceMode.LAST_WRITE_WINS), hour);
         Host coordinator = small.owner(KEY, 0);
         small.world.network().isolate(small.owner(KEY, 2).node);

@@ -34,10 +34,7 @@ final class OverloadTest {
     private static Cluster cluster(int maxInFlight) {
         LoadConfig load = new LoadConfig(maxInFlight, 16 << 20, 50, 5);
         return new Cluster(
-                1,
-                3,
-                Cluster.settings(KeyspaceMode.CAUSAL),
-                new ReplicationConfig(load, 10 << 20, 0, 1 << 20, 1 << 20));
+                1, 3, Cluster.settings(KeyspaceMode.CAUSAL), Cluster.config(load, 10 << 20, 0, 1 << 20, 1 << 20));
     }
 
     @Test

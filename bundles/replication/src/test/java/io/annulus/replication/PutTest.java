@@ -274,7 +274,7 @@ final class PutTest {
 
     @Test
     void operationsBeyondTheLimitAreRefused() {
-        ReplicationConfig two = new ReplicationConfig(new LoadConfig(2, 8 << 20, 50, 5), 1 << 20, 0, 1 << 20, 1 << 20);
+        ReplicationConfig two = Cluster.config(new LoadConfig(2, 8 << 20, 50, 5), 1 << 20, 0, 1 << 20, 1 << 20);
         Cluster cluster = new Cluster(1, 3, Cluster.settings(KeyspaceMode.CAUSAL), two);
         Host coordinator = cluster.owner(KEY, 0);
         List<CompletionStage<WriteResult>> stages = new ArrayList<>();
@@ -292,7 +292,7 @@ final class PutTest {
 
     @Test
     void lingeringWritesAreBoundedAndLeaveHints() {
-        ReplicationConfig two = new ReplicationConfig(new LoadConfig(2, 8 << 20, 50, 5), 1 << 20, 0, 1 << 20, 1 << 20);
+        ReplicationConfig two = Cluster.config(new LoadConfig(2, 8 << 20, 50, 5), 1 << 20, 0, 1 << 20, 1 << 20);
         Cluster cluster = new Cluster(1, 3, Cluster.settings(KeyspaceMode.LAST_WRITE_WINS), two);
         cluster.world.network().isolate(cluster.host(2).node);
         for (int i = 0; i < 6; i++) {

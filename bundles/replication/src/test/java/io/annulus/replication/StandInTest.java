@@ -131,7 +131,7 @@ final class StandInTest {
                 1,
                 5,
                 Cluster.settings(KeyspaceMode.CAUSAL),
-                new ReplicationConfig(usual.load(), 1_500, 0, usual.hintBytesPerSecond(), usual.maxRecentBytes()));
+                Cluster.config(usual.load(), 1_500, 0, usual.hintBytesPerSecond(), usual.maxRecentBytes()));
         for (int i = 0; i < 3; i++) {
             cluster.believe(cluster.owner(KEY, i), MemberStatus.DOWN);
         }

@@ -6,7 +6,6 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Durability;
-import io.annulus.api.storage.StorageFencedException;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -283,9 +282,7 @@ final class Acceptor {
                         }
                     }),
                     cause -> {
-                        if (cause instanceof StorageFencedException) {
-                            local.logFailed();
-                        }
+                        local.appendFailed(cause);
                         refuse(LocalReplica.statusOf(cause));
                     });
         }

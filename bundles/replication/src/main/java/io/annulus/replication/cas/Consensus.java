@@ -30,8 +30,7 @@ public final class Consensus {
 
     private final NodeContext node;
     private final RecordFormat versioning;
-    private final LocalReplica local;
-    private final BallotFloors floors;
+    private final Acceptor acceptor;
     private final Retention retention;
     private final NodeLeases leases;
     private final Ballots ballots;
@@ -47,18 +46,14 @@ public final class Consensus {
         this.leases = leases;
         this.node = node;
         this.versioning = versioning;
-        this.local = local;
-        this.floors = floors;
+        this.acceptor = new Acceptor(node, local, versioning, floors, leases);
         this.retention = retention;
         this.ballots = new Ballots(node.runtime().random());
     }
 
     public void register(Routes routes) {
         leases.register(routes);
-        routes.on(
-                Verb.BALLOT_REQUEST,
-                BallotRequest.class,
-                new Acceptor(node, local, versioning, floors, leases)::onRequest);
+        routes.on(Verb.BALLOT_REQUEST, BallotRequest.class, acceptor::onRequest);
         routes.replies(Verb.BALLOT_REPLY, BallotReply.class, BallotReply::requestId);
     }
 

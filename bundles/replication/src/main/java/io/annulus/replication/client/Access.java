@@ -183,11 +183,6 @@ public final class Access {
         return clients.limitsOf(client) != ClientLimits.NONE;
     }
 
-    /** Operations under way; any thread. */
-    int operations() {
-        return share.operations();
-    }
-
     /** Whether the client is gone; any thread. */
     public boolean isClosed() {
         return closed;

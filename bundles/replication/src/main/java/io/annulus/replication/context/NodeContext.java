@@ -122,12 +122,17 @@ public final class NodeContext implements Peers {
 
     /** A new set of the nodes whose hints are waited for: the members of the ring, and all other nodes that are not down. */
     public Set<NodeId> hintHolders() {
-        Set<NodeId> nodes = new TreeSet<>();
-        ring.state().ring().ifPresent(current -> current.members().forEach(member -> nodes.add(member.node())));
-        membership.members().stream()
-                .filter(view -> view.status() != MemberStatus.DOWN)
-                .forEach(view -> nodes.add(view.member().node()));
+        Set<NodeId> nodes = new TreeSet<>(runningNodes());
+        ring.members().forEach(member -> nodes.add(member.node()));
         return nodes;
+    }
+
+    /** The nodes that are not marked down, in the ring or outside it. */
+    public List<NodeId> runningNodes() {
+        return membership.members().stream()
+                .filter(view -> view.status() != MemberStatus.DOWN)
+                .map(view -> view.member().node())
+                .toList();
     }
 
     /**

@@ -43,9 +43,9 @@ abstract class Listening extends Underway implements Subscription {
     private volatile Cancellable problem = () -> {};
 
     Listening(Subscriber subscriber) {
-        this.node = subscriber.node();
+        this.node = subscriber.caller().node();
         this.subscriber = subscriber;
-        this.ended = new StoreStage<>(subscriber.callbacks());
+        this.ended = new StoreStage<>(subscriber.caller().access().callbacks());
     }
 
     /** Takes the next step. */
@@ -101,7 +101,7 @@ abstract class Listening extends Underway implements Subscription {
         if (isOver.get()
                 || node.isClosed()
                 || keyspace.isEmpty() && !isBeingTruncated()
-                || subscriber.isClosed().getAsBoolean()) {
+                || subscriber.caller().access().isClosed()) {
             abandon();
         } else if (keyspace.isEmpty()) {
             truncation.cancel();
@@ -124,7 +124,7 @@ abstract class Listening extends Underway implements Subscription {
                             delivery.accept(result);
                             return result;
                         },
-                        subscriber.callbacks().apart("listeners"))
+                        subscriber.caller().access().callbacks().apart("listeners"))
                 .whenComplete((result, failure) -> node.loop().execute(() -> {
                     if (failure != null && !isFailing && !isOver.get()) {
                         LOG.warn(

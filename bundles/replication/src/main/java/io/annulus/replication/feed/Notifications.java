@@ -118,12 +118,6 @@ public final class Notifications {
     }
 
     private Subscriber subscriber(KeyListener listener) {
-        return new Subscriber(
-                caller.node(),
-                caller.settings().name(),
-                caller.access().callbacks(),
-                caller.access()::isClosed,
-                subscriptions,
-                Objects.requireNonNull(listener, "listener"));
+        return new Subscriber(caller, subscriptions, Objects.requireNonNull(listener, "listener"));
     }
 }

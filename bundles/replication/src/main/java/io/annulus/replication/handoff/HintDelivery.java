@@ -205,12 +205,7 @@ final class HintDelivery implements HintTransport {
                                     part -> replay(owner, keyspace, key, part, receiver), () -> receiver.accept(true)),
                             cause -> receiver.accept(false)));
         } else if (node.now() - startNanos > OPENED_NANOS) {
-            old.hold(
-                    owner,
-                    keyspace,
-                    key,
-                    record,
-                    Completion.of(stored -> receiver.accept(true), cause -> receiver.accept(false)));
+            old.hold(owner, keyspace, key, record, succeeded(receiver));
         } else {
             receiver.accept(false);
         }
@@ -255,20 +250,16 @@ final class HintDelivery implements HintTransport {
             node.membership()
                     .member(owner)
                     .ifPresentOrElse(
-                            view -> {
-                                Endpoint endpoint = view.member().endpoint();
-                                send(owner, endpoint, keyspace, key, record, held -> {
-                                    if (held
-                                            || node.isClosed()
-                                            || placement.isEmpty()
-                                            || view.status() != MemberStatus.UP) {
-                                        receiver.accept(held);
-                                    } else {
-                                        sendJoined(
-                                                state.get(), placement.get(), owner, endpoint, key, record, receiver);
-                                    }
-                                });
-                            },
+                            view -> send(owner, view.member().endpoint(), keyspace, key, record, held -> {
+                                if (held
+                                        || node.isClosed()
+                                        || placement.isEmpty()
+                                        || view.status() != MemberStatus.UP) {
+                                    receiver.accept(held);
+                                } else {
+                                    sendJoined(state.get(), placement.get(), view.member(), key, record, receiver);
+                                }
+                            }),
                             () -> receiver.accept(false));
         } else {
             receiver.accept(false);
@@ -279,8 +270,7 @@ final class HintDelivery implements HintTransport {
     private void sendJoined(
             KeyspaceState keyspace,
             Placement placement,
-            NodeId owner,
-            Endpoint endpoint,
+            Member owner,
             byte[] key,
             byte[] record,
             Consumer<Boolean> receiver) {
@@ -294,7 +284,7 @@ final class HintDelivery implements HintTransport {
                     if (Arrays.equals(joined, record) || node.ring().epoch() != placement.epoch()) {
                         receiver.accept(false);
                     } else {
-                        send(owner, endpoint, keyspace.wireName(), key, joined, receiver);
+                        send(owner.node(), owner.endpoint(), keyspace.wireName(), key, joined, receiver);
                     }
                 },
                 cause -> receiver.accept(false));

@@ -49,10 +49,6 @@ public final class HintedHandoff {
         return held;
     }
 
-    public OldRecords old() {
-        return delivery.old();
-    }
-
     HintDelivery delivery() {
         return delivery;
     }

@@ -44,7 +44,6 @@ public final class Leftovers implements StaleRecords {
     private final RecordFormat versioning;
     private final LocalReplica local;
     private final DirectoryAge age;
-    private final OldRecords old;
     private final HintDelivery delivery;
 
     public Leftovers(
@@ -59,7 +58,6 @@ public final class Leftovers implements StaleRecords {
         this.versioning = versioning;
         this.local = local;
         this.age = age;
-        this.old = handoff.old();
         this.delivery = handoff.delivery();
     }
 
@@ -167,11 +165,12 @@ public final class Leftovers implements StaleRecords {
             int enough,
             Completion<Entry> step,
             Consumer<byte[]> next) {
-        old.judge(
-                new OldRecords.Old(OldRecords.LEFTOVERS, keyspace, entry.key(), entry.record()),
-                check,
-                enough,
-                Completions.then(step, part -> part.ifPresentOrElse(next, () -> step.onResult(entry))));
+        delivery.old()
+                .judge(
+                        new OldRecords.Old(OldRecords.LEFTOVERS, keyspace, entry.key(), entry.record()),
+                        check,
+                        enough,
+                        Completions.then(step, part -> part.ifPresentOrElse(next, () -> step.onResult(entry))));
     }
 
     private void deliver(KeyspaceState keyspace, Entry entry, byte[] record, Completion<Entry> step) {

@@ -22,7 +22,6 @@ public final class HintReplayer {
     private final HintCensus census;
     private final Map<NodeId, HintSweep> sweeps = new TreeMap<>();
     private Cancellable tick = () -> {};
-    private long replayed;
 
     public HintReplayer(EventLoop loop, HintStore store, HintTransport transport) {
         this.loop = loop;
@@ -49,23 +48,15 @@ public final class HintReplayer {
         sweeps.values().forEach(HintSweep::close);
     }
 
-    /** Hints delivered since the node started. */
-    public long replayed() {
-        return replayed;
-    }
-
     private void tick() {
         census.runIfDue();
         sweeps.values().removeIf(HintSweep::isOver);
         for (NodeId owner : store.owners()) {
             if (transport.isDue(owner)) {
-                sweeps.computeIfAbsent(owner, this::newSweep).resume();
+                sweeps.computeIfAbsent(owner, any -> new HintSweep(loop, owner, store, transport))
+                        .resume();
             }
         }
         tick = loop.schedule(TICK_NANOS, this::tick);
-    }
-
-    private HintSweep newSweep(NodeId owner) {
-        return new HintSweep(loop, store.time(), owner, store, transport, () -> replayed++);
     }
 }

@@ -31,7 +31,6 @@ final class HintSweep {
     private final NodeId owner;
     private final HintStore store;
     private final HintTransport transport;
-    private final Runnable onReplayed;
     private final Deque<Unsent> unsent = new ArrayDeque<>();
     private Optional<Entry> after = Optional.empty();
     private List<Entry> taken = List.of();
@@ -45,19 +44,12 @@ final class HintSweep {
     private boolean over;
     private boolean closed;
 
-    HintSweep(
-            EventLoop loop,
-            TimeSource time,
-            NodeId owner,
-            HintStore store,
-            HintTransport transport,
-            Runnable onReplayed) {
+    HintSweep(EventLoop loop, NodeId owner, HintStore store, HintTransport transport) {
         this.loop = loop;
-        this.time = time;
+        this.time = store.time();
         this.owner = owner;
         this.store = store;
         this.transport = transport;
-        this.onReplayed = onReplayed;
     }
 
     /** Goes on, if it rests. */
@@ -163,7 +155,6 @@ final class HintSweep {
         transport.deliver(owner, hint.keyspace(), hint.key(), entry.record(), held -> {
             sentOne(sentNanos, held);
             if (held) {
-                onReplayed.run();
                 store.delivered(hint, entry, removed);
             } else {
                 ended.onResult(false);

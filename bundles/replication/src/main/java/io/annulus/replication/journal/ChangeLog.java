@@ -76,7 +76,8 @@ public final class ChangeLog {
                 store(keyspace, true, ready);
             } else {
                 log.addNow(new LoggedKey(keyspace, new byte[0], 0))
-                        .ifPresentOrElse(ready::onFailure, () -> onceWritten(() -> store(keyspace, false, ready)));
+                        .ifPresentOrElse(
+                                ready::onFailure, () -> onceWritten(log.next(), () -> store(keyspace, false, ready)));
             }
         });
     }
@@ -85,7 +86,7 @@ public final class ChangeLog {
     public void markGap(String keyspace, Completion<String> done) {
         if (names.contains(keyspace)) {
             whenOpen(() -> log.addNow(new LoggedKey(keyspace, new byte[0], 0))
-                    .ifPresentOrElse(done::onFailure, () -> onceWritten(() -> done.onResult(keyspace))));
+                    .ifPresentOrElse(done::onFailure, () -> onceWritten(log.next(), () -> done.onResult(keyspace))));
         } else {
             done.onResult(keyspace);
         }
@@ -118,15 +119,7 @@ public final class ChangeLog {
         }
         appending.add(position);
         recordBytes += isSent ? bytes / keyspace.settings().copies() : 0;
-        append.accept(Completion.of(
-                durability -> {
-                    ended(position);
-                    done.onResult(durability);
-                },
-                failure -> {
-                    ended(position);
-                    done.onFailure(failure);
-                }));
+        append.accept(Completions.after(() -> ended(position), done));
         if (log.end() - checkpointed > Math.min(CHECKPOINT_BYTES, maxBytes / 4)) {
             checkpointed = log.end();
             log.checkpoint(log.end() - maxBytes, new byte[0]);
@@ -236,18 +229,12 @@ public final class ChangeLog {
         }
     }
 
-    private void onceWritten(Runnable task) {
-        long marked = log.next();
-        new Runnable() {
-            @Override
-            public void run() {
-                if (log.end() >= marked) {
-                    task.run();
-                } else {
-                    loop.schedule(TimeUnit.MILLISECONDS.toNanos(1), this);
-                }
-            }
-        }.run();
+    private void onceWritten(long marked, Runnable task) {
+        if (log.end() >= marked) {
+            task.run();
+        } else {
+            loop.schedule(TimeUnit.MILLISECONDS.toNanos(1), () -> onceWritten(marked, task));
+        }
     }
 
     private void store(String keyspace, boolean isOn, Completion<String> ready) {

@@ -90,11 +90,8 @@ final class BreakWait {
 
     /** An operator vouches only for the nodes that are down. The others get some time to learn of the break. */
     private Optional<Obstacle> runningHolder(Ring ring, long epoch, long passedNanos) {
-        List<NodeId> running = node.membership().members().stream()
-                .filter(view -> view.status() != MemberStatus.DOWN)
-                .map(view -> view.member().node())
-                .toList();
-        return waitFor(Optional.of(running), ring, epoch, withMargin(NodeLeases.CLIENT_NANOS) - passedNanos);
+        return waitFor(
+                Optional.of(node.runningNodes()), ring, epoch, withMargin(NodeLeases.CLIENT_NANOS) - passedNanos);
     }
 
     private Optional<Obstacle> unrestoredMember(Ring ring, LeaseBreaks breaks) {

@@ -4,15 +4,12 @@ import io.annulus.api.LimitExceededException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingService;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.replication.context.Underway;
 import io.annulus.spi.consensus.LeaseBreaks;
 import java.util.Map;
 import java.util.Optional;
@@ -52,7 +49,7 @@ public final class ClockTokens {
 
     /** Completes with the ring once no node can grant a token that is a version any more. */
     public void require(int leftMillis, Completion<Ring> done) {
-        new Wait(node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis), done).look();
+        look(node.now(), node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis), done);
     }
 
     /** A holder's node that does not know the change grants nothing once its last contact with the voters is too old. */
@@ -75,57 +72,36 @@ public final class ClockTokens {
         if (ring.agreed().get(AGREED).isPresent()) {
             return Map.of();
         }
-        Stream<NodeId> running = node.membership().members().stream()
-                .filter(view -> view.status() != MemberStatus.DOWN)
-                .map(view -> view.member().node());
         SortedMap<Integer, NodeId> byLevel = new TreeMap<>();
-        Stream.concat(ring.members().stream().map(RingMember::node), running)
+        Stream.concat(ring.members().stream().map(RingMember::node), node.runningNodes().stream())
                 .distinct()
                 .forEach(other -> byLevel.put(rings.supportedLevel(other, sinceNanos), other));
         return byLevel.headMap(FeatureLevel.THIRD);
     }
 
-    private final class Wait extends Underway {
-        private final long startNanos = node.now();
-        private final long deadlineNanos;
-        private final Completion<Ring> done;
-        private Cancellable timer = () -> {};
-
-        Wait(long deadlineNanos, Completion<Ring> done) {
-            this.deadlineNanos = deadlineNanos;
-            this.done = done;
-        }
-
-        void look() {
-            node.ended(this);
-            Optional<Ring> ring = node.ring().current();
-            Map<Integer, NodeId> behind =
-                    ring.map(known -> behind(known, startNanos)).orElse(Map.of());
-            if (behind.containsKey(FeatureLevel.SECOND)) {
-                done.onFailure(new LimitExceededException(
-                        "Node " + behind.get(FeatureLevel.SECOND)
-                                + " runs an earlier release, so it could grant fencing tokens below those of the"
-                                + " exported keyspace. The keys were not imported. Upgrade it, then repeat the import.",
-                        Receipt.none(0)));
-            } else if (behind.isEmpty()
-                    && ring.filter(ClockTokens.this::isInForce).isPresent()) {
-                done.onResult(ring.get());
-            } else if (node.now() - deadlineNanos >= 0) {
-                abandon();
-            } else {
-                node.begin(this);
-                timer = node.after(LOOK_MILLIS, this::look);
-            }
-        }
-
-        @Override
-        public void abandon() {
-            timer.cancel();
-            node.ended(this);
-            done.onFailure(new UnavailableException(
-                    "Below feature level 3, the first import into a linearizable keyspace needs an answer from every member, and waits 12 s for"
-                            + " unreachable holders of leases. The keys were not imported. Start the nodes that are down, and retry.",
+    private void look(long startNanos, long deadlineNanos, Completion<Ring> done) {
+        Optional<Ring> ring = node.ring().current();
+        Map<Integer, NodeId> behind =
+                ring.map(known -> behind(known, startNanos)).orElse(Map.of());
+        if (behind.containsKey(FeatureLevel.SECOND)) {
+            done.onFailure(new LimitExceededException(
+                    "Node " + behind.get(FeatureLevel.SECOND)
+                            + " runs an earlier release, so it could grant fencing tokens below those of the"
+                            + " exported keyspace. The keys were not imported. Upgrade it, then repeat the import.",
                     Receipt.none(0)));
+        } else if (behind.isEmpty() && ring.filter(this::isInForce).isPresent()) {
+            done.onResult(ring.get());
+        } else if (node.now() - deadlineNanos >= 0) {
+            giveUp(done);
+        } else {
+            node.delay(LOOK_MILLIS, () -> look(startNanos, deadlineNanos, done), () -> giveUp(done));
         }
+    }
+
+    private static void giveUp(Completion<Ring> done) {
+        done.onFailure(new UnavailableException(
+                "Below feature level 3, the first import into a linearizable keyspace needs an answer from every member, and waits 12 s for"
+                        + " unreachable holders of leases. The keys were not imported. Start the nodes that are down, and retry.",
+                Receipt.none(0)));
     }
 }

@@ -6,6 +6,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
+import io.annulus.support.loop.Completions;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -43,7 +44,7 @@ final class LeaseCalls {
     /** Makes a drain wait for a request. */
     <T> Completion<T> counted(Completion<T> done) {
         requests++;
-        return after(() -> requests--, done);
+        return Completions.after(() -> requests--, done);
     }
 
     /** Runs a holder's call on the loop, however full its queue is. The stage fails if the loop or the node ends first. Any thread. */
@@ -58,7 +59,8 @@ final class LeaseCalls {
             stage.completeExceptionally(stopped());
         } else {
             node.loop()
-                    .execute(() -> call.accept(after(answered, Completion.of(stage::deliver, stage::deliverFailure))));
+                    .execute(() -> call.accept(
+                            Completions.after(answered, Completion.of(stage::deliver, stage::deliverFailure))));
         }
     }
 
@@ -70,17 +72,5 @@ final class LeaseCalls {
         return new StoreClosedException(
                 "The node has stopped or its event loop is stuck, so the lease is lost. Use another node.",
                 Receipt.none(0));
-    }
-
-    private static <T> Completion<T> after(Runnable first, Completion<T> done) {
-        return Completion.of(
-                result -> {
-                    first.run();
-                    done.onResult(result);
-                },
-                failure -> {
-                    first.run();
-                    done.onFailure(failure);
-                });
     }
 }

@@ -21,11 +21,6 @@ public record LoadConfig(int maxInFlight, long maxInFlightBytes, int hedgeMillis
         ReplicationKeys.HEDGE_PERCENT.check(hedgePercent);
     }
 
-    /** The defaults for a large heap; they do not depend on the JVM, so that simulations repeat. */
-    public static LoadConfig defaults() {
-        return of(Values.defaults(ReplicationKeys.FILE), Long.MAX_VALUE);
-    }
-
     /** Reads its part of {@code annulus.replication}. */
     public static LoadConfig of(Values values, long heapBytes) {
         return new LoadConfig(

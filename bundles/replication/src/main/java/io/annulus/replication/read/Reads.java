@@ -60,7 +60,7 @@ public final class Reads {
 
     public void register(Routes routes) {
         routes.on(Verb.READ_REPLY, ReadReply.class, this::onReply);
-        routes.add(new Restarts(node.loop(), node.membership(), node::resendTo, starting::onAbsence).start());
+        routes.add(new Restarts(node, starting::onAbsence).start());
     }
 
     /** Reads a key under the current ring. The completion fails with an {@link AnnulusException}. */

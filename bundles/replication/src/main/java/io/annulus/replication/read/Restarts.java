@@ -4,11 +4,10 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
-import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Gossip;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.EventLoop;
+import io.annulus.replication.context.NodeContext;
 import io.annulus.support.loop.Backoff;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,30 +25,23 @@ final class Restarts {
 
     private static final Backoff PAUSE = new Backoff(125, 2_000);
 
-    private final EventLoop loop;
-    private final Membership membership;
-    private final Consumer<NodeId> resend;
+    private final NodeContext node;
     private final Consumer<MemberView> absent;
     private final Map<NodeId, Incarnation> known = new HashMap<>();
     private boolean closed;
 
     private record Incarnation(long storeId, long generation, Endpoint endpoint, boolean isDown) {}
 
-    /**
-     * @param resend sends a node again what it has not answered
-     * @param absent is told of a node that is down, or has restarted without being marked down
-     */
-    Restarts(EventLoop loop, Membership membership, Consumer<NodeId> resend, Consumer<MemberView> absent) {
+    /** @param absent is told of a node that is down, or has restarted without being marked down */
+    Restarts(NodeContext node, Consumer<MemberView> absent) {
         this.absent = absent;
-        this.loop = loop;
-        this.membership = membership;
-        this.resend = resend;
+        this.node = node;
     }
 
     /** Watches the members until it is cancelled. */
     Cancellable start() {
-        membership.members().forEach(this::onChange);
-        Cancellable listening = membership.listen(this::onChange);
+        node.membership().members().forEach(this::onChange);
+        Cancellable listening = node.membership().listen(this::onChange);
         return () -> {
             closed = true;
             listening.cancel();
@@ -66,20 +58,20 @@ final class Restarts {
             absent.accept(view);
         }
         if (hasReturned) {
-            loop.schedule(0, () -> resend(member.node(), 0));
+            node.loop().schedule(0, () -> resend(member.node(), 0));
         }
         if (known.size() > Gossip.MAX_MEMBERS) {
-            known.keySet().removeIf(node -> membership.member(node).isEmpty());
+            known.keySet().removeIf(other -> node.membership().member(other).isEmpty());
         }
     }
 
-    private void resend(NodeId node, int earlier) {
+    private void resend(NodeId restarted, int earlier) {
         if (closed) {
             return;
         }
-        resend.accept(node);
+        node.resendTo(restarted);
         if (earlier + 1 < RESENDS) {
-            loop.schedule(PAUSE.nanos(earlier), () -> resend(node, earlier + 1));
+            node.loop().schedule(PAUSE.nanos(earlier), () -> resend(restarted, earlier + 1));
         }
     }
 }

@@ -16,6 +16,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.api.storage.StorageFencedException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
@@ -129,32 +130,33 @@ public final class LocalReplica {
     /** Appends a record from another node; see {@link Intake#appendInTime}. */
     public void appendInTime(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        if (isRefused(keyspace, done)) {
-            return;
+        if (!isRefused(keyspace, done)) {
+            appendReceived(keyspace, token, key, record, false, done);
         }
-        journal.write(
-                keyspace,
-                token,
-                key,
-                record,
-                false,
-                done,
-                noted -> intake.appendInTime(keyspace.table(), token, key, record, noted));
     }
 
     /** Appends a sound record from another region, without an entry in the backlog of the links. */
     public void appendRelayed(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        if (isRefused(keyspace, done)) {
-            return;
+        if (!isRefused(keyspace, done)) {
+            observe(keyspace, record);
+            appendReceived(keyspace, token, key, record, true, done);
         }
-        observe(keyspace, record);
+    }
+
+    private void appendReceived(
+            KeyspaceState keyspace,
+            Token token,
+            byte[] key,
+            byte[] record,
+            boolean isRelayed,
+            Completion<Durability> done) {
         journal.write(
                 keyspace,
                 token,
                 key,
                 record,
-                true,
+                isRelayed,
                 done,
                 noted -> intake.appendInTime(keyspace.table(), token, key, record, noted));
     }
@@ -245,9 +247,9 @@ public final class LocalReplica {
                 .anyMatch(corrupt -> range.overlaps(new KeyspaceRange(corrupt.table(), corrupt.from(), corrupt.to())));
     }
 
-    /** Records that the commit log has failed. */
-    public void logFailed() {
-        fenced = true;
+    /** Records whether the cause shows that the commit log has failed. */
+    public void appendFailed(Throwable cause) {
+        fenced |= cause instanceof StorageFencedException;
     }
 
     /** Runs {@code next} once the data directory has been checked, or at once if too many tasks wait for that. */

@@ -80,9 +80,7 @@ record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hint
 
         @Override
         public void onFailure(Throwable cause) {
-            if (cause instanceof StorageFencedException) {
-                local.logFailed();
-            }
+            local.appendFailed(cause);
             reply(from, request, statusOf(cause), Durability.MEMORY, false);
         }
 

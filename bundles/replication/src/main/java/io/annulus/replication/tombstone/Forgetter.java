@@ -31,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Periodically purges the old tombstones of which this node is the first owner. Owned by the event loop, except
@@ -72,7 +73,7 @@ public final class Forgetter {
     private final Retention retention;
     private final DirectoryAge age;
     private final BooleanSupplier mayHoldHints;
-    private final Views views;
+    private final Supplier<HintClearance> clearances;
     private final PurgeHorizon horizon;
     private final ForgetRound.Means means;
     private Optional<ForgetRound> round = Optional.empty();
@@ -100,7 +101,7 @@ public final class Forgetter {
         this.retention = retention;
         this.age = age;
         this.mayHoldHints = mayHoldHints;
-        this.views = views;
+        this.clearances = () -> new HintClearance(node, mayHoldHints, views, horizon);
         KeyLog log = new KeyLog(node.loop(), parts.storage(), TABLE);
         this.means = new ForgetRound.Means(
                 node,
@@ -125,7 +126,7 @@ public final class Forgetter {
 
     /** Creates this node's part in the purges that other regions lead. */
     public GuestPurge newGuest() {
-        return new GuestPurge(node, new HintClearance(node, mayHoldHints, views, horizon));
+        return new GuestPurge(node, clearances.get());
     }
 
     /** A node that cannot store the sender's horizon does not reply, so that it does not count toward the majority. */
@@ -174,8 +175,7 @@ public final class Forgetter {
             incompleteSinceNanos = OptionalLong.of(node.now());
         }
         if (isLogOpen && means.log().isWritten() && !node.clock().isUndecided()) {
-            round = Optional.of(
-                    new ForgetRound(means, new HintClearance(node, mayHoldHints, views, horizon), new Progress()));
+            round = Optional.of(new ForgetRound(means, clearances.get(), new Progress()));
             round.get().start();
         } else {
             begin(LEAST_PAUSE_MILLIS);

@@ -105,10 +105,7 @@ public final class Generations {
                     advance(name);
                 },
                 retry);
-        Table table = node.keyspaces()
-                .configured(name)
-                .map(KeyspaceState::table)
-                .orElseGet(() -> storage.openTable(new TableSpec(name, versioning)));
+        Table table = table(name);
         new TableWipe(
                         storage,
                         table,
@@ -119,5 +116,13 @@ public final class Generations {
                                                 marked -> generation.store(storage.system(), name, stored), retry)),
                                 retry))
                 .start();
+    }
+
+    /** The table of a keyspace, whether that is configured or not. */
+    public Table table(String name) {
+        return node.keyspaces()
+                .configured(name)
+                .map(KeyspaceState::table)
+                .orElseGet(() -> storage.openTable(new TableSpec(name, versioning)));
     }
 }

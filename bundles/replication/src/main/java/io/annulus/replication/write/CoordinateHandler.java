@@ -130,7 +130,7 @@ final class CoordinateHandler {
                     change.expiryMillis(),
                     change.floor(),
                     change.writeId());
-            composer.verifyContext(command);
+            composer.versioning().verifyContext(command.seen());
             placement.get().check("W", command.acks());
             coordinator.accept(new Put(keyspace, command, left -> notOwner.run(), completion), placement.get());
         } catch (AnnulusException e) {

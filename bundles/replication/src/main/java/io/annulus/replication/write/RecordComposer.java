@@ -8,7 +8,6 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.DotSupply;
-import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
@@ -108,11 +107,6 @@ public final class RecordComposer {
         return compose(keyspace, command, dot, Optional.empty(), stamp -> versioning.register(stamp, command.value()));
     }
 
-    /** The timestamp and dot of a last-write-wins record. */
-    Floor floorOf(byte[] record) {
-        return versioning.floor(record);
-    }
-
     /** Composes a causal write without knowing the key's record, as a stand-in or with a corrupt local copy. */
     Composed delta(KeyspaceState keyspace, PutCommand command, Dot dot) {
         return compose(
@@ -154,7 +148,6 @@ public final class RecordComposer {
                 : command.seen();
     }
 
-    /** The counts of writes that some owner may lack, in a keyspace with a bound on them. */
     RecordFormat versioning() {
         return versioning;
     }
@@ -180,11 +173,6 @@ public final class RecordComposer {
     boolean hasExpiredId(PutCommand command) {
         return command.writeId().isPresent()
                 && retention.isExpired(command.writeId().get(), node.clock().millis());
-    }
-
-    /** @throws IllegalArgumentException if the context is malformed */
-    void verifyContext(PutCommand command) {
-        versioning.verifyContext(command.seen());
     }
 
     /** Switches to a new origin, because a version of the current one may exist only on other nodes. */

@@ -13,7 +13,6 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
-import io.annulus.api.storage.StorageFencedException;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -118,9 +117,7 @@ final class WriteOperation extends Underway {
         appendLocally(append);
         if (localRefusal.isPresent()) {
             state = state.to(State.FINISHED);
-            if (localRefusal.get() instanceof StorageFencedException) {
-                local.logFailed();
-            }
+            local.appendFailed(localRefusal.get());
             result.onFailure(WriteErrors.refusedHere(localRefusal.get(), receipt()));
             return false;
         }
@@ -447,9 +444,7 @@ final class WriteOperation extends Underway {
         }
 
         private void failed(Throwable cause) {
-            if (cause instanceof StorageFencedException) {
-                local.logFailed();
-            }
+            local.appendFailed(cause);
             int now = round.whose(asked, replica);
             if (now >= 0) {
                 round.quorum().failed(now);

@@ -52,7 +52,7 @@ public final class Writes {
         this.composer = composer;
         this.reads = reads;
         this.lingering = new LingeringWrites(config.maxInFlight(), config.maxInFlightBytes());
-        this.floors = new TimestampFloors(node, reads, composer::floorOf, this::startCoordinator);
+        this.floors = new TimestampFloors(node, reads, composer.versioning()::floor, this::startCoordinator);
         this.handler = new CoordinateHandler(
                 node, local, composer, this::coordinate, admission.newShare(), config.maxInFlight());
     }

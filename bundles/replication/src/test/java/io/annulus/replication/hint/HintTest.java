@@ -59,7 +59,6 @@ final class HintTest {
         run(3_000);
         assertEquals(List.of("owner ks a 1 2"), owners.delivered);
         assertEquals(0, store.count());
-        assertEquals(1, replayer.replayed());
         assertEquals(Set.of(), store.owners());
     }
 
@@ -273,11 +272,11 @@ final class HintTest {
         owners.refuses = true;
         run(20_000);
         assertEquals(20, store.count());
-        assertEquals(20, replayer.replayed());
+        assertEquals(20, owners.delivered.size());
         owners.refuses = false;
         run(20_000);
         assertEquals(0, store.count());
-        assertEquals(40, replayer.replayed());
+        assertEquals(40, owners.delivered.size());
     }
 
     @Test
