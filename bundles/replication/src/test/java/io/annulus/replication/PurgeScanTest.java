@@ -7,11 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.message.ForgetReply;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.spi.repair.HintCheckRequest;
+import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -164,6 +167,36 @@ class PurgeScanTest extends PurgeFixture {
         storeTombstones(0, 1);
         node.run(21_000);
         assertFalse(holds(KEY));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"536870911, 11800", "536870912, 20800"})
+    void scanPausesAtTheLimitOfTheLogAndGoesOnWhenThatIsRead(long waitingBytes, int secondPageMillis)
+            throws ReflectiveOperationException {
+        storeTombstones(0, 2);
+        peers.answer(
+                ForgetRequest.class,
+                (peer, request) -> new ForgetReply(request.requestId(), ReplicaStatus.DONE, List.of(0)));
+        peers.delayMillis.put(2, 900);
+        node.run(10_500);
+        peers.delayMillis.clear();
+        moveEndOfLog(waitingBytes);
+        node.run(12_000);
+        assertEquals(List.of(10_000, secondPageMillis), peers.times(1, ForgetRequest.class));
+    }
+
+    /** As if so many bytes had been appended and lost, which saves writing them. */
+    private void moveEndOfLog(long position) throws ReflectiveOperationException {
+        Object means = field(node.path.forgetter, "means").get(node.path.forgetter);
+        Object log = field(means, "log").get(means);
+        field(log, "next").setLong(log, position);
+        field(log, "end").setLong(log, position);
+    }
+
+    private static Field field(Object owner, String name) throws NoSuchFieldException {
+        Field field = owner.getClass().getDeclaredField(name);
+        field.setAccessible(true);
+        return field;
     }
 
     private void storeTombstones(int arc, int count) {
