@@ -1,0 +1,34 @@
+package io.annulus.replication;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Underway;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.IntFunction;
+import org.junit.jupiter.api.Test;
+
+/** A delay ends once: at its time, when the node closes, or when it is unregistered. */
+class DelayTest {
+    @Test
+    void eachDelayHasOneEnd() {
+        LoneNode lone = new LoneNode(1, LoneNode.CAUSAL, PurgeFixture.NEVER, FeatureLevel.THIRD);
+        NodeContext node = lone.path.node;
+        List<String> ends = new ArrayList<>();
+        IntFunction<Underway> delay = millis ->
+                lone.get(() -> node.delay(millis, () -> ends.add("due " + millis), () -> ends.add("closed " + millis)));
+        Underway due = delay.apply(10);
+        Underway dropped = delay.apply(11);
+        delay.apply(30);
+        assertTrue(node.ended(dropped));
+        lone.run(20);
+        lone.on(due::abandon);
+        lone.on(lone.replication::close);
+        lone.run(20);
+        assertEquals(List.of("due 10", "closed 30"), ends);
+        assertEquals(0, node.underway());
+    }
+}
