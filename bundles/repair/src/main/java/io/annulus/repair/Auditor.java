@@ -1,13 +1,8 @@
 package io.annulus.repair;
 
-import io.annulus.api.message.SumsReply;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingState;
-import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
-import io.annulus.spi.loop.Ticks;
-import io.annulus.support.peer.Calls;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,7 +18,6 @@ final class Auditor {
     private static final int LOOKS_PER_HEALTH_CHECK = 10;
 
     private final RepairEnvironment environment;
-    private final ServedKeyspaces served;
     private final KnownShares shares;
     private final Round.Means means;
     private final CatchUpRound catchUp;
@@ -32,16 +26,11 @@ final class Auditor {
     private Cancellable timer = () -> {};
     private long looks;
 
-    Auditor(Copier copier, Calls<SumsReply> requests, ServedKeyspaces served, KnownShares shares, HashTrees trees) {
+    Auditor(Copier copier, ServedKeyspaces served, KnownShares shares, HashTrees trees) {
         this.environment = copier.environment();
-        this.served = served;
         this.shares = shares;
         this.means = new Round.Means(
-                requests,
-                trees,
-                served,
-                copier,
-                new RepairHealth(environment.config().compareSeconds()));
+                trees, served, copier, new RepairHealth(environment.config().compareSeconds()));
         this.catchUp = new CatchUpRound(means, this::pairs);
     }
 
@@ -77,38 +66,29 @@ final class Auditor {
                 copies && requested.isPresent() && !requested.get().progress().copies();
         if (requested.isEmpty() || requested.get().isOver() || isToCopyToo) {
             requested.ifPresent(Round::close);
-            Ring ring = environment
-                    .rings()
-                    .state()
-                    .ring()
-                    .orElseThrow(
-                            () -> new IllegalStateException("This node has no ring yet. Run kv:status to see why."));
-            requested = Optional.of(new Round(means, ring, pairs(ring), new Round.Manner(0, 1, copies)));
+            Ring ring = environment.requireRing();
+            requested = Optional.of(new Round(means, ring, pairs(ring), new Round.Manner(0, copies)));
             requested.get().start();
         }
         return requested.get();
     }
 
     private void look() {
-        timer = environment
-                .loop()
-                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
+        timer = environment.atNextTick(LOOK_NANOS, this::look);
         if (++looks % LOOKS_PER_HEALTH_CHECK == 0) {
             means.health().check(environment.now());
         }
         int seconds = environment.config().compareSeconds();
-        RingState state = environment.rings().state();
-        if (state.ring().isEmpty() || state.standing() == Standing.CONFLICT) {
+        Optional<Ring> usable = environment.usableRing();
+        if (usable.isEmpty()) {
             return;
         }
-        Ring ring = state.ring().get();
+        Ring ring = usable.get();
         catchUp.look(ring);
         requested
                 .filter(asked -> !asked.isOver() && asked.ring() != ring)
                 .ifPresent(asked -> asked.continueWith(
-                        ring,
-                        pairs(ring),
-                        new Round.Manner(0, 1, asked.progress().copies())));
+                        ring, pairs(ring), new Round.Manner(0, asked.progress().copies())));
         Optional<Round> running = round.filter(last -> !last.isOver());
         if (seconds == 0 || running.filter(last -> last.ring() == ring).isPresent()) {
             return;
@@ -119,7 +99,7 @@ final class Auditor {
             // All nodes begin at other arcs, and one that starts again and again comes to all of them.
             Collections.rotate(pairs, environment.runtime().random().nextInt(pairs.size()));
         }
-        Round.Manner manner = new Round.Manner(seconds * 1_000_000_000L / Math.max(1, pairs.size()), 1, true);
+        Round.Manner manner = new Round.Manner(seconds * 1_000_000_000L / Math.max(1, pairs.size()), true);
         if (running.isPresent()) {
             running.get().continueWith(ring, pairs, manner);
         } else if (!pairs.isEmpty()) {
@@ -131,7 +111,7 @@ final class Auditor {
     /** All arcs that this node shares, with each other owner. */
     private List<ArcPair> pairs(Ring ring) {
         List<ArcPair> pairs = new ArrayList<>();
-        for (Served keyspace : served.all()) {
+        for (Served keyspace : means.served().all()) {
             shares.arcs(ring, keyspace.settings())
                     .forEach((arc, others) -> others.forEach(
                             other -> pairs.add(new ArcPair(keyspace.name(), ring.arcBits(), arc, other))));

@@ -17,7 +17,7 @@ final class CatchUpRound {
     private final MissedWrites missed;
     private final Function<Ring, List<ArcPair>> pairs;
     private final Round.Means means;
-    private final Round.Manner manner = new Round.Manner(0, 1, true);
+    private final Round.Manner manner = new Round.Manner(0, true);
     private Optional<Round> round = Optional.empty();
     private long report;
     private long notBeforeNanos;

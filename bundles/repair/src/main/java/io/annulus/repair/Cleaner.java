@@ -8,7 +8,6 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
-import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.region.HandedOver;
 import io.annulus.support.loop.Backoff;
 import io.annulus.support.peer.Calls;
@@ -60,9 +59,7 @@ final class Cleaner {
 
     void start() {
         widest.start();
-        timer = environment
-                .loop()
-                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
+        timer = environment.atNextTick(LOOK_NANOS, this::look);
     }
 
     void close() {
@@ -84,9 +81,7 @@ final class Cleaner {
     }
 
     private void look() {
-        timer = environment
-                .loop()
-                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
+        timer = environment.atNextTick(LOOK_NANOS, this::look);
         widest.look(environment.keyspaces().get());
         if (running.isPresent() && !running.get().isCurrent()) {
             running.get().close();

@@ -135,7 +135,7 @@ final class Cleanup {
             return;
         }
         phase = Phase.PREPARING;
-        environment.storage().integrity().prepareDrop(keyspace.name(), Completion.of(this::prepared, this::fail));
+        environment.integrity().prepareDrop(keyspace.name(), Completion.of(this::prepared, this::fail));
     }
 
     private void prepared(RangeDrop ready) {

@@ -61,7 +61,7 @@ final class Comparison {
     Comparison(
             Round.Means means, Ring ring, ArcPair pair, Served keyspace, boolean copies, Consumer<Comparison> ended) {
         this.copier = means.copier();
-        this.requests = means.requests();
+        this.requests = copier.asking().sums();
         this.trees = means.trees();
         this.ring = ring;
         this.pair = pair;

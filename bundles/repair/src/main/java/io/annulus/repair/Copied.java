@@ -66,10 +66,6 @@ final class Copied {
         return done.cardinality();
     }
 
-    long ranges() {
-        return ranges;
-    }
-
     long opening() {
         return opening;
     }
@@ -84,5 +80,9 @@ final class Copied {
         byte[] bits = new byte[in.getInt()];
         in.get(bits);
         return new Copied(ranges, opening, BitSet.valueOf(bits));
+    }
+
+    void write(ByteBuffer out) {
+        out.putLong(ranges).putLong(opening).putInt(bits().length).put(bits());
     }
 }

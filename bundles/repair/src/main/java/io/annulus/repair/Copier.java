@@ -1,8 +1,6 @@
 package io.annulus.repair;
 
-import io.annulus.api.storage.Table;
 import io.annulus.support.scan.Pacer;
-import io.annulus.support.scan.PageReader;
 
 /**
  * What the passes of one undertaking share: whom they ask through, the pace at which records come in, and how much came. Owned by the
@@ -49,6 +47,11 @@ final class Copier {
         this.bytes = bytes;
     }
 
+    /** A copier for another undertaking, which shares the rate limit of this one. */
+    Copier under(long otherEpoch) {
+        return new Copier(environment, asking, pacer, otherEpoch, 0);
+    }
+
     RepairEnvironment environment() {
         return environment;
     }
@@ -68,12 +71,6 @@ final class Copier {
     /** Bytes taken, in former lives as well. */
     long bytes() {
         return bytes;
-    }
-
-    /** What is left of a table where some of it is damaged. */
-    PageReader.Scan remainsOf(Table table) {
-        return (first, last, afterKey, limit, completion) ->
-                environment.storage().integrity().remains(table.name(), first, last, afterKey, limit, completion);
     }
 
     /**

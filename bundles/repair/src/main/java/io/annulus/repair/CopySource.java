@@ -115,11 +115,6 @@ final class CopySource {
         pacer.close();
     }
 
-    /** Pages that are being read, or wait for it. */
-    int reading() {
-        return reading;
-    }
-
     /** What was read for others since this node started. */
     long bytesRead() {
         return bytesRead;
@@ -158,11 +153,9 @@ final class CopySource {
 
     /** What is left of a damaged range is better than nothing, and stands for nothing. */
     private void readRemains(Sender from, CopyRequest request, Table table) {
-        PageReader.Scan remains = (first, last, afterKey, limit, completion) ->
-                environment.storage().integrity().remains(table.name(), first, last, afterKey, limit, completion);
         read(
                 request,
-                remains,
+                environment.remainsOf(table.name()),
                 Completion.of(
                         page -> answer(from, request, ReplicaStatus.CORRUPT, page),
                         failure -> fail(from, request, failure)));
@@ -176,12 +169,8 @@ final class CopySource {
         return !environment.stale().isOutdated()
                 && keyspaces
                         .onWire(request.keyspace())
-                        .filter(keyspace -> Ownership.isAdmitted(
-                                environment.rings().state(),
-                                environment.self(),
-                                keyspace.settings(),
-                                request.first(),
-                                request.last()))
+                        .filter(keyspace ->
+                                environment.isAdmitted(keyspace.settings(), request.first(), request.last()))
                         .isPresent();
     }
 
@@ -199,7 +188,7 @@ final class CopySource {
 
     private void answer(Sender to, CopyRequest request, ReplicaStatus whenRead, Page page) {
         bytesRead += Page.bytesOf(page.entries());
-        boolean isSound = page.entries().stream().allMatch(entry -> environment.isSound(entry.record()));
+        boolean isSound = page.entries().stream().allMatch(environment::isSound);
         ReplicaStatus status = whenRead;
         if (!isSound) {
             status = ReplicaStatus.CORRUPT;
@@ -232,9 +221,7 @@ final class CopySource {
                 .stale()
                 .handOver(
                         keyspace.get().name(),
-                        reply.entries().stream()
-                                .filter(entry -> environment.isSound(entry.record()))
-                                .toList(),
+                        environment.soundOf(reply.entries()),
                         Completion.of(count -> reply(to, request, reply), failure -> fail(to, request, failure)));
     }
 

@@ -23,22 +23,12 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Tells other nodes where this one may lack acknowledged writes, and lists or accepts the doubts of all members. Event loop. */
-final class DoubtDesk {
+record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served) {
 
     private static final int TIMEOUT_MILLIS = 3_000;
 
     /** Most gaps that are named in one range; it is split at each of them. */
     private static final int MOST_GAPS = 64;
-
-    private final RepairEnvironment environment;
-    private final Calls<DoubtReply> requests;
-    private final ServedKeyspaces served;
-
-    DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served) {
-        this.environment = environment;
-        this.requests = requests;
-        this.served = served;
-    }
 
     void onRequest(Sender from, DoubtRequest request) {
         answer(request, reply -> environment.messenger().send(from.endpoint(), reply));
@@ -46,11 +36,7 @@ final class DoubtDesk {
 
     /** Lists or accepts the ranges that the nodes themselves hold in doubt. */
     void askAll(boolean accept, Completion<DoubtReport> completion) {
-        Ring ring = environment
-                .rings()
-                .state()
-                .ring()
-                .orElseThrow(() -> new IllegalStateException("This node has no ring yet. Run kv:status to see why."));
+        Ring ring = environment.requireRing();
         FeatureLevel.require(ring, FeatureLevel.SECOND, "Serving ranges in doubt");
         Map<NodeId, Optional<DoubtReply>> replies = new TreeMap<>();
         Steps steps = new Steps();
@@ -111,12 +97,7 @@ final class DoubtDesk {
         List<KeyspaceRange> gaps = new ArrayList<>(KeyspaceRanges.limited(KeyspaceRanges.merged(corrupt), MOST_GAPS));
         gaps.addAll(KeyspaceRanges.limited(environment.doubts().within(within), MOST_GAPS));
         boolean isAdmitted = served.named(within.keyspace())
-                .filter(keyspace -> Ownership.isAdmitted(
-                        environment.rings().state(),
-                        environment.self(),
-                        keyspace.settings(),
-                        within.first(),
-                        within.last()))
+                .filter(keyspace -> environment.isAdmitted(keyspace.settings(), within.first(), within.last()))
                 .isPresent();
         return new DoubtReply(id, isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED, gaps);
     }

@@ -14,7 +14,6 @@ import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.region.LateCopies;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.repair.Span;
-import io.annulus.support.scan.Pacer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -29,18 +28,16 @@ final class HandoverHandler {
     private static final long REPLY_NANOS = 2_000_000_000L;
 
     private final RepairEnvironment environment;
-    private final Asking asking;
-    private final Pacer pacer;
+    private final Copier upkeep;
     private final ServedKeyspaces served;
     private final Map<NodeId, Pull> pulls = new TreeMap<>();
 
     /** Whether {@link LateCopies} covers what an earlier incarnation of this node has copied. */
     private boolean hasNoted;
 
-    HandoverHandler(RepairEnvironment environment, Asking asking, Pacer pacer, ServedKeyspaces served) {
-        this.environment = environment;
-        this.asking = asking;
-        this.pacer = pacer;
+    HandoverHandler(Copier upkeep, ServedKeyspaces served) {
+        this.environment = upkeep.environment();
+        this.upkeep = upkeep;
         this.served = served;
     }
 
@@ -50,12 +47,7 @@ final class HandoverHandler {
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);
         } else if (!isCurrent(request)
-                || !Ownership.isAdmitted(
-                        environment.rings().state(),
-                        environment.self(),
-                        keyspace.get().settings(),
-                        range.first(),
-                        range.last())) {
+                || !environment.isAdmitted(keyspace.get().settings(), range.first(), range.last())) {
             reply(from, request, ReplicaStatus.WRONG_EPOCH);
         } else {
             pullFor(from, request).goOn(from, request, keyspace.get());
@@ -122,7 +114,7 @@ final class HandoverHandler {
             } else {
                 timer = environment.loop().schedule(REPLY_NANOS, () -> reply(from, request, progress()));
                 if (pass.isEmpty()) {
-                    Copier copier = new Copier(environment, asking, pacer, request.ringEpoch(), 0);
+                    Copier copier = upkeep.under(request.ringEpoch());
                     pass = Optional.of(
                             new RangePass(copier, keyspace, source, RangePass.Purpose.HANDOVER, end -> ended(from)));
                     pass.get().start();

@@ -3,8 +3,6 @@ package io.annulus.repair;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingState;
-import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -12,10 +10,8 @@ import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.repair.ServedKeyspaces.Served;
-import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.ring.Generation;
-import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -34,24 +30,22 @@ final class Healer {
     private static final int MOST_RANGES = 256;
 
     private final RepairEnvironment environment;
-    private final Asking asking;
     private final ServedKeyspaces served;
     private final KnownShares shares;
 
-    private final Pacer pacer;
+    private final Copier upkeep;
     private final List<RangeHealing> underway = new ArrayList<>();
     private String alone = "";
     private long healed;
     private Optional<QuarantineEnd> lifting = Optional.empty();
     private Cancellable timer = () -> {};
 
-    Healer(RepairEnvironment environment, Asking asking, Pacer pacer, ServedKeyspaces served, KnownShares shares) {
-        this.environment = environment;
-        this.asking = asking;
+    Healer(Copier upkeep, ServedKeyspaces served, KnownShares shares) {
+        this.environment = upkeep.environment();
         this.served = served;
         this.shares = shares;
 
-        this.pacer = pacer;
+        this.upkeep = upkeep;
     }
 
     void start() {
@@ -79,19 +73,15 @@ final class Healer {
     }
 
     private void look() {
-        timer = environment
-                .loop()
-                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
+        timer = environment.atNextTick(LOOK_NANOS, this::look);
         alone = "";
         Collection<Served> keyspaces = served.all();
-        List<QuarantinedRange> damaged = environment.storage().integrity().quarantined();
-        RingState state = environment.rings().state();
-        if (damaged.isEmpty() && underway.isEmpty()
-                || state.ring().isEmpty()
-                || state.standing() == Standing.CONFLICT) {
+        List<QuarantinedRange> damaged = environment.integrity().quarantined();
+        Optional<Ring> usable = environment.usableRing();
+        if (damaged.isEmpty() && underway.isEmpty() || usable.isEmpty()) {
             return;
         }
-        Ring ring = state.ring().get();
+        Ring ring = usable.get();
         damaged.stream()
                 .filter(range -> range.table().equals(HINTS))
                 .findFirst()
@@ -149,14 +139,8 @@ final class Healer {
     private void begin(Ring ring, Served keyspace, RangeCopy damaged) {
         KeyspaceRange range = new KeyspaceRange(keyspace.name(), damaged.first(), damaged.last());
         if (underway.stream().noneMatch(healing -> healing.meets(range))) {
-            Copier copier = new Copier(environment, asking, pacer, ring.epoch(), 0);
-            underway.add(new RangeHealing(
-                    copier,
-                    new RangeTask(keyspace, 0, damaged, environment),
-                    healedRange -> {
-                        oneHealed();
-                    },
-                    this::lookSoon));
+            RangeTask task = new RangeTask(keyspace, 0, damaged, environment);
+            underway.add(new RangeHealing(upkeep.under(ring.epoch()), task, this::oneHealed, this::lookSoon));
         }
     }
 
@@ -171,7 +155,6 @@ final class Healer {
     /** Nothing of it is needed, damaged or not. */
     private void drop(QuarantinedRange range) {
         environment
-                .storage()
                 .integrity()
                 .heal(range.table(), range.from(), range.to(), List.of(), Completion.of(lifted -> {}, failure -> {}));
     }
@@ -180,9 +163,8 @@ final class Healer {
     private void lift(QuarantinedRange range) {
         if (lifting.isEmpty()) {
             Table table = environment.storage().openTable(new TableSpec(range.table(), environment.versioning()));
-            Copier copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
             lifting = Optional.of(new QuarantineEnd(
-                    copier,
+                    upkeep.under(Copier.UPKEEP),
                     table,
                     Generation.FIRST,
                     Span.of(range.from(), range.to()),

@@ -26,7 +26,6 @@ final class Intake {
     private final RepairEnvironment environment;
     private final ServedKeyspaces served;
     private final ProgressStore store;
-    private final long movement;
     private final Copier copier;
     private final Absences absences;
     private final Map<String, Copied> copied;
@@ -35,29 +34,18 @@ final class Intake {
     private Ring ring;
     private Cancellable timer = () -> {};
 
-    Intake(
-            RepairEnvironment environment,
-            Asking asking,
-            ServedKeyspaces served,
-            ProgressStore store,
-            Ring ring,
-            Movement movement) {
-        this.environment = environment;
+    Intake(Copier upkeep, ServedKeyspaces served, ProgressStore store, Ring ring, Movement movement) {
+        this.environment = upkeep.environment();
         this.served = served;
         this.store = store;
         this.ring = ring;
-        this.movement = movement.id();
         this.absences = new Absences(environment, environment.config().absentMillis() * 1_000_000L);
         Optional<Progress> kept = store.read(movement.id());
         this.copied = new TreeMap<>(kept.map(Progress::keyspaces).orElse(Map.of()));
         Pacer pacer = new Pacer(
                 environment.loop(), environment.runtime().time(), movement.bytesPerSecond(), movement.paused());
-        this.copier = new Copier(
-                environment,
-                asking,
-                pacer,
-                movement.id(),
-                kept.map(Progress::bytes).orElse(0L));
+        long bytes = kept.map(Progress::bytes).orElse(0L);
+        this.copier = new Copier(environment, upkeep.asking(), pacer, movement.id(), bytes);
     }
 
     void start() {
@@ -81,7 +69,7 @@ final class Intake {
     }
 
     long movement() {
-        return movement;
+        return copier.epoch();
     }
 
     /** Bytes taken, in former lives as well. */
@@ -135,7 +123,7 @@ final class Intake {
     }
 
     private Progress progress() {
-        return new Progress(movement, environment.storage().identity().storeId(), copier.bytes(), copied);
+        return new Progress(movement(), environment.storage().identity().storeId(), copier.bytes(), copied);
     }
 
     /** Begins with keyspaces that are served by now, and gives up those that are not any more, or otherwise. */
@@ -164,9 +152,9 @@ final class Intake {
         long generation = environment.storage().identity().generation();
         Copied done = before == null ? kept(keyspace.name(), ranges, generation) : before.carriedTo(ranges);
         copied.put(keyspace.name(), done);
-        KeyspaceIntake intake = new KeyspaceIntake(keyspace, ring, ranges, done, generation, environment);
+        KeyspaceIntake intake = new KeyspaceIntake(keyspace, ring, ranges, done, environment);
         keyspaces.put(keyspace.name(), intake);
-        intake.start(movement, this::pump);
+        intake.start(movement(), this::pump);
     }
 
     private Copied kept(String keyspace, List<RangeCopy> ranges, long generation) {

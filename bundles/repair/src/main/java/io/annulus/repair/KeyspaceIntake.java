@@ -39,20 +39,14 @@ final class KeyspaceIntake {
     /**
      * @param ring whose ranges these are
      * @param copied what is copied already; this object is told of all that follows
-     * @param generation of the directory
      */
-    KeyspaceIntake(
-            Served keyspace,
-            Ring ring,
-            List<RangeCopy> ranges,
-            Copied copied,
-            long generation,
-            RepairEnvironment environment) {
+    KeyspaceIntake(Served keyspace, Ring ring, List<RangeCopy> ranges, Copied copied, RepairEnvironment environment) {
         this.environment = environment;
         this.keyspace = keyspace;
         this.ring = ring;
         this.ranges = ranges;
         this.copied = copied;
+        long generation = environment.storage().identity().generation();
         for (int i = 0; i < ranges.size(); i++) {
             if (!copied.contains(i)) {
                 RangeTask task = new RangeTask(keyspace, i, ranges.get(i), environment);

@@ -5,6 +5,7 @@ import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.support.codec.SealedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Collection;

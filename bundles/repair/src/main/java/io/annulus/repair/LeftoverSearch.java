@@ -6,6 +6,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.spi.repair.KeyspaceRanges;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -50,7 +51,6 @@ final class LeftoverSearch {
         }
         KeyspaceRange range = rest.remove();
         environment
-                .storage()
                 .integrity()
                 .remains(
                         range.keyspace(),
@@ -64,10 +64,9 @@ final class LeftoverSearch {
     private void take(KeyspaceRange range, List<Entry> entries) {
         if (!entries.isEmpty()) {
             int arc = entries.get(0).token().arc(arcBits);
-            Token first = ArcPair.firstToken(arcBits, arc);
-            Token last = new Token(first.high() | -1L >>> arcBits, -1);
-            found.add(new KeyspaceRange(range.keyspace(), first, last));
-            if (last.compareTo(range.last()) < 0) {
+            TokenPrefix prefix = new TokenPrefix(arcBits, arc);
+            found.add(new KeyspaceRange(range.keyspace(), prefix.first(), prefix.last()));
+            if (prefix.last().compareTo(range.last()) < 0) {
                 rest.addFirst(new KeyspaceRange(range.keyspace(), ArcPair.firstToken(arcBits, arc + 1), range.last()));
             }
         }

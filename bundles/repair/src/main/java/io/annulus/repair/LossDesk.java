@@ -22,18 +22,13 @@ import java.util.stream.Stream;
  * The operator's view of all doubts: those of single nodes, and the {@linkplain LostArcs lost arcs} in the ring. A loss in a linearizable keyspace may
  * erase leases, so the ring records it as a {@linkplain LeaseBreaks break} before any node serves the range again. Event loop.
  */
-final class LossDesk {
-    private final RepairEnvironment environment;
-    private final DoubtDesk nodes;
-
-    LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
-        this.environment = environment;
-        this.nodes = nodes;
-    }
+record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
 
     void doubts(Completion<DoubtReport> completion) {
         nodes.askAll(
-                false, Completion.of(own -> completion.onResult(with(own, lost(agreed()))), completion::onFailure));
+                false,
+                Completion.of(
+                        own -> completion.onResult(with(own, lost(environment.agreed()))), completion::onFailure));
     }
 
     void acceptLoss(Completion<DoubtReport> completion) {
@@ -51,7 +46,7 @@ final class LossDesk {
 
     /** Any thread. */
     List<Problem> problems() {
-        LostArcs lost = new LostArcs(agreed());
+        LostArcs lost = new LostArcs(environment.agreed());
         return environment.keyspaces().get().stream()
                 .filter(KeyspaceSettings::linearizable)
                 .map(KeyspaceSettings::name)
@@ -65,7 +60,7 @@ final class LossDesk {
                 .flatMap(List::stream)
                 .filter(range -> mayBeLinearizable(range.keyspace()))
                 .toList();
-        List<KeyspaceRange> lost = lost(agreed());
+        List<KeyspaceRange> lost = lost(environment.agreed());
         Runnable onNodes = () -> nodes.askAll(
                 true, Completion.of(accepted -> completion.onResult(with(accepted, lost)), completion::onFailure));
         if (corrupt.isEmpty() && lost.isEmpty()) {
@@ -103,10 +98,6 @@ final class LossDesk {
         return environment.keyspaces().get().stream()
                 .filter(settings -> settings.name().equals(keyspace))
                 .allMatch(KeyspaceSettings::linearizable);
-    }
-
-    private AgreedValues agreed() {
-        return AgreedValues.of(environment.rings().state());
     }
 
     /** Lost arcs are in doubt on every node. */

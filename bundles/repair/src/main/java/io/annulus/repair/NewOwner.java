@@ -6,7 +6,6 @@ import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
-import io.annulus.api.storage.TableFigures;
 import io.annulus.repair.ServedKeyspaces.Served;
 import java.util.ArrayList;
 import java.util.List;
@@ -19,14 +18,14 @@ import java.util.stream.Collectors;
 final class NewOwner {
 
     private final RepairEnvironment environment;
-    private final Asking asking;
+    private final Copier upkeep;
     private final ServedKeyspaces served;
     private final ProgressStore store;
     private Optional<Intake> intake = Optional.empty();
 
-    NewOwner(RepairEnvironment environment, Asking asking, ServedKeyspaces served) {
-        this.environment = environment;
-        this.asking = asking;
+    NewOwner(Copier upkeep, ServedKeyspaces served) {
+        this.environment = upkeep.environment();
+        this.upkeep = upkeep;
         this.served = served;
         this.store = new ProgressStore(environment);
     }
@@ -95,7 +94,7 @@ final class NewOwner {
         if (intake.isPresent()) {
             intake.get().update(ring, movement);
         } else {
-            intake = Optional.of(new Intake(environment, asking, served, store, ring, movement));
+            intake = Optional.of(new Intake(upkeep, served, store, ring, movement));
             intake.get().start();
         }
     }
@@ -111,11 +110,7 @@ final class NewOwner {
     private long storedBytes() {
         return environment.storage().figures().tables().stream()
                 .filter(table -> !table.name().startsWith("_"))
-                .mapToLong(NewOwner::bytesOf)
+                .mapToLong(table -> table.liveBytes() + table.memtableBytes())
                 .sum();
-    }
-
-    private static long bytesOf(TableFigures table) {
-        return table.liveBytes() + table.memtableBytes();
     }
 }

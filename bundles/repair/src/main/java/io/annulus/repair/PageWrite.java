@@ -18,22 +18,19 @@ final class PageWrite {
     private final RepairEnvironment environment;
     private final Table table;
     private final Generation generation;
-    private final Runnable done;
     private int failures;
     private String problem = "";
     private Cancellable timer = () -> {};
     private boolean closed;
 
-    /** @param done runs when all records are durable */
-    PageWrite(RepairEnvironment environment, Table table, Generation generation, Runnable done) {
+    PageWrite(RepairEnvironment environment, Table table, Generation generation) {
         this.environment = environment;
         this.table = table;
         this.generation = generation;
-        this.done = done;
     }
 
-    /** Records that were read before a truncation are left out. */
-    void write(List<Entry> page) {
+    /** Runs {@code done} when all records are durable. Those that were read before a truncation are left out. */
+    void write(List<Entry> page, Runnable done) {
         List<Entry> entries = environment.isCurrent(table.name(), generation) ? page : List.of();
         List<Entry> refused = new ArrayList<>();
         Steps appends = new Steps();
@@ -46,7 +43,7 @@ final class PageWrite {
                         ended.run();
                     }));
         }
-        appends.then(() -> ended(refused));
+        appends.then(() -> ended(refused, done));
     }
 
     /** Why the store does not take them; empty when it does. */
@@ -59,7 +56,7 @@ final class PageWrite {
         timer.cancel();
     }
 
-    private void ended(List<Entry> refused) {
+    private void ended(List<Entry> refused, Runnable done) {
         if (closed) {
             return;
         }
@@ -70,6 +67,6 @@ final class PageWrite {
         }
         long pause =
                 Asking.PAUSE.jitteredNanos(failures++, environment.runtime().random());
-        timer = environment.loop().schedule(pause, () -> write(refused));
+        timer = environment.loop().schedule(pause, () -> write(refused, done));
     }
 }

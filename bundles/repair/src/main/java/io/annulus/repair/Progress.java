@@ -1,5 +1,6 @@
 package io.annulus.repair;
 
+import io.annulus.support.codec.SealedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
@@ -31,10 +32,8 @@ record Progress(long movement, long storeId, long bytes, Map<String, Copied> key
         out.putLong(movement).putLong(storeId).putLong(bytes).putShort((short) keyspaces.size());
         keyspaces.forEach((name, copied) -> {
             byte[] text = name.getBytes(StandardCharsets.US_ASCII);
-            byte[] bits = copied.bits();
             out.put((byte) text.length).put(text);
-            out.putLong(copied.ranges()).putLong(copied.opening());
-            out.putInt(bits.length).put(bits);
+            copied.write(out);
         });
         return SealedValue.seal(out);
     }

@@ -2,7 +2,6 @@ package io.annulus.repair;
 
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
-import io.annulus.api.storage.Integrity;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
 import io.annulus.spi.repair.Page;
@@ -22,7 +21,7 @@ import java.util.function.Consumer;
 final class QuarantineEnd {
 
     private final Copier copier;
-    private final Integrity integrity;
+    private final RepairEnvironment environment;
     private final Table table;
     private final Generation generation;
     private final Span range;
@@ -30,7 +29,6 @@ final class QuarantineEnd {
     private final BiConsumer<List<Entry>, Completion<List<Entry>>> check;
     private final Consumer<Boolean> ended;
     private final PageWrite write;
-    private Runnable written = () -> {};
     private boolean closed;
 
     /**
@@ -46,13 +44,13 @@ final class QuarantineEnd {
             Consumer<Boolean> ended) {
         this.check = check;
         this.copier = copier;
-        this.integrity = copier.environment().storage().integrity();
+        this.environment = copier.environment();
         this.table = table;
         this.generation = generation;
         this.range = range;
         this.known = damages();
         this.ended = ended;
-        this.write = new PageWrite(copier.environment(), table, generation, () -> written.run());
+        this.write = new PageWrite(environment, table, generation);
     }
 
     void start() {
@@ -68,8 +66,8 @@ final class QuarantineEnd {
         copier.pacer().await(() -> {
             if (!closed) {
                 PageReader.read(
-                        copier.environment().loop(),
-                        copier.remainsOf(table),
+                        environment.loop(),
+                        environment.remainsOf(table.name()),
                         rest,
                         copier.chargePage(),
                         Completion.of(page -> write(rest, page), failure -> end(false)));
@@ -81,21 +79,13 @@ final class QuarantineEnd {
         if (closed) {
             return;
         }
-        written = () -> {
-            if (page.isWhole()) {
-                lift();
-            } else {
-                join(rest.after(page.last()));
-            }
-        };
-        whenChecked(page.entries(), write::write);
+        Runnable next = page.isWhole() ? this::lift : () -> join(rest.after(page.last()));
+        whenChecked(page.entries(), safe -> write.write(safe, next));
     }
 
     private void whenChecked(List<Entry> remains, Consumer<List<Entry>> next) {
         check.accept(
-                remains.stream()
-                        .filter(entry -> copier.environment().isSound(entry.record()))
-                        .toList(),
+                environment.soundOf(remains),
                 Completion.of(
                         safe -> {
                             if (!closed) {
@@ -111,7 +101,8 @@ final class QuarantineEnd {
             end(false);
             return;
         }
-        copier.remainsOf(table)
+        environment
+                .remainsOf(table.name())
                 .read(
                         range.first(),
                         range.last(),
@@ -121,15 +112,17 @@ final class QuarantineEnd {
     }
 
     private void lift(List<Entry> first) {
-        if (!copier.environment().isCurrent(table.name(), generation) || !known.containsAll(damages())) {
+        if (!environment.isCurrent(table.name(), generation) || !known.containsAll(damages())) {
             end(false);
         } else if (!closed) {
-            integrity.heal(
-                    table.name(),
-                    range.first(),
-                    range.last(),
-                    first,
-                    Completion.of(lifted -> end(true), failure -> end(false)));
+            environment
+                    .integrity()
+                    .heal(
+                            table.name(),
+                            range.first(),
+                            range.last(),
+                            first,
+                            Completion.of(lifted -> end(true), failure -> end(false)));
         }
     }
 
@@ -142,7 +135,7 @@ final class QuarantineEnd {
 
     /** As far as they are in the range: where another part is healed meanwhile, what is left of them is the same here. */
     private List<QuarantinedRange> damages() {
-        return integrity.quarantined().stream()
+        return environment.integrity().quarantined().stream()
                 .filter(found -> found.table().equals(table.name())
                         && found.from().compareTo(range.last()) <= 0
                         && range.first().compareTo(found.to()) <= 0)

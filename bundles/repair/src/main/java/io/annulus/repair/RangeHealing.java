@@ -10,7 +10,6 @@ import io.annulus.spi.repair.Span;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Consumer;
 
 /**
  * One damaged range that is being healed, in this order: the other owners' records are joined into the table, then what is left of the
@@ -22,7 +21,7 @@ final class RangeHealing {
     private final Copier copier;
     private final RepairEnvironment environment;
     private final Served keyspace;
-    private final Consumer<KeyspaceRange> healed;
+    private final Runnable healed;
     private final RangeTask task;
     private final Runnable waits;
     private final QuarantineEnd end;
@@ -32,10 +31,10 @@ final class RangeHealing {
     private boolean over;
 
     /**
-     * @param healed takes the range when it was healed
+     * @param healed runs when the range was healed
      * @param waits runs when it has copied something and cannot go on at once
      */
-    RangeHealing(Copier copier, RangeTask task, Consumer<KeyspaceRange> healed, Runnable waits) {
+    RangeHealing(Copier copier, RangeTask task, Runnable healed, Runnable waits) {
         this.waits = waits;
         this.copier = copier;
         this.environment = copier.environment();
@@ -48,7 +47,7 @@ final class RangeHealing {
                 copier, keyspace.table(), keyspace.generation(), Span.of(task.range()), this::clear, lifted -> {
                     over = true;
                     if (lifted) {
-                        healed.accept(task.range());
+                        healed.run();
                     }
                 });
     }

@@ -4,6 +4,7 @@ import io.annulus.api.message.CopyReply;
 import io.annulus.api.message.CopyRequest;
 import io.annulus.api.message.DoubtReply;
 import io.annulus.api.message.DoubtRequest;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
@@ -16,6 +17,7 @@ import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.LongFunction;
 
 /**
  * Copies what is left of one range from one owner, page by page: compares a page of what this node holds with that of the owner, joins
@@ -43,7 +45,6 @@ final class RangePass {
     private final PageWrite write;
     private final Purpose purpose;
     private final Consumer<RangePass> ended;
-    private Runnable written = () -> {};
     private long records;
     private long beganNanos;
     private boolean closed;
@@ -56,7 +57,7 @@ final class RangePass {
         this.keyspace = keyspace;
         this.source = source;
         this.ended = ended;
-        this.write = new PageWrite(environment, keyspace.table(), keyspace.generation(), () -> written.run());
+        this.write = new PageWrite(environment, keyspace.table(), keyspace.generation());
     }
 
     void start() {
@@ -92,7 +93,7 @@ final class RangePass {
     private void readOwn(int maxBytes) {
         PageReader.read(
                 environment.loop(),
-                purpose == Purpose.HEAL ? copier.remainsOf(keyspace.table()) : keyspace.table()::scan,
+                purpose == Purpose.HEAL ? environment.remainsOf(keyspace.name()) : keyspace.table()::scan,
                 source.rest(),
                 maxBytes,
                 Completion.of(
@@ -108,7 +109,7 @@ final class RangePass {
         Span rest = source.rest();
         PageReader.read(
                 environment.loop(),
-                copier.remainsOf(keyspace.table()),
+                environment.remainsOf(keyspace.name()),
                 rest,
                 maxBytes,
                 Completion.of(
@@ -122,8 +123,7 @@ final class RangePass {
                 ? new Page(
                         own.span(),
                         own.entries().stream()
-                                .filter(entry ->
-                                        environment.isSound(entry.record()) && !environment.hasSuspects(entry.record()))
+                                .filter(entry -> environment.isSound(entry) && !environment.hasSuspects(entry.record()))
                                 .toList(),
                         own.isWhole())
                 : own;
@@ -136,29 +136,23 @@ final class RangePass {
         }
         Span span = own.covered();
         long askedNanos = environment.now();
-        copier.asking()
-                .copies()
-                .ask(
-                        source.member(),
-                        Asking.TIMEOUT.millis(source.silences()),
-                        id -> new CopyRequest(
-                                id,
-                                copier.epoch(),
-                                keyspace.wireName(),
-                                span.first(),
-                                span.afterKey(),
-                                span.last(),
-                                span.lastKey(),
-                                told(held(own), hashes),
-                                maxBytes),
-                        reply -> {
-                            reply.ifPresent(any -> copier.answeredAfter(environment.now() - askedNanos));
-                            take(own, hashes, maxBytes, reply);
-                        });
-    }
-
-    private CopyRequest.Held told(Page own, List<Long> hashes) {
-        return new CopyRequest.Held(own.entries().size(), own.digest(environment.versioning()), hashes);
+        Page held = held(own);
+        CopyRequest.Held told =
+                new CopyRequest.Held(held.entries().size(), held.digest(environment.versioning()), hashes);
+        LongFunction<Message> request = id -> new CopyRequest(
+                id,
+                copier.epoch(),
+                keyspace.wireName(),
+                span.first(),
+                span.afterKey(),
+                span.last(),
+                span.lastKey(),
+                told,
+                maxBytes);
+        copier.asking().copies().ask(source.member(), Asking.TIMEOUT.millis(source.silences()), request, reply -> {
+            reply.ifPresent(any -> copier.answeredAfter(environment.now() - askedNanos));
+            take(own, hashes, maxBytes, reply);
+        });
     }
 
     private void take(Page own, List<Long> hashes, int maxBytes, Optional<CopyReply> answer) {
@@ -186,11 +180,11 @@ final class RangePass {
         } else {
             boolean isCurrent = reply.status() == ReplicaStatus.DONE || reply.status() == ReplicaStatus.IN_DOUBT;
             records += reply.entries().size();
-            written = () -> advance(own, reply);
-            write.write(reply.entries().stream()
-                    .filter(entry -> environment.isSound(entry.record()))
+            List<Entry> usable = reply.entries().stream()
+                    .filter(environment::isSound)
                     .filter(entry -> isCurrent || !environment.hasSuspects(entry.record()))
-                    .toList());
+                    .toList();
+            write.write(usable, () -> advance(own, reply));
         }
     }
 
@@ -255,7 +249,7 @@ final class RangePass {
     }
 
     private boolean isSound(CopyReply reply) {
-        return reply.entries().stream().allMatch(entry -> environment.isSound(entry.record()));
+        return reply.entries().stream().allMatch(environment::isSound);
     }
 
     /** Whether the records are of the span, in order, each under the token of its key, and lead on. */

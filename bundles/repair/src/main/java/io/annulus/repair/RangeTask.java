@@ -30,7 +30,6 @@ final class RangeTask {
     private final KeyspaceRange range;
     private final Served keyspace;
     private final int index;
-    private final int enough;
     private final List<SourceCopy> sources;
 
     /** @param index number of the range in its keyspace; different ranges begin with different owners */
@@ -40,7 +39,6 @@ final class RangeTask {
         this.range = new KeyspaceRange(keyspace.name(), range.first(), range.last());
         this.keyspace = keyspace;
         this.index = index;
-        this.enough = range.enough();
         this.sources = new ArrayList<>();
         int count = range.sources().size();
         for (int i = 0; i < count; i++) {
@@ -62,7 +60,7 @@ final class RangeTask {
 
     /** How many sources must count. */
     int enough() {
-        return enough;
+        return copy.enough();
     }
 
     /** Whom to copy from now: first those that were not copied, then, while too few count, those that may count by now. */
@@ -72,7 +70,7 @@ final class RangeTask {
                 .toList();
         Optional<SourceCopy> open =
                 ready.stream().filter(source -> !source.isEnded()).findFirst();
-        return open.isPresent() || counted() >= enough || isInDoubt()
+        return open.isPresent() || counted() >= copy.enough() || isInDoubt()
                 ? open
                 : ready.stream().filter(source -> !source.isCounted()).findFirst();
     }
@@ -83,7 +81,7 @@ final class RangeTask {
             environment.doubts().add(range);
             return environment.doubts().covers(range);
         }
-        return counted() >= enough
+        return counted() >= copy.enough()
                 && sources.stream().allMatch(source -> source.isEnded() || isGone.test(source.member()));
     }
 
@@ -93,14 +91,14 @@ final class RangeTask {
         return parts.size() == 1
                 ? List.of(this)
                 : parts.stream()
-                        .map(part -> new RangeCopy(part.first(), part.last(), copy.sources(), enough))
+                        .map(part -> new RangeCopy(part.first(), part.last(), copy.sources(), copy.enough()))
                         .map(part -> new RangeTask(keyspace, index, part, environment))
                         .toList();
     }
 
     /** Whether all owners were copied and too few count. One that is not admitted is waited for: it is soon, or is replaced. */
     private boolean isUnprovable() {
-        return counted() < enough
+        return counted() < copy.enough()
                 && sources.stream().allMatch(source -> source.isEnded() && source.flaw() != Flaw.NOT_ADMITTED);
     }
 
@@ -121,12 +119,7 @@ final class RangeTask {
 
     /** An old owner that has to copy as well may itself be the only sound one. */
     private boolean isSoundHere() {
-        return Ownership.isAdmitted(
-                        environment.rings().state(),
-                        environment.self(),
-                        keyspace.settings(),
-                        range.first(),
-                        range.last())
+        return environment.isAdmitted(keyspace.settings(), range.first(), range.last())
                 && environment.corruptWithin(range).isEmpty();
     }
 
@@ -143,14 +136,16 @@ final class RangeTask {
             String node = source.member().node().toString();
             if (!source.isEnded() && !isUp.test(source.member())) {
                 problems.add(node + " is down");
-            } else if (source.failures() > 1 || source.isEnded() && !source.isCounted() && counted() < enough) {
+            } else if (source.failures() > 1 || source.isEnded() && !source.isCounted() && counted() < copy.enough()) {
                 problems.add(node + " " + source.problem());
             }
         }
         if (problems.isEmpty()) {
             return Optional.empty();
         }
-        String need = counted() < enough ? enough + " are required" : "this node is still waiting for the others";
+        String need = counted() < copy.enough()
+                ? copy.enough() + " are required"
+                : "this node is still waiting for the others";
         return Optional.of("A range of keyspace '" + keyspace.name() + "' was streamed from " + counted() + " of "
                 + sources.size() + " owners, and " + need + ": " + String.join(", ", problems) + "." + wayOut());
     }
@@ -167,10 +162,6 @@ final class RangeTask {
     }
 
     private int counted() {
-        int counted = 0;
-        for (SourceCopy source : sources) {
-            counted += source.isCounted() ? 1 : 0;
-        }
-        return counted;
+        return (int) sources.stream().filter(SourceCopy::isCounted).count();
     }
 }

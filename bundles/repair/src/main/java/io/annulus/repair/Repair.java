@@ -21,7 +21,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
-import io.annulus.spi.loop.Ticks;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -59,7 +58,6 @@ public final class Repair implements Repairs {
         this.served = new ServedKeyspaces(environment);
         this.source = new CopySource(environment, served);
         this.asking = new Asking(environment);
-        this.newOwner = new NewOwner(environment, asking, served);
         KnownShares shares = new KnownShares(environment.self());
         this.pacer = new Pacer(
                 environment.loop(),
@@ -68,14 +66,15 @@ public final class Repair implements Repairs {
                 false);
 
         this.copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
+        this.newOwner = new NewOwner(copier, served);
         this.trees = new HashTrees(copier, served, shares);
-        this.healer = new Healer(environment, asking, pacer, served, shares);
+        this.healer = new Healer(copier, served, shares);
         this.sums = new SumSource(environment, served, trees);
         this.scrubber = new Scrubber(environment, trees);
-        this.auditor = new Auditor(copier, asking.sums(), served, shares, trees);
+        this.auditor = new Auditor(copier, served, shares, trees);
         this.doubts = new DoubtDesk(environment, asking.doubts(), served);
         this.losses = new LossDesk(environment, doubts);
-        this.handovers = new HandoverHandler(environment, asking, pacer, served);
+        this.handovers = new HandoverHandler(copier, served);
         this.cleaner = new Cleaner(environment, asking.handovers(), served, shares);
     }
 
@@ -183,10 +182,6 @@ public final class Repair implements Repairs {
         return healer;
     }
 
-    CopySource source() {
-        return source;
-    }
-
     /** Any thread. */
     List<Problem> problems() {
         return Stream.concat(
@@ -199,11 +194,9 @@ public final class Repair implements Repairs {
 
     /** A keyspace must be known even if its configuration is gone before anybody asks. */
     private void look() {
-        timer = environment
-                .loop()
-                .schedule(Ticks.untilNext(environment.runtime().time(), LOOK_NANOS), this::look);
+        timer = environment.atNextTick(LOOK_NANOS, this::look);
         served.ever();
-        environment.rings().state().ring().ifPresent(trees::follow);
+        environment.ring().ifPresent(trees::follow);
     }
 
     private void onMessage(Sender from, Message message) {

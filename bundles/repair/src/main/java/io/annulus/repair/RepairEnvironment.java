@@ -9,16 +9,22 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.storage.Entry;
+import io.annulus.api.storage.Integrity;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.repair.Doubts;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.support.peer.Peers;
+import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -90,10 +96,7 @@ public record RepairEnvironment(
 
     /** Whether every node understands ranges in doubt and handovers. */
     boolean isAtSecondLevel() {
-        return rings.state()
-                .ring()
-                .filter(ring -> ring.featureLevel() >= FeatureLevel.SECOND)
-                .isPresent();
+        return ring().filter(ring -> ring.featureLevel() >= FeatureLevel.SECOND).isPresent();
     }
 
     /** The ring, if it is at rest and this node has its place in it. */
@@ -109,12 +112,47 @@ public record RepairEnvironment(
     }
 
     /** Whether a record that came from elsewhere is whole. */
-    boolean isSound(byte[] record) {
+    boolean isSound(Entry entry) {
         try {
-            versioning.verify(record);
+            versioning.verify(entry.record());
             return true;
         } catch (CorruptRecordException e) {
             return false;
         }
+    }
+
+    List<Entry> soundOf(List<Entry> entries) {
+        return entries.stream().filter(this::isSound).toList();
+    }
+
+    Integrity integrity() {
+        return storage.integrity();
+    }
+
+    /** What is left of a table where some of it is corrupt. */
+    PageReader.Scan remainsOf(String table) {
+        return (first, last, afterKey, limit, done) -> integrity().remains(table, first, last, afterKey, limit, done);
+    }
+
+    Optional<Ring> ring() {
+        return rings.state().ring();
+    }
+
+    Ring requireRing() {
+        return ring().orElseThrow(
+                        () -> new IllegalStateException("This node has no ring yet. Run kv:status to see why."));
+    }
+
+    /** The ring, unless it conflicts with that of other nodes. */
+    Optional<Ring> usableRing() {
+        return ring().filter(ring -> rings.state().standing() != Standing.CONFLICT);
+    }
+
+    boolean isAdmitted(KeyspaceSettings keyspace, Token first, Token last) {
+        return Ownership.isAdmitted(rings.state(), self(), keyspace, first, last);
+    }
+
+    Cancellable atNextTick(long periodNanos, Runnable task) {
+        return loop().schedule(Ticks.untilNext(runtime.time(), periodNanos), task);
     }
 }

@@ -1,13 +1,10 @@
 package io.annulus.repair;
 
-import io.annulus.api.cluster.MemberStatus;
-import io.annulus.api.message.SumsReply;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.storage.TokenPrefix;
-import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -31,29 +28,26 @@ final class Round {
     /**
      * What a round works with.
      *
-     * @param requests for sums
      * @param trees of this node
      * @param copier takes what this node lacks
      * @param health takes the result of each comparison
      */
-    record Means(
-            Calls<SumsReply> requests, HashTrees trees, ServedKeyspaces served, Copier copier, RepairHealth health) {}
+    record Means(HashTrees trees, ServedKeyspaces served, Copier copier, RepairHealth health) {}
 
     /**
      * How a round goes about it.
      *
      * @param intervalNanos least time between the beginnings of two comparisons
-     * @param parallel most comparisons at a time
      * @param copies whether what differs is copied, and not only counted
      */
-    record Manner(long intervalNanos, int parallel, boolean copies) {}
+    record Manner(long intervalNanos, boolean copies) {}
 
     private final Means means;
     private final RepairEnvironment environment;
     private final Deque<ArcPair> todo = new ArrayDeque<>();
     private final Set<ArcPair.Id> finished = new HashSet<>();
     private final List<ArcPair> failed = new ArrayList<>();
-    private final List<Comparison> underway = new ArrayList<>();
+    private Optional<Comparison> running = Optional.empty();
     private Ring ring;
     private Manner manner;
     private int total;
@@ -63,7 +57,7 @@ final class Round {
     private String problem = "";
     private final Set<ArcPair.Id> unserved = new HashSet<>();
     private int tries;
-    private int resting;
+    private boolean isResting;
     private long notBeforeNanos;
     private Cancellable timer = () -> {};
     private boolean over;
@@ -86,29 +80,28 @@ final class Round {
     void continueWith(Ring next, List<ArcPair> pairs, Manner nextManner) {
         ring = next;
         manner = nextManner;
-        List<Comparison> obsolete = underway.stream()
-                .filter(old ->
-                        pairs.stream().map(ArcPair::id).noneMatch(old.pair().id()::equals))
-                .toList();
-        obsolete.forEach(Comparison::close);
-        underway.removeAll(obsolete);
-        Set<ArcPair.Id> running = underway.stream().map(old -> old.pair().id()).collect(Collectors.toSet());
+        Predicate<ArcPair> isRunning =
+                pair -> running.isPresent() && running.get().pair().id().equals(pair.id());
+        if (pairs.stream().noneMatch(isRunning)) {
+            running.ifPresent(Comparison::close);
+            running = Optional.empty();
+        }
         failed.clear();
         todo.clear();
         pairs.stream()
                 .filter(pair -> pair.id().enclosingIn(finished).isEmpty())
-                .filter(pair -> !running.contains(pair.id()))
+                .filter(isRunning.negate())
                 .forEach(todo::add);
         total = pairs.size();
-        compared = total - todo.size() - underway.size();
+        compared = total - todo.size() - (running.isPresent() ? 1 : 0);
         goOn();
     }
 
     void close() {
         over = true;
         timer.cancel();
-        underway.forEach(Comparison::close);
-        underway.clear();
+        running.ifPresent(Comparison::close);
+        running = Optional.empty();
     }
 
     Ring ring() {
@@ -130,19 +123,19 @@ final class Round {
     }
 
     RepairRound progress() {
-        int done = over ? total : total - todo.size() - failed.size() - underway.size();
+        int done = over ? total : total - todo.size() - failed.size() - (running.isPresent() ? 1 : 0);
         return new RepairRound(
                 manner.copies(), over, total, done, compared, differing, records, done == compared ? "" : problem);
     }
 
     /** Begins what may begin now; called whenever something has ended, and when it is time for the next one. */
     private void goOn() {
-        while (!over && isNextDue()) {
+        while (isIdle() && !todo.isEmpty() && environment.now() - notBeforeNanos >= 0) {
             // By the schedule and not from now, so that a slow comparison does not delay the end of the round.
             notBeforeNanos += manner.intervalNanos();
             begin(todo.remove());
         }
-        if (over || underway.size() + resting > 0 && todo.isEmpty()) {
+        if (!isIdle()) {
             return;
         }
         if (todo.isEmpty() && (failed.isEmpty() || ++tries == TRIES)) {
@@ -154,16 +147,12 @@ final class Round {
             failed.clear();
             notBeforeNanos = environment.now() + PAUSE_NANOS;
         }
-        if (underway.size() + resting < manner.parallel()) {
-            timer.cancel();
-            timer = environment.loop().schedule(notBeforeNanos - environment.now(), this::goOn);
-        }
+        timer.cancel();
+        timer = environment.loop().schedule(notBeforeNanos - environment.now(), this::goOn);
     }
 
-    private boolean isNextDue() {
-        return !todo.isEmpty()
-                && underway.size() + resting < manner.parallel()
-                && environment.now() - notBeforeNanos >= 0;
+    private boolean isIdle() {
+        return !over && running.isEmpty() && !isResting;
     }
 
     private void begin(ArcPair pair) {
@@ -173,18 +162,17 @@ final class Round {
             // It is compared under the next ring, or never again.
             compared++;
             means.health().compared(pair, environment.now());
-        } else if (environment.membership().statusOf(pair.other().node()) == MemberStatus.DOWN) {
+        } else if (!environment.isReachable(pair.other())) {
             problem = pair.other().node() + " is down";
             means.health().skipped(pair, problem);
         } else {
-            Comparison comparison = new Comparison(means, ring, pair, keyspace.get(), manner.copies(), this::end);
-            underway.add(comparison);
-            comparison.start();
+            running = Optional.of(new Comparison(means, ring, pair, keyspace.get(), manner.copies(), this::end));
+            running.get().start();
         }
     }
 
     private void end(Comparison comparison) {
-        underway.remove(comparison);
+        running = Optional.empty();
         differing += comparison.differing();
         records += comparison.records();
         if (comparison.problem().isEmpty()) {
@@ -201,9 +189,9 @@ final class Round {
             }
             means.health().failed(comparison.pair(), problem, environment.now());
         }
-        resting++;
+        isResting = true;
         means.copier().rest(comparison.beganNanos(), comparison.records() > 0, () -> {
-            resting--;
+            isResting = false;
             goOn();
         });
     }

@@ -58,7 +58,7 @@ final class Scrubber {
         if (isDue) {
             begunNanos = now;
             long pace = environment.storage().status().diskBytes() / seconds;
-            Job begun = environment.storage().integrity().verify(Math.max(LEAST_BYTES_PER_SECOND, pace));
+            Job begun = environment.integrity().verify(Math.max(LEAST_BYTES_PER_SECOND, pace));
             begun.onEnd(Completion.of(done -> ended(), damage -> ended()));
             job = Optional.of(begun);
         }
@@ -66,15 +66,10 @@ final class Scrubber {
 
     private void ended() {
         if (!closed && toRebuild.isEmpty()) {
-            environment
-                    .rings()
-                    .state()
-                    .ring()
-                    .filter(ring -> ring.owningMembers() > 0)
-                    .ifPresent(ring -> {
-                        toRebuild.addAll(trees.arcs(ring));
-                        rebuild(ring, 0);
-                    });
+            environment.ring().filter(ring -> ring.owningMembers() > 0).ifPresent(ring -> {
+                toRebuild.addAll(trees.arcs(ring));
+                rebuild(ring, 0);
+            });
         }
     }
 

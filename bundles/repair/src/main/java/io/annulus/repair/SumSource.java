@@ -4,8 +4,6 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.SumsReply;
 import io.annulus.api.message.SumsRequest;
 import io.annulus.api.ring.Ring;
-import io.annulus.api.ring.RingState;
-import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.repair.ServedKeyspaces.Served;
@@ -15,24 +13,12 @@ import java.util.List;
 import java.util.Optional;
 
 /** Tells other owners the sums over what this node holds. Owned by the event loop. */
-final class SumSource {
-
-    private final RepairEnvironment environment;
-    private final ServedKeyspaces served;
-    private final HashTrees trees;
-
-    SumSource(RepairEnvironment environment, ServedKeyspaces served, HashTrees trees) {
-        this.environment = environment;
-        this.served = served;
-        this.trees = trees;
-    }
+record SumSource(RepairEnvironment environment, ServedKeyspaces served, HashTrees trees) {
 
     /** The request may name any prefix that this node covers, also one of a ring with another number of arcs. */
     void onRequest(Sender from, SumsRequest request) {
-        RingState state = environment.rings().state();
-        Optional<Ring> ring = state.ring()
-                .filter(now -> state.standing() != Standing.CONFLICT
-                        && !environment.stale().isOutdated());
+        Optional<Ring> ring =
+                environment.usableRing().filter(now -> !environment.stale().isOutdated());
         Optional<Served> keyspace = served.onWire(request.keyspace());
         Optional<TokenPrefix> prefix = prefixOf(request);
         if (keyspace.isEmpty()) {

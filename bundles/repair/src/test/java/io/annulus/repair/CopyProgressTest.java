@@ -158,7 +158,7 @@ class CopyProgressTest {
 
         movers.nodes.forEach(node -> {
             assertEquals(0, movers.rings.get(node).listeners());
-            assertEquals(0, movers.repairs.get(node).source().reading());
+            assertEquals(0, movers.repairs.get(node).stages().get(0).waiting());
             assertTrue(movers.repairs.get(node).newOwner().intake().isEmpty());
         });
     }

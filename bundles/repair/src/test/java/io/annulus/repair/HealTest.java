@@ -37,7 +37,7 @@ class HealTest {
 
         assertEquals(List.of(), quarantined());
         assertEquals(Set.of(1, 2, 3), held("lost"));
-        assertEquals(1, movers.repairs.get(damaged).healer().healed());
+        assertEquals(1, movers.repairs.get(damaged).status().healed());
     }
 
     @Test
@@ -85,7 +85,7 @@ class HealTest {
         movers.world.runFor(A_WHILE);
 
         assertEquals(List.of(), quarantined());
-        assertEquals(1, movers.repairs.get(damaged).healer().healed());
+        assertEquals(1, movers.repairs.get(damaged).status().healed());
     }
 
     /** The healing hides it here, and leaves out what is old of what can still be read. */

@@ -1,4 +1,4 @@
-package io.annulus.repair;
+package io.annulus.support.codec;
 
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -6,26 +6,26 @@ import java.util.Optional;
 import java.util.zip.CRC32C;
 
 /** Small values in the system store: a byte for the format, the content, little endian, and a checksum of both. Pure. */
-final class SealedValue {
+public final class SealedValue {
 
     private static final int CRC_BYTES = 4;
 
     private SealedValue() {}
 
     /** A buffer for a content of so many bytes. */
-    static ByteBuffer begin(int format, int contentBytes) {
+    public static ByteBuffer begin(int format, int contentBytes) {
         return ByteBuffer.allocate(1 + contentBytes + CRC_BYTES)
                 .order(ByteOrder.LITTLE_ENDIAN)
                 .put((byte) format);
     }
 
     /** The bytes of a value whose content is complete. */
-    static byte[] seal(ByteBuffer value) {
+    public static byte[] seal(ByteBuffer value) {
         return value.putInt(crc(value.array(), value.position())).array();
     }
 
     /** The content of a value; empty when it is damaged or of another format. */
-    static Optional<ByteBuffer> open(int format, byte[] value) {
+    public static Optional<ByteBuffer> open(int format, byte[] value) {
         int length = value.length - CRC_BYTES;
         boolean isWhole = length > 0
                 && value[0] == format

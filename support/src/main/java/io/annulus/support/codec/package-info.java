@@ -1,0 +1,2 @@
+/** The checksummed frame of the small values that a node stores about itself. Pure. */
+package io.annulus.support.codec;
