@@ -62,15 +62,14 @@ final class Agreement {
      *     not allow it; called again when others were first
      * @param completion gets the agreed ring, once this node uses it; or what {@code next} threw, or that too few voted in time
      */
-    void take(UnaryOperator<RingValue> next, long timeoutNanos, Completion<RingValue> completion) {
-        add(new Step(next, true, runtime.time().nanos() + timeoutNanos, completion));
+    void take(UnaryOperator<RingValue> next, Completion<RingValue> completion) {
+        add(new Step(next, true, runtime.time().nanos() + CHANGE_NANOS, completion));
     }
 
     /** See {@link io.annulus.api.ring.RingService#amend}. */
     void change(Function<Ring, Amendment> change, Completion<Ring> completion) {
         take(
                 ring -> DefinitionSteps.amended(ring, change.apply(new EvenRing(ring))),
-                CHANGE_NANOS,
                 Completion.of(ring -> completion.onResult(new EvenRing(ring)), completion::onFailure));
     }
 
@@ -101,10 +100,7 @@ final class Agreement {
         RingValue next;
         Proposal proposal;
         try {
-            RingValue now = formation
-                    .latest()
-                    .orElseThrow(() -> new IllegalStateException(
-                            "There is no ring yet. " + formation.state().explanation()));
+            RingValue now = formation.latest().orElseThrow(formation::noRing);
             next = step.next().apply(now);
             proposal = new Proposal(
                     now.epoch() + 1,

@@ -58,8 +58,10 @@ final class CopyRule {
     List<RangeCopy> rangesFor(NodeId node, KeyspaceQuorum configured) {
         List<RangeCopy> ranges = new ArrayList<>();
         forEachMoving(configured, (first, last, now, next) -> {
-            if (mustCopy(node, now, next)) {
-                ranges.add(range(memberOf(next, node), first, last, now));
+            for (RingMember owner : next.list().owners()) {
+                if (owner.node().equals(node) && mustCopy(owner, now, next)) {
+                    ranges.add(range(owner, first, last, now));
+                }
             }
         });
         return ranges;
@@ -70,7 +72,7 @@ final class CopyRule {
         Set<NodeId> copiers = new TreeSet<>();
         forEachMoving(configured, (first, last, now, next) -> {
             for (RingMember owner : next.list().owners()) {
-                if (!copiers.contains(owner.node()) && mustCopy(owner.node(), now, next)) {
+                if (!copiers.contains(owner.node()) && mustCopy(owner, now, next)) {
                     copiers.add(owner.node());
                 }
             }
@@ -125,16 +127,10 @@ final class CopyRule {
         return !isSame(settled.setOf(token, configured), target.setOf(token, configured));
     }
 
-    private static boolean mustCopy(NodeId node, ReplicaSet now, ReplicaSet next) {
-        if (!next.isOwner(node)) {
-            return false;
-        }
-        List<RingMember> newcomers = next.list().owners().stream()
-                .filter(owner -> !holds(now, owner))
-                .toList();
-        boolean newcomersSuffice = !newcomers.isEmpty() && staysVisible(now, next);
-        return !newcomersSuffice
-                || newcomers.stream().anyMatch(owner -> owner.node().equals(node));
+    private static boolean mustCopy(RingMember nextOwner, ReplicaSet now, ReplicaSet next) {
+        boolean hasNewcomers = next.list().owners().stream().anyMatch(owner -> !holds(now, owner));
+        boolean newcomersSuffice = hasNewcomers && staysVisible(now, next);
+        return !newcomersSuffice || !holds(now, nextOwner);
     }
 
     /**
@@ -145,13 +141,6 @@ final class CopyRule {
         int missing = Math.max(now.copies() - now.writes(), now.reads() - 1);
         int readers = Math.min(next.reads(), next.copies() - next.writes() + 1);
         return missing < readers && now.copies() - now.majority() < next.majority();
-    }
-
-    private static RingMember memberOf(ReplicaSet set, NodeId node) {
-        return set.list().owners().stream()
-                .filter(owner -> owner.node().equals(node))
-                .findFirst()
-                .orElseThrow();
     }
 
     /** An old owner that copies is a source to itself, unless it has lost its directory. */

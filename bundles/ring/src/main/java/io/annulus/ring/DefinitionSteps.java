@@ -40,19 +40,10 @@ final class DefinitionSteps {
                 && (layout.members().size() > 1
                         || ring.move().isPresent()
                         || !ring.waiting().isEmpty());
-        RingValue same = new RingValue(
-                ring.epoch(),
-                ring.origin(),
-                ring.level(),
-                ring.writesSince(),
-                ring.readsSince(),
-                needsJob || changes.isEmpty()
-                        ? layout
-                        : Target.after(layout, changes).layout(),
-                ring.move(),
-                ring.waiting(),
-                ring.ended(),
-                values);
+        if (!needsJob && !changes.isEmpty()) {
+            layout = Target.after(layout, changes).layout();
+        }
+        RingValue same = ring.with(layout).with(values);
         return needsJob ? RingSteps.committed(same, changes) : RingSteps.agreed(same, values);
     }
 

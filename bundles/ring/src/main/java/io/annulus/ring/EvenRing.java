@@ -116,11 +116,8 @@ final class EvenRing implements Ring {
     public Replicas replicas(Token token, KeyspaceSettings settings) {
         KeyspaceQuorum configured = configured(settings);
         ReplicaSet now = settled.setOf(token, configured);
-        if (target.isEmpty()) {
-            return new Replicas(epoch(), now, List.of(now), value.readsSince(), value.writesSince());
-        }
-        ReplicaSet next = target.get().setOf(token, configured);
-        if (CopyRule.isSame(now, next)) {
+        ReplicaSet next = target.isEmpty() ? now : target.get().setOf(token, configured);
+        if (target.isEmpty() || CopyRule.isSame(now, next)) {
             return new Replicas(epoch(), now, List.of(now), value.readsSince(), value.writesSince());
         }
         Move move = value.move().orElseThrow();
@@ -138,8 +135,7 @@ final class EvenRing implements Ring {
 
     @Override
     public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
-        int bits = Math.max(
-                arcBits(), value.move().map(move -> move.target().arcBits()).orElse(0));
+        int bits = finestArcBits();
         KeyspaceQuorum configured = configured(settings);
         IntPredicate now = settled.ownedBy(node, configured, bits);
         IntPredicate owned =

@@ -45,17 +45,7 @@ final class MajorityLoss {
                                 ranges(keyspace.keyspace(), arcs, ring.layout().arcBits(), most));
             }
         }
-        return RingSteps.switched(new RingValue(
-                ring.epoch(),
-                ring.origin(),
-                ring.level(),
-                ring.writesSince(),
-                ring.readsSince(),
-                ring.layout(),
-                ring.move(),
-                ring.waiting(),
-                ring.ended(),
-                agreed));
+        return RingSteps.switched(ring.with(agreed));
     }
 
     private static BitSet lostArcs(Placements before, KeyspaceQuorum keyspace, Set<Long> dead) {

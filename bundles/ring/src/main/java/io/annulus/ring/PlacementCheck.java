@@ -5,7 +5,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.ring.PlacementReport.Holding;
 import io.annulus.ring.PlacementReport.Move;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -158,10 +158,8 @@ public final class PlacementCheck {
     }
 
     private int[] numbers(List<RingMember> members) {
-        Map<NodeId, Integer> numbers = new TreeMap<>();
-        nodes.forEach(node -> numbers.put(node, numbers.size()));
-        int[] ofMembers = new int[members.size()];
-        Arrays.setAll(ofMembers, i -> numbers.get(members.get(i).node()));
-        return ofMembers;
+        return members.stream()
+                .mapToInt(member -> Collections.binarySearch(nodes, member.node()))
+                .toArray();
     }
 }

@@ -4,8 +4,11 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.PreferenceList;
 import io.annulus.api.ring.ReplicaSet;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.ring.LazyList;
 import java.util.BitSet;
+import java.util.List;
 import java.util.function.IntPredicate;
 
 /**
@@ -18,7 +21,7 @@ final class Placements {
     private static final int MAX_KEPT_ARCS = 1 << 13;
 
     private final Layout layout;
-    private final PreferenceWalk walk;
+    private final CopyWalk walk;
 
     /**
      * Lists by number of copies and arc. Threads may race to fill it: a list is immutable and each computes the same, so
@@ -30,8 +33,8 @@ final class Placements {
 
     Placements(Layout layout) {
         this.layout = layout;
-        this.walk = new PreferenceWalk(layout);
-        this.kept = new PreferenceList[walk.owningMembers() + 1][];
+        this.walk = CopyWalk.of(layout.members(), layout.owners());
+        this.kept = new PreferenceList[walk.owning() + 1][];
         this.keeps = layout.owners().length <= MAX_KEPT_ARCS;
     }
 
@@ -40,7 +43,7 @@ final class Placements {
     }
 
     int owningMembers() {
-        return walk.owningMembers();
+        return walk.owning();
     }
 
     /** Owners and quorums of a token's key. */
@@ -56,7 +59,7 @@ final class Placements {
 
     /** Tests whether a node owns an arc of a ring of {@code 2^bits} arcs, which has at least as many arcs as this layout. */
     IntPredicate ownedBy(NodeId node, KeyspaceQuorum configured, int bits) {
-        BitSet arcs = walk.arcsOf(node, Math.min(layout.quorumOf(configured).copies(), owningMembers()));
+        BitSet arcs = arcsOf(node, Math.min(layout.quorumOf(configured).copies(), owningMembers()));
         return arc -> arcs.get(arc >> (bits - layout.arcBits()));
     }
 
@@ -66,7 +69,7 @@ final class Placements {
                     "no member of the ring owns arcs; give at least one member a weight above 0");
         }
         if (!keeps) {
-            return walk.from(arc, copies);
+            return compute(arc, copies);
         }
         PreferenceList[] lists = kept[copies];
         if (lists == null) {
@@ -75,9 +78,36 @@ final class Placements {
         }
         PreferenceList list = lists[arc];
         if (list == null) {
-            list = walk.from(arc, copies);
+            list = compute(arc, copies);
             lists[arc] = list;
         }
         return list;
+    }
+
+    /** The owners of an arc, and on demand its stand-ins; {@code copies} is at most the number of owning members. */
+    private PreferenceList compute(int arc, int copies) {
+        int[] owners = new int[copies];
+        walk.find(layout.owners(), arc, copies, owners, 0);
+        RingMember[] members = new RingMember[copies];
+        for (int i = 0; i < copies; i++) {
+            members[i] = layout.members().get(owners[i]);
+        }
+        return new PreferenceList(
+                List.of(members),
+                new LazyList<>(walk.owning() - copies, () -> new StandInWalk(layout, walk, arc, owners)));
+    }
+
+    /** The arcs that have a node among their first {@code copies} owners. Builds no preference list. */
+    private BitSet arcsOf(NodeId node, int copies) {
+        int member = layout.member(node).map(layout.members()::indexOf).orElse(-1);
+        int[] owners = new int[copies];
+        BitSet arcs = new BitSet();
+        for (int arc = 0; arc < layout.owners().length; arc++) {
+            walk.find(layout.owners(), arc, copies, owners, 0);
+            if (CopyWalk.contains(owners, 0, copies, member)) {
+                arcs.set(arc);
+            }
+        }
+        return arcs;
     }
 }

@@ -1,7 +1,6 @@
 package io.annulus.ring;
 
 import io.annulus.api.cluster.Member;
-import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
@@ -26,7 +25,7 @@ import java.util.TreeSet;
  */
 final class Progress {
 
-    private final Membership membership;
+    private final Whereabouts whereabouts;
     private final Reports reports;
 
     private Optional<EvenRing> judged = Optional.empty();
@@ -35,7 +34,7 @@ final class Progress {
     private Set<RingMember> formerOwners = Set.of();
 
     Progress(Membership membership, Reports reports) {
-        this.membership = membership;
+        this.whereabouts = new Whereabouts(membership);
         this.reports = reports;
     }
 
@@ -66,7 +65,7 @@ final class Progress {
         List<RingMember> members = concerned(ring.value());
         Map<RingMember, MoveReply> replies = reports.ofAll(members, move.id(), nowNanos);
         List<NodeId> awaited = members.stream()
-                .filter(member -> !replies.containsKey(member) && isThere(member))
+                .filter(member -> !replies.containsKey(member) && whereabouts.isPresent(member))
                 .map(RingMember::node)
                 .toList();
         if (!awaited.isEmpty() || replies.isEmpty()) {
@@ -93,15 +92,6 @@ final class Progress {
                         .flatMap(Set::stream)
                         .flatMap(node -> move.target().member(node).stream())
                         .anyMatch(member -> dead.contains(member.storeId()));
-    }
-
-    /** Whether a member lives, on the directory that the ring knows it by. */
-    private boolean isThere(RingMember member) {
-        return membership.statusOf(member.node()) != MemberStatus.DOWN
-                && membership
-                        .member(member.node())
-                        .filter(view -> view.member().storeId() == member.storeId())
-                        .isPresent();
     }
 
     private void workOut(EvenRing ring, Map<String, KeyspaceQuorum> named) {
@@ -165,14 +155,15 @@ final class Progress {
         List<NodeId> behind = new ArrayList<>();
         List<NodeId> down = new ArrayList<>();
         for (RingMember owner : formerOwners) {
-            Optional<Member> known = membership.member(owner.node()).map(MemberView::member);
+            Optional<Member> known =
+                    whereabouts.membership().member(owner.node()).map(MemberView::member);
             boolean passed = upToDate.contains(owner.storeId())
                     || known.filter(member ->
                                     member.storeId() != owner.storeId() || member.ringEpoch() >= move.switchedAt())
                             .isPresent();
             if (!passed && !dead.contains(owner.storeId())) {
                 behind.add(owner.node());
-                if (!isThere(owner)) {
+                if (!whereabouts.isPresent(owner)) {
                     down.add(owner.node());
                 }
             }

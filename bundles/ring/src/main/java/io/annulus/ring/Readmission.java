@@ -22,7 +22,6 @@ import java.util.Optional;
 final class Readmission {
 
     private static final long LOOK_NANOS = 1_000_000_000;
-    private static final long AGREEMENT_NANOS = 10_000_000_000L;
 
     private final NodeSettings settings;
     private final NodeRuntime runtime;
@@ -70,7 +69,6 @@ final class Readmission {
         asking = true;
         agreement.take(
                 ring -> RingSteps.committed(ring, List.of(takingItsPlace(ring))),
-                AGREEMENT_NANOS,
                 Completion.of(ring -> agreed = true, failure -> asking = false));
     }
 

@@ -22,21 +22,7 @@ import java.util.TreeSet;
  * voters dead without a vote; from then on they have no vote, and an ordinary job copies their arcs. Only the running member with the
  * least name may do so, so that two operators cannot make two rings. On the event loop.
  */
-final class Recovery {
-
-    private final Membership membership;
-    private final RingFormation formation;
-    private final Agreement agreement;
-    private final Upgrade upgrade;
-    private final Whereabouts whereabouts;
-
-    Recovery(Membership membership, RingFormation formation, Agreement agreement, Upgrade upgrade) {
-        this.membership = membership;
-        this.formation = formation;
-        this.agreement = agreement;
-        this.upgrade = upgrade;
-        this.whereabouts = formation.whereabouts();
-    }
+record Recovery(Membership membership, RingFormation formation, Agreement agreement, Upgrade upgrade) {
 
     /** @throws IllegalStateException when the ring needs no recovery, cannot be recovered, or not by this node */
     RecoveryPlan plan(RingValue ring, Collection<KeyspaceQuorum> keyspaces) {
@@ -44,7 +30,7 @@ final class Recovery {
         Set<Long> dead = new TreeSet<>(RingSteps.recovered(ring, changes).dead());
         // Members without a vote that are down may be lost as well.
         ring.layout().members().stream()
-                .filter(member -> !whereabouts.isPresent(member))
+                .filter(member -> !formation.whereabouts().isPresent(member))
                 .forEach(member -> dead.add(member.storeId()));
         Placements placements = new Placements(ring.layout());
         return new RecoveryPlan(
@@ -82,7 +68,7 @@ final class Recovery {
     private List<RingChange> changes(RingValue ring) {
         Electorate voters = ring.voters();
         List<RingMember> lost = voters.electors().stream()
-                .filter(voter -> !whereabouts.isPresent(voter))
+                .filter(voter -> !formation.whereabouts().isPresent(voter))
                 .sorted(Comparator.comparing(RingMember::node))
                 .toList();
         int present = voters.electors().size() - lost.size();
@@ -101,8 +87,9 @@ final class Recovery {
     private void requireLeastSurvivor(RingValue ring) {
         Set<Long> dead = ring.dead();
         NodeId least = ring.layout().members().stream()
-                .filter(member ->
-                        member.weight() > 0 && !dead.contains(member.storeId()) && whereabouts.isPresent(member))
+                .filter(member -> member.weight() > 0
+                        && !dead.contains(member.storeId())
+                        && formation.whereabouts().isPresent(member))
                 .map(RingMember::node)
                 .min(Comparator.naturalOrder())
                 .orElseThrow(() -> new IllegalStateException(

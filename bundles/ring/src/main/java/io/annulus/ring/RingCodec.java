@@ -4,12 +4,11 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.support.codec.SealedValue;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.util.Optional;
 import java.util.function.Supplier;
-import java.util.zip.CRC32C;
 
 /** Rings as bytes; the layout stands in the package's documentation. Equal rings have equal bytes. */
 final class RingCodec {
@@ -18,7 +17,6 @@ final class RingCodec {
     private static final byte FORMAT = 4;
     private static final byte WITHOUT_LEVEL = 3;
     private static final byte WITHOUT_ORIGIN = 2;
-    private static final int CRC_BYTES = 4;
 
     /** A third value of the flags of a running and an ended movement, from feature level 2 on. */
     private static final int CONTINUED = 2;
@@ -69,8 +67,7 @@ final class RingCodec {
             out.changes(move.changes());
         });
         out.changes(ring.waiting());
-        out.integer(ring.ended().size());
-        ring.ended().forEach(ended -> {
+        out.list(ring.ended(), ended -> {
             out.number(ended.id());
             out.octet(ended.resumption().isPresent() ? CONTINUED : ended.cancelled() ? 1 : 0);
             ended.resumption().ifPresent(pace -> {
@@ -109,12 +106,8 @@ final class RingCodec {
                     "the ring has format version " + bytes[0] + ", but this node supports versions " + WITHOUT_ORIGIN
                             + " to " + WITH_DIFFERENCE + "; run the release that wrote it");
         }
-        if (bytes.length < 1 + CRC_BYTES
-                || ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN).getInt(bytes.length - CRC_BYTES)
-                        != crc(bytes, bytes.length - CRC_BYTES)) {
-            throw damaged("checksum mismatch", null);
-        }
-        ByteBuffer in = ByteBuffer.wrap(bytes, 1, bytes.length - CRC_BYTES - 1).order(ByteOrder.LITTLE_ENDIAN);
+        ByteBuffer in = SealedValue.open(bytes.length > 0 ? bytes[0] : FORMAT, bytes)
+                .orElseThrow(() -> damaged("checksum mismatch", null));
         try {
             RingValue ring = read(new RingReader(in), bytes[0]);
             if (in.hasRemaining()) {
@@ -175,12 +168,6 @@ final class RingCodec {
         Optional<EndedMove.Resumption> resumption =
                 kind == CONTINUED ? Optional.of(new EndedMove.Resumption(in.flag(), in.number())) : Optional.empty();
         return new EndedMove(id, kind != 0, in.changes(), resumption);
-    }
-
-    private static int crc(byte[] bytes, int length) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, length);
-        return (int) crc.getValue();
     }
 
     private static CorruptDataException damaged(String how, Throwable cause) {

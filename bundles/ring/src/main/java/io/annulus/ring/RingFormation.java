@@ -1,7 +1,6 @@
 package io.annulus.ring;
 
 import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
@@ -43,6 +42,7 @@ import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 
@@ -235,34 +235,27 @@ final class RingFormation implements RingService {
 
     /** Those with another ring of the same epoch may be of another cluster. */
     private void askRivals() {
-        List<Endpoint> rivals = membership.members().stream()
-                .map(MemberView::member)
-                .filter(member -> member.ringEpoch() == epoch()
-                        && member.ringHash() != ring.orElseThrow().hash())
-                .map(Member::endpoint)
-                .toList();
-        chosenOf(rivals).forEach(rival -> messenger.send(rival, levels.request(epoch() - 1)));
+        long own = ring.orElseThrow().hash();
+        someMembers(view ->
+                        view.member().ringEpoch() == epoch() && view.member().ringHash() != own)
+                .forEach(rival -> messenger.send(rival, levels.request(epoch() - 1)));
     }
 
     /** Some of those that are heard to have a later ring; without any ring, the founders as well. */
     private Set<Endpoint> endpointsToAsk() {
-        List<Endpoint> ahead = new ArrayList<>();
-        for (MemberView view : membership.members()) {
-            if (view.status() != MemberStatus.DOWN && view.member().ringEpoch() > epoch()) {
-                ahead.add(view.member().endpoint());
-            }
-        }
-        Set<Endpoint> chosen = chosenOf(ahead);
+        Set<Endpoint> chosen = someMembers(
+                view -> view.status() != MemberStatus.DOWN && view.member().ringEpoch() > epoch());
         if (ring.isEmpty()) {
             settings.founders().stream().limit(MAX_FOUNDERS_ASKED).forEach(chosen::add);
         }
         return chosen;
     }
 
-    private Set<Endpoint> chosenOf(List<Endpoint> endpoints) {
+    private Set<Endpoint> someMembers(Predicate<MemberView> fits) {
+        List<MemberView> views = membership.members().stream().filter(fits).toList();
         Set<Endpoint> chosen = new LinkedHashSet<>();
-        for (int i = 0; i < FANOUT && !endpoints.isEmpty(); i++) {
-            chosen.add(endpoints.get(random.nextInt(endpoints.size())));
+        for (int i = 0; i < FANOUT && !views.isEmpty(); i++) {
+            chosen.add(views.get(random.nextInt(views.size())).member().endpoint());
         }
         return chosen;
     }
@@ -397,13 +390,8 @@ final class RingFormation implements RingService {
 
     /** Gossip tells of the new epoch as well; this is quicker. Whoever has an older ring asks back. */
     private void spreadWord() {
-        List<Endpoint> behind = new ArrayList<>();
-        for (MemberView view : membership.members()) {
-            if (view.status() == MemberStatus.UP && view.member().ringEpoch() < epoch()) {
-                behind.add(view.member().endpoint());
-            }
-        }
-        chosenOf(behind).forEach(this::compareWith);
+        someMembers(view -> view.status() == MemberStatus.UP && view.member().ringEpoch() < epoch())
+                .forEach(this::compareWith);
     }
 
     /** The latest ring known, which may be about to be stored and used. */
@@ -459,6 +447,10 @@ final class RingFormation implements RingService {
                                 .collect(Collectors.joining(", "))
                         + ". Correct the seeds of both clusters so that they do not contact each other, and give each"
                         + " its own cluster.name.");
+    }
+
+    IllegalStateException noRing() {
+        return new IllegalStateException("There is no ring yet. " + state.explanation());
     }
 
     private long epoch() {

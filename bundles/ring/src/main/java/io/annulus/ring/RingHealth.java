@@ -56,15 +56,15 @@ final class RingHealth {
 
     void check(EvenRing ring, Electorate voters) {
         boolean followsJobs = ring.members().size() <= MOST_FOLLOWERS
-                || voters.electors().stream()
-                        .anyMatch(voter -> voter.node().equals(membership.self().node()));
+                || voters.names(membership.self().node());
         problems = Stream.concat(voters(voters).stream(), followsJobs ? job(ring).stream() : Stream.empty())
                 .toList();
     }
 
     private Optional<Problem> voters(Electorate electorate) {
+        Whereabouts whereabouts = new Whereabouts(membership);
         List<NodeId> missing = electorate.electors().stream()
-                .filter(voter -> !isThere(voter))
+                .filter(voter -> !whereabouts.isPresent(voter))
                 .map(RingMember::node)
                 .sorted()
                 .toList();
@@ -85,14 +85,6 @@ final class RingHealth {
                                 : "; start " + byDown.get(true) + ", or fix the network connection to them")
                         + (byDown.get(false).isEmpty() ? "" : "; restore the data directories of " + byDown.get(false))
                         + "; if they are permanently lost, use kv:recover (docs/runbooks/voters-lost.md)"));
-    }
-
-    private boolean isThere(RingMember voter) {
-        return membership
-                .member(voter.node())
-                .filter(view ->
-                        view.status() != MemberStatus.DOWN && view.member().storeId() == voter.storeId())
-                .isPresent();
     }
 
     private Optional<Problem> job(EvenRing ring) {

@@ -2,7 +2,6 @@ package io.annulus.ring;
 
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.Membership;
-import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.MoveReply;
 import io.annulus.api.message.MoveRequest;
@@ -31,7 +30,6 @@ import java.util.function.UnaryOperator;
 final class RingMover {
 
     private static final long INTERVAL_NANOS = 1_000_000_000L;
-    private static final long AGREEMENT_NANOS = 10_000_000_000L;
 
     private final NodeRuntime runtime;
     private final Messenger messenger;
@@ -149,12 +147,8 @@ final class RingMover {
                 .map(RingMember::node)
                 .filter(node -> membership.statusOf(node) != MemberStatus.DOWN)
                 .min(Comparator.naturalOrder())
-                .filter(this::isSelf)
+                .filter(membership.self().node()::equals)
                 .isPresent();
-    }
-
-    private boolean isSelf(NodeId node) {
-        return membership.self().node().equals(node);
     }
 
     private void lead(EvenRing ring) {
@@ -196,7 +190,6 @@ final class RingMover {
             }
             return next.apply(ring);
         };
-        agreement.take(
-                ifUnchanged, AGREEMENT_NANOS, Completion.of(ring -> stepping = false, failure -> stepping = false));
+        agreement.take(ifUnchanged, Completion.of(ring -> stepping = false, failure -> stepping = false));
     }
 }

@@ -21,8 +21,6 @@ import java.util.function.UnaryOperator;
 /** Plans and commits changes of the ring for operators. Its state belongs to the event loop; any thread may call it. */
 final class RingOperator implements Topology {
 
-    private static final long AGREEMENT_NANOS = 10_000_000_000L;
-
     /** In how long the members answer how far they are. */
     private static final long ANSWER_NANOS = 300_000_000L;
 
@@ -53,18 +51,18 @@ final class RingOperator implements Topology {
 
     @Override
     public CompletionStage<RingPlan> add(RingChange change) {
-        return onLoop(completion -> informed(completion, () -> {
+        return whenInformed(completion -> {
             List<RingChange> more = new ArrayList<>(planned);
             more.add(change);
             RingPlan plan = planOf(more);
             planned = List.copyOf(more);
             completion.onResult(plan);
-        }));
+        });
     }
 
     @Override
     public CompletionStage<RingPlan> plan() {
-        return onLoop(completion -> informed(completion, () -> completion.onResult(planOf(planned))));
+        return whenInformed(completion -> completion.onResult(planOf(planned)));
     }
 
     @Override
@@ -95,7 +93,6 @@ final class RingOperator implements Topology {
                     }
                     return RingSteps.committed(ring, changes);
                 },
-                AGREEMENT_NANOS,
                 Completion.of(
                         ring -> {
                             planned = planned.subList(Math.min(changes.size(), planned.size()), planned.size());
@@ -106,7 +103,7 @@ final class RingOperator implements Topology {
 
     @Override
     public CompletionStage<List<RingJob>> jobs() {
-        return onLoop(completion -> informed(completion, () -> completion.onResult(jobsOf(ring().value()))));
+        return whenInformed(completion -> completion.onResult(jobsOf(ring().value())));
     }
 
     @Override
@@ -130,41 +127,34 @@ final class RingOperator implements Topology {
 
     @Override
     public CompletionStage<UpgradeStatus> upgradeStatus() {
-        return onLoop(completion -> informed(completion, () -> upgrade.status(completion)));
+        return whenInformed(completion -> upgrade.status(completion));
     }
 
     @Override
     public CompletionStage<UpgradeStatus> commitUpgrade() {
-        return onLoop(completion -> informed(completion, () -> upgrade.commit(completion)));
+        return whenInformed(completion -> upgrade.commit(completion));
     }
 
     @Override
     public CompletionStage<RecoveryPlan> planRecovery() {
-        return onLoop(completion -> informed(
-                completion, () -> completion.onResult(recovery.plan(ring().value(), mover.keyspaces(ring())))));
+        return whenInformed(completion -> completion.onResult(recovery.plan(ring().value(), mover.keyspaces(ring()))));
     }
 
     @Override
     public CompletionStage<RingJob> recover(RecoveryPlan plan) {
-        return onLoop(completion -> informed(
-                completion,
-                () -> recovery.carryOut(
-                        plan,
-                        Completion.of(ring -> completion.onResult(jobOf(ring, List.of())), completion::onFailure))));
+        return whenInformed(completion -> recovery.carryOut(
+                plan, Completion.of(ring -> completion.onResult(jobOf(ring, List.of())), completion::onFailure)));
     }
 
     private CompletionStage<RingJob> change(UnaryOperator<RingValue> step, long id) {
-        return onLoop(completion -> informed(
-                completion,
-                () -> agreement.take(
-                        step,
-                        AGREEMENT_NANOS,
-                        Completion.of(
-                                ring -> completion.onResult(jobsOf(ring).stream()
-                                        .filter(job -> job.id() == id)
-                                        .findFirst()
-                                        .orElseThrow()),
-                                completion::onFailure))));
+        return whenInformed(completion -> agreement.take(
+                step,
+                Completion.of(
+                        ring -> completion.onResult(jobsOf(ring).stream()
+                                .filter(job -> job.id() == id)
+                                .findFirst()
+                                .orElseThrow()),
+                        completion::onFailure)));
     }
 
     /**
@@ -190,11 +180,12 @@ final class RingOperator implements Topology {
         }
     }
 
+    private <T> CompletionStage<T> whenInformed(Consumer<Completion<T>> task) {
+        return onLoop(completion -> informed(completion, () -> task.accept(completion)));
+    }
+
     private EvenRing ring() {
-        return formation
-                .ring()
-                .orElseThrow(() -> new IllegalStateException(
-                        "There is no ring yet. " + formation.state().explanation()));
+        return formation.ring().orElseThrow(formation::noRing);
     }
 
     private RingPlan planOf(List<RingChange> changes) {

@@ -36,7 +36,7 @@ final class RingSteps {
             throw new IllegalStateException(waiting.size() + " changes would be queued, but the limit is " + MAX_WAITING
                     + ". Nothing was changed. Wait for the current changes to finish.");
         }
-        RingValue next = next(ring, ring.layout(), ring.move(), waiting, ring.ended());
+        RingValue next = ring.next().with(ring.move(), waiting, ring.ended());
         if (next.move().isEmpty()) {
             return begun(next, next.epoch());
         }
@@ -101,7 +101,7 @@ final class RingSteps {
         List<RingChange> all = new ArrayList<>(move.changes());
         all.addAll(ring.waiting());
         List<EndedMove> ended = ended(ring, new EndedMove(move.job(), true, move.changes()));
-        RingValue next = next(ring, ring.layout(), Optional.empty(), all, ended);
+        RingValue next = ring.next().with(Optional.empty(), all, ended);
         return begun(next, next.epoch());
     }
 
@@ -120,20 +120,11 @@ final class RingSteps {
                 ? Optional.empty()
                 : Optional.of(new Move(
                         epoch, job, 0, target.layout(), target.changes(), pace.paused(), pace.bytesPerSecond()));
-        return new RingValue(
-                epoch,
-                ring.origin(),
-                ring.level(),
-                ring.writesSince(),
-                ring.readsSince(),
-                ring.layout(),
-                move,
-                List.of(),
-                ring.ended().stream()
-                        .filter(ended -> ended.id() != job)
-                        .map(EndedMove::givenUp)
-                        .toList(),
-                ring.agreed());
+        List<EndedMove> history = ring.ended().stream()
+                .filter(ended -> ended.id() != job)
+                .map(EndedMove::givenUp)
+                .toList();
+        return ring.at(epoch, ring.level()).with(move, List.of(), history);
     }
 
     /** The new owners hold all: they are read from. */
@@ -185,14 +176,10 @@ final class RingSteps {
             ended = new ArrayList<>(ended);
             ended.add(new EndedMove(ring.epoch() + 1, true, dropped));
         }
-        return next(
-                ring,
-                ring.layout(),
-                Optional.empty(),
-                kept,
-                ended.stream()
-                        .map(past -> past.resumesWith(kept) ? past : past.givenUp())
-                        .toList());
+        List<EndedMove> history = ended.stream()
+                .map(past -> past.resumesWith(kept) ? past : past.givenUp())
+                .toList();
+        return ring.next().with(Optional.empty(), kept, history);
     }
 
     /** Lets nobody copy, or go on copying. */
@@ -215,17 +202,7 @@ final class RingSteps {
         if (level <= ring.level()) {
             throw new IllegalStateException("The cluster is already at feature level " + ring.level() + ".");
         }
-        return new RingValue(
-                ring.epoch() + 1,
-                ring.origin(),
-                level,
-                ring.writesSince(),
-                ring.readsSince(),
-                ring.layout(),
-                ring.move(),
-                ring.waiting(),
-                ring.ended(),
-                DefinitionSteps.raised(ring, level));
+        return ring.at(ring.epoch() + 1, level).with(DefinitionSteps.raised(ring, level));
     }
 
     /** Replaces the agreed values. No data moves, and a running movement goes on. */
@@ -234,17 +211,8 @@ final class RingSteps {
             throw new IllegalStateException(
                     "This operation needs feature level 2. Nothing was changed. Upgrade every node, then run kv:upgrade --commit.");
         }
-        return new RingValue(
-                Math.max(ring.epoch() + 1, EpochFloor.of(values)),
-                ring.origin(),
-                ring.level(),
-                ring.writesSince(),
-                ring.readsSince(),
-                ring.layout(),
-                ring.move(),
-                ring.waiting(),
-                ring.ended(),
-                values);
+        return ring.at(Math.max(ring.epoch() + 1, EpochFloor.of(values)), ring.level())
+                .with(values);
     }
 
     /** Gives the members of a ring at rest other addresses. */
@@ -254,30 +222,16 @@ final class RingSteps {
                     "The ring of epoch " + ring.epoch() + " has a topology change in progress.");
         }
         Layout layout = ring.layout();
-        return next(
-                ring,
-                new Layout(layout.arcBits(), members, layout.owners(), layout.quorums()),
-                ring.move(),
-                ring.waiting(),
-                ring.ended());
+        return ring.next().with(new Layout(layout.arcBits(), members, layout.owners(), layout.quorums()));
     }
 
     /** Declares voters dead without a vote; the ring gets the feature level at which they have no vote any more. */
     static RingValue recovered(RingValue ring, List<RingChange> changes) {
-        RingValue skipped = new RingValue(
-                ring.epoch() + RECOVERY_EPOCHS,
-                ring.origin(),
-                Math.max(ring.level(), FeatureLevel.SECOND),
-                ring.writesSince(),
-                ring.readsSince(),
-                ring.layout(),
-                ring.move(),
-                ring.waiting(),
-                ring.ended(),
-                // A voter that is removed is down only as seen from here.
-                changes.stream().anyMatch(RingChange.Remove.class::isInstance)
-                        ? new ForeignHolders(ring.agreed()).withLostVoters()
-                        : ring.agreed());
+        RingValue skipped = ring.at(ring.epoch() + RECOVERY_EPOCHS, Math.max(ring.level(), FeatureLevel.SECOND));
+        if (changes.stream().anyMatch(RingChange.Remove.class::isInstance)) {
+            // A voter that is removed is down only as seen from here.
+            skipped = skipped.with(new ForeignHolders(ring.agreed()).withLostVoters());
+        }
         return changes.isEmpty() ? skipped : committed(skipped, changes);
     }
 
@@ -297,22 +251,7 @@ final class RingSteps {
     }
 
     private static RingValue withMove(RingValue ring, Move move) {
-        return next(ring, ring.layout(), Optional.of(move), ring.waiting(), ring.ended());
-    }
-
-    private static RingValue next(
-            RingValue ring, Layout layout, Optional<Move> move, List<RingChange> waiting, List<EndedMove> ended) {
-        return new RingValue(
-                ring.epoch() + 1,
-                ring.origin(),
-                ring.level(),
-                ring.writesSince(),
-                ring.readsSince(),
-                layout,
-                move,
-                waiting,
-                ended,
-                ring.agreed());
+        return ring.next().with(Optional.of(move), ring.waiting(), ring.ended());
     }
 
     private static List<EndedMove> ended(RingValue ring, EndedMove last) {

@@ -56,6 +56,23 @@ record RingValue(
         return new RingValue(epoch, origin, level, writesSince, readsSince, layout, running, queued, past, agreed);
     }
 
+    RingValue with(Layout other) {
+        return new RingValue(epoch, origin, level, writesSince, readsSince, other, move, waiting, ended, agreed);
+    }
+
+    RingValue with(AgreedValues values) {
+        return new RingValue(epoch, origin, level, writesSince, readsSince, layout, move, waiting, ended, values);
+    }
+
+    RingValue at(long newEpoch, int newLevel) {
+        return new RingValue(newEpoch, origin, newLevel, writesSince, readsSince, layout, move, waiting, ended, agreed);
+    }
+
+    /** The same ring in the next epoch. */
+    RingValue next() {
+        return at(epoch + 1, level);
+    }
+
     /** The layout when all that was agreed on is done. */
     Layout last() {
         return Target.after(move.map(Move::target).orElse(layout), waiting).layout();

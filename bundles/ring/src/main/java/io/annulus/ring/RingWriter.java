@@ -3,6 +3,7 @@ package io.annulus.ring;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
+import io.annulus.support.codec.SealedValue;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.charset.StandardCharsets;
@@ -10,8 +11,8 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
-import java.util.zip.CRC32C;
 
 /** Writes the parts of a ring, one after another; the layout stands in the package's documentation. */
 final class RingWriter {
@@ -27,10 +28,7 @@ final class RingWriter {
 
     /** All that was written, with a checksum behind it. */
     byte[] sealed() {
-        CRC32C crc = new CRC32C();
-        crc.update(out.array(), 0, out.position());
-        integer((int) crc.getValue());
-        return Arrays.copyOf(out.array(), out.position());
+        return Arrays.copyOf(SealedValue.seal(room(Integer.BYTES)), out.position());
     }
 
     void octet(int value) {
@@ -56,14 +54,12 @@ final class RingWriter {
 
     void layout(Layout layout) {
         octet(layout.arcBits());
-        integer(layout.members().size());
-        layout.members().forEach(this::member);
+        list(layout.members(), this::member);
         ByteBuffer owners = room(Short.BYTES * layout.owners().length);
         for (int owner : layout.owners()) {
             owners.putShort((short) owner);
         }
-        integer(layout.quorums().size());
-        layout.quorums().forEach(this::quorum);
+        list(layout.quorums(), this::quorum);
     }
 
     /** Writes a layout as its difference from one with the same arcs. */
@@ -88,13 +84,16 @@ final class RingWriter {
             integer(arc);
             integer(layout.owners()[arc]);
         }
-        integer(layout.quorums().size());
-        layout.quorums().forEach(this::quorum);
+        list(layout.quorums(), this::quorum);
     }
 
     void changes(List<RingChange> changes) {
-        integer(changes.size());
-        changes.forEach(this::change);
+        list(changes, this::change);
+    }
+
+    <T> void list(List<T> parts, Consumer<T> writer) {
+        integer(parts.size());
+        parts.forEach(writer);
     }
 
     private void change(RingChange change) {

@@ -15,23 +15,12 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Tells a node's standing in its ring, and what the operator should know about it. Pure. */
-final class StandingCheck {
-
-    private final NodeSettings settings;
-    private final long storeId;
-    private final Set<Long> rivals;
-
-    StandingCheck(NodeSettings settings, long storeId) {
-        this(settings, storeId, Set.of());
-    }
-
-    /** @param rivals hashes of rings that conflict with this node's, whatever their epoch */
-    private StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
-        this.rivals = rivals;
-        this.settings = settings;
-        this.storeId = storeId;
-    }
+/**
+ * Tells a node's standing in its ring, and what the operator should know about it. Pure.
+ *
+ * @param rivals hashes of rings that conflict with this node's, whatever their epoch
+ */
+record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
 
     /** What a ring means for the directory of a node. */
     static RingFacts facts(NodeId node, RingValue ring) {

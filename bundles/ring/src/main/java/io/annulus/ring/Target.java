@@ -97,8 +97,7 @@ record Target(Layout layout, List<RingChange> changes) {
         }
 
         private Optional<String> remove(NodeId node) {
-            if (members.values().stream()
-                    .noneMatch(member -> member.weight() > 0 && !member.node().equals(node))) {
+            if (isLastOwner(node)) {
                 return Optional.of(node + " is the last member that owns data. Join another node first.");
             }
             members.remove(node);
@@ -130,13 +129,15 @@ record Target(Layout layout, List<RingChange> changes) {
             if (objection.isPresent()) {
                 return objection;
             }
-            if (changed.weight() == 0
-                    && members.values().stream()
-                            .noneMatch(member ->
-                                    member.weight() > 0 && !member.node().equals(change.node()))) {
+            if (changed.weight() == 0 && isLastOwner(change.node())) {
                 return Optional.of(change.node() + " is the last member that owns data and cannot have weight 0.");
             }
             return put(changed);
+        }
+
+        private boolean isLastOwner(NodeId node) {
+            return members.values().stream()
+                    .noneMatch(member -> member.weight() > 0 && !member.node().equals(node));
         }
 
         private Optional<String> isMember(NodeId node) {

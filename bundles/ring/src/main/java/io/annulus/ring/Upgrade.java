@@ -22,25 +22,10 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Raises the feature level of the ring once every node supports it, and keeps older nodes out afterwards. On the event loop. */
-final class Upgrade {
+record Upgrade(NodeRuntime runtime, Membership membership, RingFormation formation, Agreement agreement) {
 
     private static final int ROUNDS = 10;
     private static final long ROUND_NANOS = 200_000_000L;
-    private static final long AGREEMENT_NANOS = 10_000_000_000L;
-
-    private final NodeRuntime runtime;
-    private final Membership membership;
-    private final RingFormation formation;
-    private final Agreement agreement;
-    private final SupportedLevels levels;
-
-    Upgrade(NodeRuntime runtime, Membership membership, RingFormation formation, Agreement agreement) {
-        this.runtime = runtime;
-        this.membership = membership;
-        this.formation = formation;
-        this.agreement = agreement;
-        this.levels = formation.levels();
-    }
 
     /** Asks all nodes. This node must have a ring. */
     void status(Completion<UpgradeStatus> completion) {
@@ -55,15 +40,14 @@ final class Upgrade {
                 done.run();
                 return;
             }
-            agreement.take(
-                    ring -> raised(ring, supported), AGREEMENT_NANOS, Completion.of(ring -> done.run(), failure -> {
-                        // Another operator may have been first.
-                        if (isReached()) {
-                            done.run();
-                        } else {
-                            completion.onFailure(failure);
-                        }
-                    }));
+            agreement.take(ring -> raised(ring, supported), Completion.of(ring -> done.run(), failure -> {
+                // Another operator may have been first.
+                if (isReached()) {
+                    done.run();
+                } else {
+                    completion.onFailure(failure);
+                }
+            }));
         });
     }
 
@@ -98,9 +82,11 @@ final class Upgrade {
         long since = now();
         List<RingMember> newcomers =
                 changes.stream().flatMap(change -> newcomer(change).stream()).toList();
-        newcomers.forEach(
-                member -> levels.ask(formation.whereabouts().locate(member).endpoint()));
-        return ring -> newcomers.forEach(member -> levels.since(member.node(), since)
+        newcomers.forEach(member ->
+                formation.levels().ask(formation.whereabouts().locate(member).endpoint()));
+        return ring -> newcomers.forEach(member -> formation
+                .levels()
+                .since(member.node(), since)
                 .filter(level -> level < ring.level())
                 .ifPresent(level -> {
                     throw new IllegalStateException(
@@ -126,17 +112,19 @@ final class Upgrade {
             throw new IllegalStateException(
                     "The feature level stays at " + ring.level() + ". " + String.join(" ", obstacles));
         }
-        return RingSteps.raised(ring, levels.own());
+        return RingSteps.raised(ring, formation.levels().own());
     }
 
     private void survey(
             Supplier<RingValue> ring, long sinceNanos, int roundsLeft, Consumer<Map<NodeId, Integer>> receiver) {
-        Map<NodeId, Integer> supported = new TreeMap<>(Map.of(membership.self().node(), levels.own()));
+        Map<NodeId, Integer> supported = new TreeMap<>(
+                Map.of(membership.self().node(), formation.levels().own()));
         for (NodeId node : concerned(ring.get())) {
-            levels.since(node, sinceNanos).ifPresent(level -> supported.putIfAbsent(node, level));
+            formation.levels().since(node, sinceNanos).ifPresent(level -> supported.putIfAbsent(node, level));
         }
         List<NodeId> open = concerned(ring.get()).stream()
-                .filter(node -> supported.getOrDefault(node, 0) < levels.own())
+                .filter(node ->
+                        supported.getOrDefault(node, 0) < formation.levels().own())
                 .toList();
         if (open.isEmpty() || roundsLeft == 0) {
             receiver.accept(supported);
@@ -144,14 +132,15 @@ final class Upgrade {
         }
         open.forEach(node -> membership
                 .member(node)
-                .ifPresent(view -> levels.ask(view.member().endpoint())));
+                .ifPresent(view -> formation.levels().ask(view.member().endpoint())));
         runtime.loop().schedule(ROUND_NANOS, () -> survey(ring, sinceNanos, roundsLeft - 1, receiver));
     }
 
     private UpgradeStatus statusOf(RingValue ring, Map<NodeId, Integer> supported) {
-        List<String> obstacles =
-                ring.level() < levels.own() ? obstacles(concerned(ring), levels.own(), supported) : List.of();
-        return new UpgradeStatus(ring.level(), levels.own(), supported, obstacles);
+        List<String> obstacles = ring.level() < formation.levels().own()
+                ? obstacles(concerned(ring), formation.levels().own(), supported)
+                : List.of();
+        return new UpgradeStatus(ring.level(), formation.levels().own(), supported, obstacles);
     }
 
     private List<String> obstacles(Collection<NodeId> nodes, int level, Map<NodeId, Integer> supported) {
@@ -183,7 +172,7 @@ final class Upgrade {
     }
 
     private boolean isReached() {
-        return ring().level() >= levels.own();
+        return ring().level() >= formation.levels().own();
     }
 
     private RingValue ring() {

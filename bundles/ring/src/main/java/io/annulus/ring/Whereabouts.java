@@ -10,13 +10,7 @@ import java.util.List;
 import java.util.Optional;
 
 /** Finds members of a ring through gossip: a node is its name and data directory, and its address may have changed. On the event loop. */
-final class Whereabouts {
-
-    private final Membership membership;
-
-    Whereabouts(Membership membership) {
-        this.membership = membership;
-    }
+record Whereabouts(Membership membership) {
 
     /** The member at the address where its data directory was last heard of. */
     RingMember locate(RingMember member) {

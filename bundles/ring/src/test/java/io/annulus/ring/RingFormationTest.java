@@ -205,7 +205,8 @@ class RingFormationTest {
                         7,
                         List.of(),
                         node.settings().dataDirectory()),
-                node.storage().identity().storeId());
+                node.storage().identity().storeId(),
+                Set.of());
 
         RingState state = check.judge(ring, List.of(), Set.of());
 
@@ -226,12 +227,12 @@ class RingFormationTest {
 
         assertEquals(
                 Standing.AMNESIAC,
-                new StandingCheck(settings, lost.storeId())
+                new StandingCheck(settings, lost.storeId(), Set.of())
                         .judge(new EvenRing(switched), List.of(), Set.of())
                         .standing());
         assertEquals(
                 Standing.OWNER,
-                new StandingCheck(settings, 99)
+                new StandingCheck(settings, 99, Set.of())
                         .judge(new EvenRing(switched), List.of(), Set.of())
                         .standing());
     }

@@ -2,6 +2,7 @@ package io.annulus.ring.vote;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.RingVoteReply;
+import io.annulus.support.peer.Majority;
 import java.util.HashSet;
 import java.util.Set;
 
@@ -24,7 +25,6 @@ final class Tally {
     }
 
     private final int electors;
-    private final int majority;
     private final long ballot;
     private final Set<NodeId> granted = new HashSet<>();
     private final Set<NodeId> refused = new HashSet<>();
@@ -34,7 +34,6 @@ final class Tally {
 
     Tally(Electorate electorate, long ballot, byte[] ring) {
         this.electors = electorate.electors().size();
-        this.majority = electorate.majority();
         this.ballot = ballot;
         this.ring = ring;
     }
@@ -47,7 +46,7 @@ final class Tally {
         }
         if (reply.promised() != ballot) {
             refused.add(elector);
-            stage = refused.size() > electors - majority ? Stage.REFUSED : stage;
+            stage = Majority.isBlocked(refused.size(), electors) ? Stage.REFUSED : stage;
             return;
         }
         if (!reply.accepting() && reply.acceptedBallot() > greatestAccepted) {
@@ -55,7 +54,7 @@ final class Tally {
             ring = reply.accepted();
         }
         granted.add(elector);
-        if (granted.size() >= majority) {
+        if (Majority.isReached(granted.size(), electors)) {
             granted.clear();
             refused.clear();
             stage = reply.accepting() ? Stage.CHOSEN : Stage.ACCEPTANCES;

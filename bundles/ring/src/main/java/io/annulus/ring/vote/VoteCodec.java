@@ -2,9 +2,9 @@ package io.annulus.ring.vote;
 
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.support.codec.SealedValue;
 import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
-import java.util.zip.CRC32C;
+import java.util.Arrays;
 
 /** A {@link Vote} as bytes; the layout stands in the package's documentation. */
 final class VoteCodec {
@@ -19,14 +19,12 @@ final class VoteCodec {
     private VoteCodec() {}
 
     static byte[] encode(Vote vote) {
-        ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + vote.ring().length + CRC_BYTES)
-                .order(ByteOrder.LITTLE_ENDIAN)
-                .put(FORMAT)
+        ByteBuffer out = SealedValue.begin(FORMAT, HEADER_BYTES - 1 + vote.ring().length)
                 .putLong(vote.epoch())
                 .putLong(vote.promised())
                 .putLong(vote.accepted())
                 .put(vote.ring());
-        return out.putInt(crc(out.array())).array();
+        return SealedValue.seal(out);
     }
 
     /** @throws CorruptDataException when the bytes are damaged or of a newer release */
@@ -35,24 +33,15 @@ final class VoteCodec {
             throw new CorruptDataException("the stored vote has format version " + bytes[0]
                     + ", but this node supports only version " + FORMAT + "; run the release that wrote it");
         }
-        ByteBuffer in = ByteBuffer.wrap(bytes).order(ByteOrder.LITTLE_ENDIAN);
-        if (bytes.length < HEADER_BYTES + CRC_BYTES || in.getInt(bytes.length - CRC_BYTES) != crc(bytes)) {
-            throw damaged("checksum mismatch", null);
-        }
-        byte[] ring = new byte[bytes.length - HEADER_BYTES - CRC_BYTES];
-        in.position(HEADER_BYTES).get(ring);
+        ByteBuffer in = SealedValue.open(FORMAT, bytes)
+                .filter(any -> bytes.length >= HEADER_BYTES + CRC_BYTES)
+                .orElseThrow(() -> damaged("checksum mismatch", null));
+        byte[] ring = Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length - CRC_BYTES);
         try {
-            return new Vote(in.getLong(1), in.getLong(9), in.getLong(17), ring);
+            return new Vote(in.getLong(), in.getLong(), in.getLong(), ring);
         } catch (IllegalArgumentException e) {
             throw damaged("invalid content", e);
         }
-    }
-
-    /** Checksum of all but the last four bytes. */
-    private static int crc(byte[] bytes) {
-        CRC32C crc = new CRC32C();
-        crc.update(bytes, 0, bytes.length - CRC_BYTES);
-        return (int) crc.getValue();
     }
 
     /** To forget a vote could undo a ring that was agreed upon, so the node may not go on under its former directory. */
