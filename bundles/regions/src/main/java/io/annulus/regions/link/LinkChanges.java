@@ -43,16 +43,12 @@ public final class LinkChanges {
 
     /** When a keyspace was last known to be empty, or 0. */
     public static long emptyMillis(AgreedValues agreed, String keyspace) {
-        return Math.max(
-                Generation.of(agreed, keyspace).millis(),
-                agreed.get(EMPTY + keyspace).map(Long::parseLong).orElse(0L));
+        return Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
     }
 
     /** When a keyspace was last detached from a region, or 0. */
     public static long detachedMillis(AgreedValues agreed, String region, String keyspace) {
-        return agreed.get(DETACHED + region + "/" + keyspace)
-                .map(Long::parseLong)
-                .orElse(0L);
+        return number(agreed, DETACHED + region + "/" + keyspace);
     }
 
     /** A changed link counts as a request for a full sync, because the backlog has no entries for what it did not send before. */
@@ -116,9 +112,7 @@ public final class LinkChanges {
     }
 
     public static long recheckedMillis(AgreedValues agreed, String region, String keyspace) {
-        return agreed.get(RECHECKED + region + "/" + keyspace)
-                .map(Long::parseLong)
-                .orElse(0L);
+        return number(agreed, RECHECKED + region + "/" + keyspace);
     }
 
     /** Starts a full sync in which a region checks all records against its time of purge. */
@@ -140,7 +134,7 @@ public final class LinkChanges {
 
     /** The link does not wait for nodes that had left the ring by this epoch; 0 for none. */
     public static long lossAcceptedEpoch(AgreedValues agreed, String region) {
-        return agreed.get(LOSS_ACCEPTED + region).map(Long::parseLong).orElse(0L);
+        return number(agreed, LOSS_ACCEPTED + region);
     }
 
     /** The full sync sends what those nodes had handed over in part. */
@@ -206,5 +200,10 @@ public final class LinkChanges {
         if (isRefused) {
             throw new IllegalArgumentException(why + ". Nothing was changed. " + advice);
         }
+    }
+
+    /** An agreed number, or 0 if there is none. */
+    static long number(AgreedValues agreed, String name) {
+        return agreed.get(name).map(Long::parseLong).orElse(0L);
     }
 }

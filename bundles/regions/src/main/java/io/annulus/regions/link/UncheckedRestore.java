@@ -45,7 +45,8 @@ public final class UncheckedRestore {
     /** Why a keyspace is not shared with a region that is below feature level 3. */
     Optional<String> objection(String region) {
         AgreedValues agreed = local.agreed();
-        if (!isUnrecorded(agreed) && epochOf(agreed, NAME) <= epochOf(agreed, NAME + "/" + region)) {
+        if (!isUnrecorded(agreed)
+                && LinkChanges.number(agreed, NAME) <= LinkChanges.number(agreed, NAME + "/" + region)) {
             return Optional.empty();
         }
         return Optional.of("this region was restored and may hold deleted keys, which region " + region
@@ -62,7 +63,7 @@ public final class UncheckedRestore {
     private boolean isUnrecorded(AgreedValues agreed) {
         return local.featureLevel() < FeatureLevel.THIRD
                 && CopyMark.read(system)
-                        .filter(mark -> mark.isRestore() && mark.epoch() >= epochOf(agreed, NAME))
+                        .filter(mark -> mark.isRestore() && mark.epoch() >= LinkChanges.number(agreed, NAME))
                         .filter(mark -> isOld(mark))
                         .isPresent();
     }
@@ -76,9 +77,5 @@ public final class UncheckedRestore {
                         .all().stream()
                                 .anyMatch(link ->
                                         new LinkLedger(system, link).lastSyncMillis() < mark.millis() - keepMillis / 2);
-    }
-
-    private static long epochOf(AgreedValues agreed, String name) {
-        return agreed.get(name).map(Long::parseLong).orElse(0L);
     }
 }

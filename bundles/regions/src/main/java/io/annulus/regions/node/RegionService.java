@@ -174,7 +174,7 @@ final class RegionService implements Regions {
                         + keyspace + "'. Add it with kv:region add.");
             }
             Outlet outlet = node.link(region).orElseThrow().outlet();
-            new WriteWait(local, host, versioning, outlet, keyspace, own, write).start(millis, done);
+            new WriteWait(versioning, outlet, keyspace, own, write).start(millis, done);
         });
     }
 

@@ -5,14 +5,12 @@ import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.regions.link.Channel;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Sums;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
 import io.annulus.regions.send.Outlet.Transfer;
 import io.annulus.spi.region.LinkedKeyspace;
-import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.storage.MerkleLeaves;
@@ -63,11 +61,8 @@ final class FullSync {
     }
 
     private final LocalRing local;
-    private final RegionHost host;
     private final Outlet outlet;
     private final Sums sums;
-    private final Channel channel;
-    private final Credit credit;
     private final BiConsumer<String, String> heldBack;
     private final Set<String> keyspaces;
     private final Deque<Task> tasks = new ArrayDeque<>();
@@ -79,20 +74,11 @@ final class FullSync {
     private boolean closed;
 
     /** @param heldBack gets a keyspace, and why the other region has refused some of its records */
-    FullSync(
-            LocalRing local,
-            RegionHost host,
-            Outlet outlet,
-            Sums sums,
-            List<LinkedKeyspace> due,
-            BiConsumer<String, String> heldBack) {
+    FullSync(LocalRing local, Outlet outlet, Sums sums, List<LinkedKeyspace> due, BiConsumer<String, String> heldBack) {
         this.heldBack = heldBack;
         this.local = local;
-        this.host = host;
         this.outlet = outlet;
         this.sums = sums;
-        this.channel = outlet.channel();
-        this.credit = outlet.credit();
         this.keyspaces =
                 due.stream().map(keyspace -> keyspace.settings().name()).collect(Collectors.toCollection(TreeSet::new));
         Ring ring = local.ring().orElseThrow();
@@ -151,7 +137,7 @@ final class FullSync {
                 && (problem.isEmpty() || local.millisSince(failedNanos) >= RETRY_MILLIS)) {
             Task task = tasks.removeFirst();
             running++;
-            sums.reads().await(() -> credit.acquire(false, release -> run(task, release)));
+            sums.reads().await(() -> outlet.credit().acquire(false, release -> run(task, release)));
         }
     }
 
@@ -161,14 +147,15 @@ final class FullSync {
 
     private void run(Task task, Runnable release) {
         Step step = new Step(task, release);
-        Optional<LinkedKeyspace> keyspace = host.keyspace(task.keyspace());
-        Optional<String> obstacle = closed ? Optional.of(channel.problem()) : outlet.obstacle();
-        if (!closed && !channel.link().sends(task.keyspace())) {
+        Optional<LinkedKeyspace> keyspace = outlet.host().keyspace(task.keyspace());
+        Optional<String> obstacle = closed ? Optional.of(outlet.channel().problem()) : outlet.obstacle();
+        if (!closed && !outlet.channel().link().sends(task.keyspace())) {
             missed(task.keyspace());
             step.end(Optional.empty());
         } else if (obstacle.isPresent()) {
             step.end(obstacle);
-        } else if (keyspace.isEmpty() || channel.refusal(task.keyspace()).isPresent()) {
+        } else if (keyspace.isEmpty()
+                || outlet.channel().refusal(task.keyspace()).isPresent()) {
             missed(task.keyspace());
             step.end(Optional.empty());
         } else if (local.replicas(keyspace.get(), task.first())
@@ -214,7 +201,7 @@ final class FullSync {
                     local.loop(),
                     keyspace.table()::scan,
                     copy.span(),
-                    credit.pageBytes(),
+                    outlet.credit().pageBytes(),
                     Completion.of(
                             page -> {
                                 sums.reads().charge(Page.bytesOf(page.entries()));
@@ -240,7 +227,7 @@ final class FullSync {
                     end(Optional.empty());
                 } else {
                     Request request = new Request.CompareSum(task.keyspace(), "", Optional.of(prefix), Sums.total(own));
-                    channel.ask(request, reply -> onSums(prefix, own, reply));
+                    outlet.channel().ask(request, reply -> onSums(prefix, own, reply));
                 }
             };
             sums.read(keyspace, prefix, ask, failure -> end(Optional.of(Outlet.unreadable(keyspace, failure))));

@@ -19,27 +19,10 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The way out for the records of one link, which the backlog, the full sync and waiting writes share. Owned by the event loop. */
-public final class Outlet {
-    private final Peers peers;
-    private final RegionHost host;
-    private final Versioning versioning;
-    private final Channel channel;
-    private final Credit credit;
+public record Outlet(Peers peers, RegionHost host, Versioning versioning, Channel channel, Credit credit) {
 
     public Outlet(Peers peers, RegionHost host, Versioning versioning, Channel channel) {
-        this.peers = peers;
-        this.host = host;
-        this.versioning = versioning;
-        this.channel = channel;
-        this.credit = new Credit(peers, host);
-    }
-
-    Channel channel() {
-        return channel;
-    }
-
-    Credit credit() {
-        return credit;
+        this(peers, host, versioning, channel, new Credit(peers, host));
     }
 
     /** Why this node cannot send its records now. Those of a stale or isolated node could bring back what was deleted and purged. */

@@ -103,7 +103,7 @@ public final class SyncSchedule {
                 && (firstLagMillis < BEHIND_MILLIS || local.millisSince(undueNanos) > MOST_SYNC_DELAY_MILLIS)) {
             syncMark = mark;
             heldBack.syncBegan();
-            sync = Optional.of(new FullSync(local, host, outlet, sums, due(), this::holdBack));
+            sync = Optional.of(new FullSync(local, outlet, sums, due(), this::holdBack));
         }
         sync.ifPresent(FullSync::pump);
     }

@@ -14,10 +14,8 @@ import io.annulus.api.version.Floor;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.send.Outlet.Transfer;
 import io.annulus.spi.region.LinkedKeyspace;
-import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.version.StampedContexts;
-import io.annulus.support.peer.Peers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -27,8 +25,6 @@ import java.util.function.Consumer;
 public final class WriteWait {
     private static final long RETRY_MILLIS = 200;
 
-    private final Peers peers;
-    private final RegionHost host;
     private final RecordFormat versioning;
     private final Outlet outlet;
     private final String name;
@@ -40,17 +36,8 @@ public final class WriteWait {
     private String obstacle = "it has not replied yet";
     private boolean isEnded;
 
-    public WriteWait(
-            Peers peers,
-            RegionHost host,
-            RecordFormat versioning,
-            Outlet outlet,
-            String keyspace,
-            byte[] key,
-            WriteResult write) {
+    public WriteWait(RecordFormat versioning, Outlet outlet, String keyspace, byte[] key, WriteResult write) {
         Receipt written = write.receipt();
-        this.peers = peers;
-        this.host = host;
         this.versioning = versioning;
         this.outlet = outlet;
         this.name = keyspace;
@@ -63,7 +50,7 @@ public final class WriteWait {
 
     public void start(long timeoutMillis, Completion<String> receiver) {
         completion = receiver;
-        deadline = peers.after(timeoutMillis, () -> {
+        deadline = outlet.peers().after(timeoutMillis, () -> {
             isEnded = true;
             completion.onFailure(new UnavailableException(
                     "Region " + outlet.channel().link().region() + " did not confirm the write within " + timeoutMillis
@@ -76,8 +63,11 @@ public final class WriteWait {
 
     private void attempt() {
         Channel channel = outlet.channel();
-        Optional<LinkedKeyspace> keyspace = host.keyspace(name);
-        if (!channel.isUp() || keyspace.isEmpty() || channel.refusal(name).isPresent() || !host.isInTouch()) {
+        Optional<LinkedKeyspace> keyspace = outlet.host().keyspace(name);
+        if (!channel.isUp()
+                || keyspace.isEmpty()
+                || channel.refusal(name).isPresent()
+                || !outlet.host().isInTouch()) {
             ended(Optional.of(
                     channel.isUp()
                             ? channel.refusal(name).orElse("this node does not reach most members of its ring")
@@ -116,7 +106,7 @@ public final class WriteWait {
     private void ended(Optional<String> failure) {
         if (!isEnded && failure.isPresent()) {
             obstacle = failure.get();
-            peers.after(RETRY_MILLIS, this::attempt);
+            outlet.peers().after(RETRY_MILLIS, this::attempt);
         } else if (!isEnded) {
             isEnded = true;
             deadline.cancel();

@@ -114,6 +114,14 @@ class ChannelTest {
         assertThrows(IllegalStateException.class, () -> Channel.State.UP.to(Channel.State.CONNECTING));
     }
 
+    @Test
+    void aGatewayWhoseWelcomeIsTooShortIsLeft() {
+        west.welcome = any -> RegionReply.done(List.of(42L));
+        east.seconds(14);
+        assertTrue(channel.isRefused());
+        assertEquals(2, west.dialled.size());
+    }
+
     private double secondsOfPatience() {
         long began = east.world.nanos();
         west.isSilent = true;

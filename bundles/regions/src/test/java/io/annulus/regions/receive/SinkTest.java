@@ -4,7 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.storage.Entry;
 import io.annulus.regions.TestRegion;
 import io.annulus.regions.message.Reply;
@@ -52,6 +54,16 @@ class SinkTest {
         east.memberReplies.put(1, new Reply.Refused("disk full"));
         ship(east.entry("a"));
         assertRefused("too few owners there have stored records of keyspace 'carts': disk full");
+    }
+
+    @Test
+    void anotherNodeAtTheAddressOfAnOwnerDoesNotConfirmForIt() {
+        RingMember other = east.ring.members().get(1);
+        RingMember moved = new RingMember(new NodeId("moved"), other.endpoint(), 2, "", 100);
+        east.ring.nextOwners = Optional.of(List.of(other, moved));
+        east.allMembersReply(TestRegion.DONE);
+        ship(east.entry("a"));
+        assertRefused("moved does not reply");
     }
 
     @Test
