@@ -9,21 +9,13 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Replaces {@code ${name}}, {@code ${name:-default}} and {@code ${name:+alternative}} in the values of one file, as Karaf does. */
-final class Variables {
+record Variables(Map<String, ConfigFile.Entry> file, Function<String, Optional<String>> outside) {
 
     private static final Pattern INNERMOST = Pattern.compile("\\$\\{([^{}]*+)}");
     private static final Pattern OPERATOR = Pattern.compile(":(?=[-+])");
 
     /** Ends definitions that refer to each other. */
     private static final int MAX_REPLACEMENTS = 64;
-
-    private final Map<String, ConfigFile.Entry> file;
-    private final Function<String, Optional<String>> outside;
-
-    Variables(Map<String, ConfigFile.Entry> file, Function<String, Optional<String>> outside) {
-        this.file = file;
-        this.outside = outside;
-    }
 
     ConfigFile.Entry in(String key, ConfigFile.Entry entry) {
         List<String> unset = new ArrayList<>();

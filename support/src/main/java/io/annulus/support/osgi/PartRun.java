@@ -2,6 +2,7 @@ package io.annulus.support.osgi;
 
 import io.annulus.api.runtime.Waits;
 import io.annulus.spi.health.NotRunning;
+import io.annulus.support.loop.Backoff;
 import java.io.IOException;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -17,7 +18,7 @@ import org.slf4j.LoggerFactory;
 final class PartRun {
 
     private static final Logger LOG = LoggerFactory.getLogger(PartRun.class);
-    private static final long LONGEST_PAUSE_SECONDS = 30;
+    private static final Backoff PAUSE = new Backoff(1_000, 30_000);
     private static final long STOP_MILLIS = 60_000;
 
     /** Opens the part once. */
@@ -85,8 +86,8 @@ final class PartRun {
     private void openUntilStopped() {
         try {
             long pauseSeconds = 1;
-            while (!attempt(pauseSeconds) && !isStoppedWithin(pauseSeconds)) {
-                pauseSeconds = Math.min(2 * pauseSeconds, LONGEST_PAUSE_SECONDS);
+            for (int retries = 1; !attempt(pauseSeconds) && !isStoppedWithin(pauseSeconds); retries++) {
+                pauseSeconds = TimeUnit.MILLISECONDS.toSeconds(PAUSE.millis(retries));
             }
         } finally {
             ended.complete(null);
