@@ -7,6 +7,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.support.loop.Completions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -58,7 +59,7 @@ final class LeftoverSearch {
                         range.last(),
                         Optional.empty(),
                         1,
-                        Completion.of(entries -> take(range, entries), completion::onFailure));
+                        Completions.then(completion, entries -> take(range, entries)));
     }
 
     private void take(KeyspaceRange range, List<Entry> entries) {

@@ -13,6 +13,7 @@ import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.support.loop.Completions;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -26,13 +27,11 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
 
     void doubts(Completion<DoubtReport> completion) {
         nodes.askAll(
-                false,
-                Completion.of(
-                        own -> completion.onResult(with(own, lost(environment.agreed()))), completion::onFailure));
+                false, Completions.then(completion, own -> completion.onResult(with(own, lost(environment.agreed())))));
     }
 
     void acceptLoss(Completion<DoubtReport> completion) {
-        nodes.askAll(false, Completion.of(own -> accept(own, completion), completion::onFailure));
+        nodes.askAll(false, Completions.then(completion, own -> accept(own, completion)));
     }
 
     void confirmHoldersStopped(Completion<Long> completion) {
@@ -41,7 +40,7 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
                 .agree(
                         ring -> new LeaseBreaks(new ForeignHolders(ring.agreed()).withoutAny())
                                 .withStopped(ring.epoch()),
-                        Completion.of(ring -> completion.onResult(ring.epoch()), completion::onFailure));
+                        Completions.then(completion, ring -> completion.onResult(ring.epoch())));
     }
 
     /** Any thread. */
@@ -61,16 +60,14 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
                 .filter(range -> mayBeLinearizable(range.keyspace()))
                 .toList();
         List<KeyspaceRange> lost = lost(environment.agreed());
-        Runnable onNodes = () -> nodes.askAll(
-                true, Completion.of(accepted -> completion.onResult(with(accepted, lost)), completion::onFailure));
+        Runnable onNodes = () ->
+                nodes.askAll(true, Completions.then(completion, accepted -> completion.onResult(with(accepted, lost))));
         if (corrupt.isEmpty() && lost.isEmpty()) {
             onNodes.run();
         } else {
             environment
                     .rings()
-                    .agree(
-                            ring -> accepted(ring, lost, corrupt),
-                            Completion.of(ring -> onNodes.run(), completion::onFailure));
+                    .agree(ring -> accepted(ring, lost, corrupt), Completions.then(completion, ring -> onNodes.run()));
         }
     }
 

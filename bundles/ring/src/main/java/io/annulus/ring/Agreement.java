@@ -8,6 +8,7 @@ import io.annulus.ring.vote.Decision;
 import io.annulus.ring.vote.Election;
 import io.annulus.ring.vote.Proposal;
 import io.annulus.spi.ring.Amendment;
+import io.annulus.support.loop.Completions;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.Consumer;
@@ -70,7 +71,7 @@ final class Agreement {
     void change(Function<Ring, Amendment> change, Completion<Ring> completion) {
         take(
                 ring -> DefinitionSteps.amended(ring, change.apply(new EvenRing(ring))),
-                Completion.of(ring -> completion.onResult(new EvenRing(ring)), completion::onFailure));
+                Completions.then(completion, ring -> completion.onResult(new EvenRing(ring))));
     }
 
     /** Takes a step without a vote, after those that wait: only for {@link Recovery}. */

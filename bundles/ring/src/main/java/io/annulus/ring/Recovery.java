@@ -11,6 +11,7 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.ring.vote.Electorate;
+import io.annulus.support.loop.Completions;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -47,14 +48,14 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
         requireCurrent(plan, now);
         upgrade.whenAllSupport(
                 RingSteps.recovered(now, plan.changes()),
-                Completion.of(
+                Completions.then(
+                        completion,
                         recovered -> agreement.impose(
                                 ring -> {
                                     requireCurrent(plan, ring);
                                     return recovered;
                                 },
-                                completion),
-                        completion::onFailure));
+                                completion)));
     }
 
     private void requireCurrent(RecoveryPlan plan, RingValue ring) {

@@ -9,6 +9,7 @@ import io.annulus.api.ring.RingPlan;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -93,12 +94,10 @@ final class RingOperator implements Topology {
                     }
                     return RingSteps.committed(ring, changes);
                 },
-                Completion.of(
-                        ring -> {
-                            planned = planned.subList(Math.min(changes.size(), planned.size()), planned.size());
-                            completion.onResult(jobOf(ring, changes));
-                        },
-                        completion::onFailure));
+                Completions.then(completion, ring -> {
+                    planned = planned.subList(Math.min(changes.size(), planned.size()), planned.size());
+                    completion.onResult(jobOf(ring, changes));
+                }));
     }
 
     @Override
@@ -143,18 +142,18 @@ final class RingOperator implements Topology {
     @Override
     public CompletionStage<RingJob> recover(RecoveryPlan plan) {
         return whenInformed(completion -> recovery.carryOut(
-                plan, Completion.of(ring -> completion.onResult(jobOf(ring, List.of())), completion::onFailure)));
+                plan, Completions.then(completion, ring -> completion.onResult(jobOf(ring, List.of())))));
     }
 
     private CompletionStage<RingJob> change(UnaryOperator<RingValue> step, long id) {
         return whenInformed(completion -> agreement.take(
                 step,
-                Completion.of(
+                Completions.then(
+                        completion,
                         ring -> completion.onResult(jobsOf(ring).stream()
                                 .filter(job -> job.id() == id)
                                 .findFirst()
-                                .orElseThrow()),
-                        completion::onFailure)));
+                                .orElseThrow()))));
     }
 
     /**

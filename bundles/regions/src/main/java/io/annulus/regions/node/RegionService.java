@@ -23,6 +23,7 @@ import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.region.RegionRequest.Item;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import io.annulus.support.loop.Steps;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -153,7 +154,7 @@ final class RegionService implements Regions {
             local.rings()
                     .agree(
                             ring -> Homes.promoted(ring, keyspace),
-                            Completion.of(ring -> done.onResult(keyspace), done::onFailure));
+                            Completions.then(done, ring -> done.onResult(keyspace)));
         });
     }
 
@@ -189,7 +190,7 @@ final class RegionService implements Regions {
             node.link(region)
                     .orElseThrow()
                     .catchUps("")
-                    .await(millis, Completion.of(caughtUp -> done.onResult(region), done::onFailure));
+                    .await(millis, Completions.then(done, caughtUp -> done.onResult(region)));
         });
     }
 
@@ -212,14 +213,12 @@ final class RegionService implements Regions {
             return;
         }
         LinkedKeyspace keyspace = keyspaces.next();
-        keyspace.isEmpty(Completion.of(
-                isEmpty -> {
-                    if (isEmpty) {
-                        addition.empty().add(keyspace.settings().name());
-                    }
-                    findEmpty(keyspaces, addition, done);
-                },
-                done::onFailure));
+        keyspace.isEmpty(Completions.then(done, isEmpty -> {
+            if (isEmpty) {
+                addition.empty().add(keyspace.settings().name());
+            }
+            findEmpty(keyspaces, addition, done);
+        }));
     }
 
     private CompletionStage<RegionLink> change(String region, UnaryOperator<AgreedValues> step) {
@@ -233,7 +232,7 @@ final class RegionService implements Regions {
     private void agree(RegionLink link, Function<Ring, AgreedValues> step, Completion<RegionLink> done) {
         Function<Ring, AgreedValues> change = ring ->
                 Separations.following(host, local.featureLevel(), link.region(), ring.agreed(), step.apply(ring));
-        local.rings().agree(change, Completion.of(ring -> done.onResult(link), done::onFailure));
+        local.rings().agree(change, Completions.then(done, ring -> done.onResult(link)));
     }
 
     private void requireThirdLevel(String what) {

@@ -6,6 +6,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.support.loop.Completions;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
@@ -51,7 +52,8 @@ public final class Election {
         if (current.isPresent()) {
             throw new IllegalStateException("This node is already proposing a ring. Wait for that vote to end.");
         }
-        Candidacy candidacy = new Candidacy(runtime, messenger, proposal, ended(completion));
+        Completion<Decision> ended = Completions.after(() -> current = Optional.empty(), completion);
+        Candidacy candidacy = new Candidacy(runtime, messenger, proposal, ended);
         current = Optional.of(candidacy);
         candidacy.begin();
     }
@@ -59,18 +61,5 @@ public final class Election {
     /** Takes note of the ring that this node uses: the end of a proposal for its epoch, or for an earlier one. */
     public void learn(long epoch, byte[] ring) {
         current.ifPresent(candidacy -> candidacy.learn(epoch, ring));
-    }
-
-    /** The next proposal may be made from within the completion of the last. */
-    private Completion<Decision> ended(Completion<Decision> completion) {
-        return Completion.of(
-                decision -> {
-                    current = Optional.empty();
-                    completion.onResult(decision);
-                },
-                failure -> {
-                    current = Optional.empty();
-                    completion.onFailure(failure);
-                });
     }
 }
