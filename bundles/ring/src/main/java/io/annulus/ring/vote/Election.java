@@ -52,6 +52,7 @@ public final class Election {
         if (current.isPresent()) {
             throw new IllegalStateException("This node is already proposing a ring. Wait for that vote to end.");
         }
+        // The next proposal may be made from within the completion of the last.
         Completion<Decision> ended = Completions.after(() -> current = Optional.empty(), completion);
         Candidacy candidacy = new Candidacy(runtime, messenger, proposal, ended);
         current = Optional.of(candidacy);
