@@ -166,11 +166,6 @@ final class TopIndex {
         return dataOffsets[pages()];
     }
 
-    /** The offset in the file at which the last page ends. */
-    long pagesEnd() {
-        return pagesOffset + pageOffsets[pages()];
-    }
-
     /** The position and checksum of a page. */
     Footer.Part part(int page) {
         return new Footer.Part(pagesOffset + pageOffsets[page], pageOffsets[page + 1] - pageOffsets[page], crcs[page]);
