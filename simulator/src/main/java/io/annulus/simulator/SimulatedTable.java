@@ -10,7 +10,6 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.api.version.Versioning;
 import io.annulus.simulator.SimulatedDisk.Slot;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.MerkleLeaves;
@@ -188,7 +187,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
                             long[] sums = new long[1 << PART_BITS];
                             for (Entry entry : entries) {
                                 sums[prefix.partOf(entry.token(), PART_BITS)] +=
-                                        RecordHash.of((Versioning) spec.join(), entry);
+                                        RecordHash.of(spec.join().versioning().orElseThrow(), entry);
                             }
                             completion.onResult(
                                     new PartSums(Arrays.stream(sums).boxed().toList(), 0));

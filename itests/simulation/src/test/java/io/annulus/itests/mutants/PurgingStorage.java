@@ -35,7 +35,7 @@ final class PurgingStorage extends ForwardingStorage {
             return super.openTable(spec);
         }
         Table table = super.openTable(new TableSpec("_" + spec.name(), spec.join()));
-        return new PurgingTable(loop, (Versioning) spec.join(), table);
+        return new PurgingTable(loop, spec.join().versioning().orElseThrow(), table);
     }
 
     private static final class PurgingTable extends ForwardingTable {
