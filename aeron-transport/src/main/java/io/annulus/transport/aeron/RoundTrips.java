@@ -17,6 +17,9 @@ final class RoundTrips {
     /** A window is wide enough for this rate, as far as the term and the socket buffer allow. */
     private static final long BYTES_PER_MICRO = 64;
 
+    /** A busy machine delays some round trips, most of all a stream's first. Wider terms cost both nodes 12 MiB, so they need this many slow ones. */
+    private static final int SAMPLES = 16;
+
     /** By address, as Aeron names the source of a stream. */
     private final Map<String, Long> micros = new HashMap<>();
 
@@ -69,6 +72,7 @@ final class RoundTrips {
         private final boolean isReported;
         private final boolean isBulk;
         private long shortestMicros = Long.MAX_VALUE;
+        private int samples;
         private int bytes;
         private long askedNanos;
         private boolean hasAsked;
@@ -101,7 +105,9 @@ final class RoundTrips {
                 micros.put(Configuration.sourceIdentity(source), measured);
             }
             shortestMicros = Math.min(shortestMicros, measured);
-            if (isBulk) {
+            if (isBulk && ++samples < SAMPLES) {
+                hasAsked = false;
+            } else if (isBulk) {
                 bulkMicros.put(Configuration.sourceIdentity(source), shortestMicros);
             }
             bytes = (int) Math.max(leastBytes, Math.min(mostBytes, shortestMicros * BYTES_PER_MICRO));

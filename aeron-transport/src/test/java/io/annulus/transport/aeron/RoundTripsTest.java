@@ -2,7 +2,9 @@ package io.annulus.transport.aeron;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.aeron.driver.Configuration;
 import io.aeron.driver.CongestionControl;
 import io.annulus.transport.TrafficClass;
 import java.net.InetAddress;
@@ -33,6 +35,22 @@ class RoundTripsTest {
 
         assertEquals(TrafficClass.BULK.windowBytes(16 * MIB), windowAfter(window, 50, 1, 50));
         assertFalse(window.shouldMeasureRtt(Long.MAX_VALUE));
+    }
+
+    @Test
+    void aPeerIsDistantOnlyAfterManySlowRoundTripsInARow() {
+        CongestionControl window = roundTrips.window(TrafficClass.BULK, MIB / 2, 16 * MIB);
+        String source = Configuration.sourceIdentity(PEER);
+        for (int i = 0; i < 16; i++) {
+            assertFalse(roundTrips.isTooFarFor(source, MIB / 2), "after " + i);
+            assertTrue(window.shouldMeasureRtt(0));
+            window.onRttMeasurementSent(0);
+            assertFalse(window.shouldMeasureRtt(0));
+            windowAfter(window, 70);
+        }
+
+        assertTrue(roundTrips.isTooFarFor(source, MIB / 2));
+        assertFalse(window.shouldMeasureRtt(0));
     }
 
     private static int windowAfter(CongestionControl window, int... roundTripMillis) {
