@@ -76,7 +76,7 @@ public final class RandomMessages {
     public RandomMessages(long defaultSeed) {
         long seed = Long.getLong("annulus.seed", defaultSeed);
         System.out.println("seed " + seed);
-        random = new Random(seed);
+        random = new UnsharedRandom(seed);
         generators.put(long.class, random::nextLong);
         generators.put(Long.class, random::nextLong);
         generators.put(int.class, random::nextInt);
@@ -87,6 +87,24 @@ public final class RandomMessages {
         generators.put(Endpoint.class, this::endpoint);
         generators.put(KeyspaceRange.class, this::range);
         generators.put(Dot.class, this::dot);
+    }
+
+    /** The sequence that {@link Random} specifies, without its atomic operation for each number. */
+    private static final class UnsharedRandom extends Random {
+        private static final long serialVersionUID = 1;
+        private static final long MULTIPLIER = 0x5DEECE66DL;
+
+        private long state;
+
+        UnsharedRandom(long seed) {
+            state = seed ^ MULTIPLIER;
+        }
+
+        @Override
+        protected int next(int bits) {
+            state = (state * MULTIPLIER + 11) & ((1L << 48) - 1);
+            return (int) (state >>> (48 - bits));
+        }
     }
 
     /** The generator beneath. */

@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 
 /** A naive model of a table: what is surely there, and the operations since, in order. */
 final class TableModel {
@@ -124,9 +125,10 @@ final class TableModel {
 
     /** The numbers of a record that are not there to fill it. */
     static Set<Long> operations(byte[] record) {
-        Set<Long> numbers = SetRecords.numbers(record);
-        numbers.removeIf(number -> number < 0);
-        return numbers;
+        return SetRecords.stream(record)
+                .filter(number -> number >= 0)
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
     }
 
     /** Checks that each hit in memory agrees with the rows that the loop has read. */

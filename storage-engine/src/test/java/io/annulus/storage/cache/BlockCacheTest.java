@@ -272,10 +272,10 @@ class BlockCacheTest {
     }
 
     private static byte[] bytes(int number, int size) {
-        byte[] bytes = new byte[size];
-        for (int at = 0; at + 4 <= size; at += 4) {
-            ByteBuffer.wrap(bytes).putInt(at, number);
-        }
-        return bytes;
+        int[] words = new int[size / 4];
+        Arrays.fill(words, number);
+        ByteBuffer bytes = ByteBuffer.allocate(size);
+        bytes.asIntBuffer().put(words);
+        return bytes.array();
     }
 }

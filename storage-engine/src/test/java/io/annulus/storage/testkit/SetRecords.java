@@ -3,9 +3,12 @@ package io.annulus.storage.testkit;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.zip.CRC32C;
 
 /** Records that are sets of numbers with a checksum; the join is the union, so that nothing lost goes unnoticed. */
@@ -13,37 +16,39 @@ public final class SetRecords implements RecordJoin {
 
     /** Writes a set. */
     public static byte[] of(Collection<Long> numbers) {
-        ByteBuffer bytes = ByteBuffer.allocate(4 + 8 * numbers.size());
-        bytes.position(4);
-        new TreeSet<>(numbers).forEach(bytes::putLong);
-        return bytes.putInt(0, crc(bytes.array())).array();
+        return of(numbers.stream().mapToLong(Long::longValue).toArray());
     }
 
     /** Writes a set. */
     public static byte[] of(long... numbers) {
-        Set<Long> set = new TreeSet<>();
-        for (long number : numbers) {
-            set.add(number);
+        long[] sorted = numbers.clone();
+        Arrays.sort(sorted);
+        ByteBuffer bytes = ByteBuffer.allocate(4 + 8 * sorted.length).position(4);
+        for (int i = 0; i < sorted.length; i++) {
+            if (i == 0 || sorted[i] != sorted[i - 1]) {
+                bytes.putLong(sorted[i]);
+            }
         }
-        return of(set);
+        byte[] record = Arrays.copyOf(bytes.array(), bytes.position());
+        return ByteBuffer.wrap(record).putInt(0, crc(record)).array();
     }
 
     /** Reads a set. */
     public static Set<Long> numbers(byte[] record) {
+        return stream(record).boxed().collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    /** Reads a set in ascending order. */
+    public static LongStream stream(byte[] record) {
         new SetRecords().verify(record);
-        Set<Long> numbers = new TreeSet<>();
-        ByteBuffer bytes = ByteBuffer.wrap(record).position(4);
-        while (bytes.hasRemaining()) {
-            numbers.add(bytes.getLong());
-        }
-        return numbers;
+        long[] numbers = new long[record.length / 8];
+        ByteBuffer.wrap(record).position(4).asLongBuffer().get(numbers);
+        return Arrays.stream(numbers);
     }
 
     @Override
     public byte[] join(byte[] left, byte[] right) {
-        Set<Long> union = numbers(left);
-        union.addAll(numbers(right));
-        return of(union);
+        return of(LongStream.concat(stream(left), stream(right)).toArray());
     }
 
     @Override
