@@ -26,6 +26,7 @@ import io.annulus.api.bulk.Item;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.feed.KeyListener;
@@ -41,6 +42,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 
@@ -287,6 +289,12 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
             public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
                 return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.records()
                         .refusalOfJoin(record));
+            }
+
+            @Override
+            public CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
+                return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.records()
+                        .awaitStandIns(age));
             }
 
             @Override

@@ -299,6 +299,71 @@ class TransferTest {
         assertEquals(Map.of(), contents(source, "causal"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anExportHasTheWritesThatOnlyStandInsHeldAtItsStart(boolean restarts) throws IOException, InterruptedException {
+        try (TestCluster cluster = withHintsOnTwoOfFive()) {
+            if (restarts) {
+                List.of(1, 5).forEach(cluster::crash);
+                List.of(1, 5).forEach(cluster::restart);
+            }
+            cluster.heal();
+
+            assertEquals(List.of("100 keys"), exportAt(cluster, 4));
+        }
+    }
+
+    @Test
+    void unreachableNodesAreNamedIfTheyCouldHoldAWriteAlone() throws IOException, InterruptedException {
+        try (TestCluster cluster = withHintsOnTwoOfFive()) {
+            Records records = cluster.keyspace("causal", 4).records();
+            assertEquals(
+                    2,
+                    records.awaitStandIns(Duration.ZERO)
+                            .toCompletableFuture()
+                            .join()
+                            .size());
+
+            cluster.crash(5);
+            cluster.heal();
+            cluster.advance(Duration.ofMillis(600));
+            assertEquals(List.of("100 keys"), exportAt(cluster, 4));
+        }
+    }
+
+    private static TestCluster withHintsOnTwoOfFive() {
+        TestCluster cluster = TestCluster.start(5, KEYSPACES.subList(0, 1), 3);
+        cluster.partition(List.of(1, 5), List.of(2, 3, 4));
+        cluster.advance(Duration.ofSeconds(30));
+        LongStream.range(0, 100).forEach(i -> cluster.keyspace("causal", 1)
+                .put(new byte[] {(byte) i}, new byte[] {'1'}, WriteOptions.quorum())
+                .toCompletableFuture()
+                .join());
+        return cluster;
+    }
+
+    /** The notes of an export, and its number of keys. */
+    private List<String> exportAt(TestCluster cluster, int node) throws IOException, InterruptedException {
+        List<String> notes = new ArrayList<>();
+        long keys = Export.run(
+                cluster.keyspace("causal", node), directory.resolve("backup"), FileFormat.EXACT, new Progress() {
+                    @Override
+                    public void at(long done, double share) {}
+
+                    @Override
+                    public void note(String text) {
+                        notes.add(text);
+                    }
+
+                    @Override
+                    public void pause(Duration time) {
+                        cluster.advance(time);
+                    }
+                });
+        notes.add(keys + " keys");
+        return notes;
+    }
+
     private Path export(String name) throws IOException, InterruptedException {
         Export.run(source.keyspace(name), directory.resolve(name), FileFormat.EXACT, Progress.NONE);
         return directory.resolve(name);

@@ -1,10 +1,12 @@
 package io.annulus.api.bulk;
 
 import io.annulus.api.Receipt;
+import io.annulus.api.cluster.NodeId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import org.osgi.annotation.versioning.ProviderType;
@@ -17,6 +19,17 @@ public interface Records {
      * keyspace's W.
      */
     CompletionStage<Chunk<StoredRecord>> read(Cursor cursor);
+
+    /**
+     * Waits for a few seconds until {@link #read} finds the writes that stand-ins have helped to acknowledge at the keyspace's W. Fails with an
+     * {@link io.annulus.api.UnavailableException} if their hints take longer.
+     *
+     * @param age younger writes are not awaited, so a repetition can end while new hints arrive
+     * @return the nodes that are down if they are W or more, because a write may be on them alone; otherwise none
+     */
+    default CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
+        return CompletableFuture.completedStage(Set.of());
+    }
 
     /**
      * Joins records into the keyspace as repair does, so later writes and deletes win and a repetition changes nothing. A linearizable keyspace

@@ -4,6 +4,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.cluster.NodeId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -13,6 +14,7 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** Writes a keyspace to a file, which then has every key that existed from the start of the export to its end. */
@@ -50,7 +52,7 @@ public final class Export {
      * @return the number of keys with a value
      * @throws FileAlreadyExistsException if the file exists
      * @throws IllegalStateException if the keyspace is truncated meanwhile
-     * @throws io.annulus.api.AnnulusException if an arc could not be read for a minute
+     * @throws io.annulus.api.AnnulusException if an arc could not be read, or stand-ins did not deliver their hints, for a minute
      */
     public static long run(Keyspace keyspace, Path file, FileFormat format, Progress progress)
             throws IOException, InterruptedException {
@@ -65,6 +67,10 @@ public final class Export {
             partial.keep(0);
             format.begin(
                     partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), work.startMillis));
+            Set<NodeId> down = Retries.standIns(progress, keyspace);
+            if (!down.isEmpty()) {
+                progress.note("Nodes " + down + " are down, so the file may lack writes that they hold as stand-ins.");
+            }
             return work.write(partial, Cursor.start()).keys();
         }
     }

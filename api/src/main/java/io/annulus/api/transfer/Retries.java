@@ -8,11 +8,14 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.spi.health.Blocking;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
@@ -41,6 +44,14 @@ final class Retries {
 
     static Chunk<StoredRecord> page(Progress progress, Keyspace keyspace, Cursor cursor) throws InterruptedException {
         return call(progress, () -> Blocking.await(keyspace.records().read(cursor)));
+    }
+
+    /** Each try waits for the writes from before the first one. Pauses measure that age, because a test cluster's time is virtual. */
+    static Set<NodeId> standIns(Progress progress, Keyspace keyspace) throws InterruptedException {
+        AtomicInteger pauses = new AtomicInteger();
+        return call(
+                progress,
+                () -> Blocking.await(keyspace.records().awaitStandIns(PAUSE.multipliedBy(pauses.getAndIncrement()))));
     }
 
     static void checkInterrupt() throws InterruptedException {

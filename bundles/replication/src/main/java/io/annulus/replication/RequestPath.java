@@ -220,7 +220,13 @@ final class RequestPath {
                 keys,
                 clients,
                 typed,
-                new KeyspaceRecords(keys, pages, agreedRetention.retention(), writes, leases),
+                new KeyspaceRecords(
+                        keys,
+                        pages,
+                        agreedRetention.retention(),
+                        writes,
+                        leases,
+                        annulus.clusterReports()::awaitStandIns),
                 new Notifications(keys, environment.versioning(), subscriptions),
                 other -> newHandle(own, typed, other));
     }

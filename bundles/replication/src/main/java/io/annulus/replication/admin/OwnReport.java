@@ -7,6 +7,7 @@ import io.annulus.api.NodeReport;
 import io.annulus.api.OperationFigures;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.NodeVersion;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
@@ -23,10 +24,12 @@ import java.util.stream.Stream;
 final class OwnReport {
 
     private static final long HOUR_MILLIS = 3_600_000;
+    private static final String HINT_AGE = "hints.age.millis.";
 
     private OwnReport() {}
 
-    static NodeReport of(NodeContext node, StorageEngine engine, Retention retention, StoreAnnulus annulus) {
+    static NodeReport of(
+            NodeContext node, StorageEngine engine, Retention retention, Drain drain, StoreAnnulus annulus) {
         Map<String, String> settings = new TreeMap<>(node.messenger().sharedSettings());
         settings.putAll(node.membership().sharedSettings());
         settings.put("annulus.replication/tombstone.hours", Long.toString(retention.targetKeepMillis() / HOUR_MILLIS));
@@ -36,7 +39,19 @@ final class OwnReport {
         figures.putAll(new NodeVersion(Build.VERSION, FeatureLevel.highest()).asFigure());
         addOperations(annulus, figures);
         addStorage(engine, figures);
+        drain.hints().agesOfWrites().entrySet().stream()
+                .sorted(Map.Entry.<NodeId, Long>comparingByValue().reversed())
+                .limit(NodeReport.MOST - figures.size())
+                .forEach(age -> figures.put(HINT_AGE + age.getKey().name(), age.getValue()));
         return new NodeReport(bounded(settings), figures);
+    }
+
+    /** The owners for which a node has hints of at least this age. Earlier releases report none. */
+    static List<NodeId> ownersOfHints(NodeReport report, long ageMillis) {
+        return report.figures().entrySet().stream()
+                .filter(figure -> figure.getKey().startsWith(HINT_AGE) && figure.getValue() >= ageMillis)
+                .map(figure -> new NodeId(figure.getKey().substring(HINT_AGE.length())))
+                .toList();
     }
 
     /** Settings of the last of very many keyspaces are not told. */

@@ -117,7 +117,7 @@ public final class StoreAnnulus implements Annulus {
         this.health = new NodeHealth(
                 this, node.membership(), storage, clients, node.runtime().problems(), handoff);
         this.views = new ClusterViews(node, this::status, firstId);
-        this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, this), firstId);
+        this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, drain, this), firstId);
     }
 
     private HeldHints held;
@@ -331,6 +331,10 @@ public final class StoreAnnulus implements Annulus {
         StoreStage<Set<NodeId>> stage = newStage();
         submit(() -> new HintWait(node, views, timeoutMillis, stage).ask(), stage);
         return stage;
+    }
+
+    public ClusterReports clusterReports() {
+        return reports;
     }
 
     @Override

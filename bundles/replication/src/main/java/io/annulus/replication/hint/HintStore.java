@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** The hints that this node keeps, on disk and bounded in bytes. Owned by the event loop. */
@@ -59,6 +60,7 @@ public final class HintStore {
     private boolean counted;
     private long countedNanos;
     private boolean full;
+    private long readdressedNanos;
     private long dropped;
     private long kept;
 
@@ -81,6 +83,7 @@ public final class HintStore {
         this.maxMillis = maxMillis;
         this.time = time;
         this.startNanos = time.nanos();
+        this.readdressedNanos = startNanos;
     }
 
     /**
@@ -104,6 +107,7 @@ public final class HintStore {
     /** Stores a hint that was addressed to another owner before; its key's hint may grow to any size. */
     public void keep(NodeId owner, String keyspace, byte[] key, byte[] record, Completion<Durability> completion) {
         keep(owner, keyspace, key, record, HintLimit.NONE, completion);
+        readdressedNanos = time.nanos();
     }
 
     /** Stores a hint for an owner; fails before any effect when all hints, or the hint of this key, would grow too large. */
@@ -154,6 +158,17 @@ public final class HintStore {
     /** What is kept for each owner. */
     public Map<NodeId, HintStatus> byOwner() {
         return counts.byOwner(time.nanos());
+    }
+
+    /** For each owner, the maximum age in milliseconds of the writes in its hints. A hint that had another owner before may be of any age. */
+    public Map<NodeId, Long> agesOfWrites() {
+        long knownMillis = (time.nanos() - readdressedNanos) / 1_000_000;
+        Map<NodeId, Long> ages = new TreeMap<>();
+        byOwner()
+                .forEach((owner, owed) ->
+                        ages.put(owner, owed.oldestMillis() <= knownMillis ? owed.oldestMillis() : Long.MAX_VALUE));
+        expected.forEach(owner -> ages.put(owner, Long.MAX_VALUE));
+        return ages;
     }
 
     /** What is kept in all. */

@@ -12,8 +12,10 @@ import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.bulk.Pages;
 import io.annulus.replication.context.KeyspaceState;
@@ -33,19 +35,31 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 
 /** Exports and imports whole records for one consumer. Any thread; never blocks. */
 public final class KeyspaceRecords implements Records {
+    /** Waits on the event loop for the hints that could hide a write. */
+    @FunctionalInterface
+    public interface StandIns {
+        void await(int writes, long ageNanos, int timeoutMillis, Completion<Set<NodeId>> done);
+    }
+
+    private static final int STAND_IN_MILLIS = 3_000;
+
     private final Caller caller;
+    private final StandIns standIns;
     private final Pages pages;
     private final RecordFormat versioning;
     private final Retention retention;
     private final ByKind<Importer> importers;
 
-    public KeyspaceRecords(CheckedKeys keys, Pages pages, Retention retention, Writes writes, NodeLeases leases) {
+    public KeyspaceRecords(
+            CheckedKeys keys, Pages pages, Retention retention, Writes writes, NodeLeases leases, StandIns standIns) {
+        this.standIns = standIns;
         this.caller = keys.caller();
         this.pages = pages;
         this.versioning = pages.versioning();
@@ -108,6 +122,24 @@ public final class KeyspaceRecords implements Records {
     @Override
     public Optional<String> refusalOfOverwrite(StoredRecord record) {
         return importers.of(caller).refusalOfOverwrite(record);
+    }
+
+    @Override
+    public CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
+        long ageNanos = age.toNanos();
+        return caller.run(Operation.GET, 0, STAND_IN_MILLIS, (keyspace, leftMillis, done) -> {
+            int writes = caller.node()
+                    .ring()
+                    .place(keyspace, Cursor.start().first())
+                    .replicas()
+                    .read()
+                    .writes();
+            if (keyspace.isDecidedHere(caller.node().ring().links())) {
+                done.onResult(Set.of());
+            } else {
+                standIns.await(writes, ageNanos, leftMillis, done);
+            }
+        });
     }
 
     @Override

@@ -42,20 +42,26 @@ final class ExportAttempt implements FileFormat, Progress {
     private final Stage stage;
     private final boolean mayFail;
     private final Runnable onBegin;
-    private final Runnable onPage;
+    private final Supplier<Scan> scan;
 
-    ExportAttempt(Call call, boolean mayFail, Runnable onBegin, Runnable onPage) {
+    ExportAttempt(Call call, boolean mayFail, Runnable onBegin, Supplier<Scan> scan) {
         this.call = call;
         this.stage = call.stage();
         this.mayFail = mayFail;
         this.onBegin = onBegin;
-        this.onPage = onPage;
+        this.scan = scan;
     }
 
     Keyspace keyspace() {
         Records real = call.keyspace().records();
         Records driven = proxy(Records.class, (self, method, arguments) -> switch (method.getName()) {
             case "identity" -> await("identifies", real::identity);
+            case "awaitStandIns" ->
+                await("awaits the stand-ins of", () -> real.awaitStandIns((Duration) arguments[0]))
+                        .thenApply(down -> {
+                            scan.get().standInsAwaited(down.isEmpty());
+                            return down;
+                        });
             case "read" ->
                 await("exports", () -> real.read((Cursor) arguments[0]))
                         .thenApply(page -> shortened((Cursor) arguments[0], page));
@@ -128,7 +134,7 @@ final class ExportAttempt implements FileFormat, Progress {
 
     /** All keys of a run would fit into one page. */
     private Chunk<StoredRecord> shortened(Cursor from, Chunk<StoredRecord> page) {
-        onPage.run();
+        scan.get().page(call);
         if (page.items().isEmpty() || stage.oneIn(4)) {
             return page;
         }

@@ -72,8 +72,7 @@ final class ExportJob {
     private Optional<Finished> attempt(Call call, boolean mayFail, Path file) throws IOException, InterruptedException {
         boolean resumes = files.containsKey("backup.progress") && !wasRefused && stage.oneIn(2);
         wasRefused = false;
-        ExportAttempt around = new ExportAttempt(
-                call, mayFail, () -> begin(call), () -> start.scan().page(call));
+        ExportAttempt around = new ExportAttempt(call, mayFail, () -> begin(call), () -> start.scan());
         String what = "the " + (resumes ? "resumed" : "new") + " export of " + call.space() + " at " + call;
         long keys;
         try {

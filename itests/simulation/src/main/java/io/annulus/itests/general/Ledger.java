@@ -53,6 +53,7 @@ final class Ledger {
         stage.note(call + " acknowledged " + write + (write.replaces.isEmpty() ? "" : " over " + write.replaces) + ": "
                 + receipt.summary());
         stage.met.add(write.key.space().ingredient);
+        write.hasSloppyQuorum = receipt.standIns() > 0 && receipt.required() > 1;
         write.end = stage.tick();
         write.endNanos = stage.world.nanos();
         if (call.isCurrent()) {

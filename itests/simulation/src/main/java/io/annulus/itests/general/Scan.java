@@ -16,6 +16,7 @@ final class Scan {
     private final Map<Key, List<byte[]>> found = new HashMap<>();
     private boolean isCurrent = true;
     private boolean overlaps = true;
+    private boolean hasSloppyWrites;
 
     Scan(Call first, String how, Registers registers) {
         this.first = first;
@@ -30,6 +31,11 @@ final class Scan {
     /** Whether all pages so far are of one era and generation. */
     boolean isCurrent() {
         return isCurrent && first.isCurrent();
+    }
+
+    /** An export owes the writes of a sloppy quorum too, unless it has warned, or a stand-in may have lost its disk. */
+    void standInsAwaited(boolean isWithoutWarning) {
+        hasSloppyWrites = isWithoutWarning;
     }
 
     void page(Call call) {
@@ -53,6 +59,13 @@ final class Scan {
         return isCurrent() && (overlaps || first.space() == Space.DECIDED && first.mayWrite());
     }
 
+    private boolean owesSloppy(Fact fact) {
+        return hasSloppyWrites
+                && fact.write().hasSloppyQuorum
+                && fact.write().origin == first.region()
+                && first.region().losses == 0;
+    }
+
     void judge() {
         if (!isCurrent()) {
             return;
@@ -66,6 +79,6 @@ final class Scan {
                         how,
                         key,
                         Call.texts(found.getOrDefault(key, List.of())),
-                        fact -> fact.overlaps() && overlaps()));
+                        fact -> (fact.overlaps() || owesSloppy(fact)) && overlaps()));
     }
 }

@@ -27,6 +27,9 @@ final class Write {
     long end = Long.MAX_VALUE;
     long endNanos = Long.MAX_VALUE;
 
+    /** Stand-ins were among a majority that acknowledged it. */
+    boolean hasSloppyQuorum;
+
     /** The store has said that it was not applied. */
     boolean isRefused;
 
