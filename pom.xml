@@ -82,7 +82,9 @@
     <maven.install.skip>${annulus.unpublished}</maven.install.skip>
     <maven.deploy.skip>${annulus.unpublished}</maven.deploy.skip>
     <maven.source.skip>${annulus.unpublished}</maven.source.skip>
-    <maven.javadoc.skip>${annulus.unpublished}</maven.javadoc.skip>
+    <!-- False in the modules that users compile against. The others get Javadoc only in the profile release. -->
+    <annulus.internal>true</annulus.internal>
+    <maven.javadoc.skip>${annulus.internal}</maven.javadoc.skip>
     <!-- False in bundles that read a configuration file. -->
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
@@ -512,7 +514,6 @@
             <palantirJavaFormat>
               <version>${palantir-java-format.version}</version>
             </palantirJavaFormat>
-            <removeUnusedImports />
           </java>
         </configuration>
         <executions>
@@ -682,6 +683,12 @@
   </build>
 
   <profiles>
+    <profile>
+      <id>release</id>
+      <properties>
+        <maven.javadoc.skip>${annulus.unpublished}</maven.javadoc.skip>
+      </properties>
+    </profile>
     <profile>
       <!-- Mutation tests: mvn -Pmutation test-compile -pl bundles/replication -am. Each module names its targets. -->
       <id>mutation</id>

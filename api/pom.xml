@@ -12,6 +12,10 @@
   <artifactId>annulus-api</artifactId>
   <name>Annulus :: API</name>
 
+  <properties>
+    <annulus.internal>false</annulus.internal>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>org.osgi</groupId>

@@ -14,6 +14,7 @@
   <description>A node of Annulus in any Java process, from one dependency</description>
 
   <properties>
+    <annulus.internal>false</annulus.internal>
     <!-- Users need no flag either. -->
     <annulus.test.opens />
   </properties>

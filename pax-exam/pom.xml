@@ -13,6 +13,10 @@
   <name>Annulus :: Pax Exam</name>
   <description>Karaf with Annulus, for Pax Exam tests of bundles that use the store, in one dependency</description>
 
+  <properties>
+    <annulus.internal>false</annulus.internal>
+  </properties>
+
   <dependencies>
     <!-- The peers, which are processes with the class path of the tests. -->
     <dependency>

@@ -13,6 +13,10 @@
   <name>Annulus :: Test kit</name>
   <description>Keyspaces over simulated nodes, for the tests of bundles that use the store</description>
 
+  <properties>
+    <annulus.internal>false</annulus.internal>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.annulus</groupId>

@@ -12,6 +12,10 @@
   <artifactId>annulus-jcache</artifactId>
   <name>Annulus :: JCache</name>
 
+  <properties>
+    <annulus.internal>false</annulus.internal>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.annulus</groupId>

@@ -145,6 +145,8 @@ class DiskCorruptionTest {
                             ProcessHandle.current().info().command().orElse("java"),
                             "--add-opens=java.base/java.lang=ALL-UNNAMED",
                             "-XX:ErrorFile=" + temporary.resolve("crash"),
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
                             "-cp",
                             System.getProperty("java.class.path"),
                             CutWriter.class.getName(),

@@ -68,6 +68,8 @@ class DiskHazardTest {
             Process other = new ProcessBuilder(
                             ProcessHandle.current().info().command().orElse("java"),
                             "--add-opens=java.base/java.lang=ALL-UNNAMED",
+                            "-XX:TieredStopAtLevel=1",
+                            "-XX:+UseSerialGC",
                             "-cp",
                             System.getProperty("java.class.path"),
                             CrashedWriter.class.getName(),

@@ -30,6 +30,7 @@ final class NodeProcess {
                 "--add-opens=java.base/java.lang=ALL-UNNAMED",
                 "-Xmx256m",
                 "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 "io.annulus.launcher.NodeMain"));

@@ -29,7 +29,7 @@ public class ShellCommandsIT {
 
     @Configuration
     public static Option[] stockKaraf() {
-        return options(annulus());
+        return options(ShortRun.option(), annulus());
     }
 
     @Test

@@ -13,6 +13,7 @@ public final class ShortRun {
     private ShortRun() {}
 
     public static Option option() {
+        PacedRmi.install();
         return CoreOptions.vmOptions(FLAGS.split(" "));
     }
 }

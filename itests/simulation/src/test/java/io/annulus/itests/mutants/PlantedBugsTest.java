@@ -11,9 +11,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.parallel.Execution;
@@ -33,6 +35,9 @@ final class PlantedBugsTest {
     private static final int MOST_CONTROL_SEEDS = Integer.getInteger("annulus.control.seeds", 10);
     private static final int MOVING_SEEDS = Integer.getInteger("annulus.moving.seeds", 5);
 
+    /** A seed repeats exactly, so bugs that share circumstances share their runs without a bug. */
+    private static final Map<String, List<Violation>> CONTROL_RUNS = new ConcurrentSkipListMap<>();
+
     static List<PlantedBug> bugs() {
         return PlantedBugs.all();
     }
@@ -40,11 +45,8 @@ final class PlantedBugsTest {
     /** Of the bugs that share circumstances, one. */
     static Collection<PlantedBug> controls() {
         return bugs().stream()
-                .collect(Collectors.toMap(
-                        bug -> bug.profile() + " under " + bug.control().get().getClass(),
-                        bug -> bug,
-                        (one, other) -> one,
-                        TreeMap::new))
+                .collect(
+                        Collectors.toMap(PlantedBugsTest::circumstances, bug -> bug, (one, other) -> one, TreeMap::new))
                 .values();
     }
 
@@ -58,11 +60,7 @@ final class PlantedBugsTest {
             Set<String> judges =
                     result.violations().stream().map(Violation::judge).collect(Collectors.toCollection(TreeSet::new));
             if (judges.contains(bug.judge())) {
-                assertEquals(
-                        List.of(),
-                        ClusterRun.of(bug.profile().run(seed, bug.control().get()))
-                                .violations(),
-                        "without the bug, seed " + seed);
+                assertEquals(List.of(), violationsWithout(bug, seed), "without the bug, seed " + seed);
                 System.out.println(bug + ": found with seed " + seed);
                 return;
             }
@@ -79,11 +77,19 @@ final class PlantedBugsTest {
         int budget = Math.min(MOST_CONTROL_SEEDS, greatestBudget(bug.profile()));
         int seeds = bug.profile().isMoving() ? Math.max(MOVING_SEEDS, budget) : MOST_CONTROL_SEEDS;
         for (int seed = 1; seed <= seeds; seed++) {
-            RunResult result =
-                    ClusterRun.of(bug.profile().run(seed, bug.control().get()));
-            assertEquals(List.of(), result.violations(), bug.profile() + ", seed " + seed);
+            assertEquals(List.of(), violationsWithout(bug, seed), bug.profile() + ", seed " + seed);
         }
         System.out.println("no bug: nothing found in " + seeds + " seeds of " + bug.profile());
+    }
+
+    private static String circumstances(PlantedBug bug) {
+        return bug.profile() + " under " + bug.control().get().getClass();
+    }
+
+    private static List<Violation> violationsWithout(PlantedBug bug, int seed) {
+        return CONTROL_RUNS.computeIfAbsent(circumstances(bug) + " " + seed, any -> ClusterRun.of(
+                        bug.profile().run(seed, bug.control().get()))
+                .violations());
     }
 
     private static int greatestBudget(Profile profile) {

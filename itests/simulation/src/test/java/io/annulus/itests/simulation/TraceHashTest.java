@@ -42,6 +42,8 @@ class TraceHashTest {
     private static String hashInAnotherProcess(RunConfig config) throws IOException, InterruptedException {
         List<String> command = new ArrayList<>(List.of(
                 Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                "-XX:TieredStopAtLevel=1",
+                "-XX:+UseSerialGC",
                 "-cp",
                 System.getProperty("java.class.path"),
                 SimulationMain.class.getName()));
