@@ -21,6 +21,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
+import io.annulus.support.peer.Calls;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -34,7 +35,7 @@ public final class Repair implements Repairs {
 
     private final RepairEnvironment environment;
     private final ServedKeyspaces served;
-    private final Asking asking;
+    private final Calls<Message> calls;
     private final DoubtDesk doubts;
     private final LossDesk losses;
     private final HandoverHandler handovers;
@@ -57,7 +58,10 @@ public final class Repair implements Repairs {
         this.environment = environment;
         this.served = new ServedKeyspaces(environment);
         this.source = new CopySource(environment, served);
-        this.asking = new Asking(environment);
+        this.calls = new Calls<>(
+                environment,
+                Calls.Unsent.NEXT_TURN,
+                environment.runtime().random().nextLong());
         KnownShares shares = new KnownShares(environment.self());
         this.pacer = new Pacer(
                 environment.loop(),
@@ -65,17 +69,17 @@ public final class Repair implements Repairs {
                 environment.config().bytesPerSecond(),
                 false);
 
-        this.copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
+        this.copier = new Copier(environment, calls, pacer, Copier.UPKEEP, 0);
         this.newOwner = new NewOwner(copier, served);
         this.trees = new HashTrees(copier, served, shares);
         this.healer = new Healer(copier, served, shares);
         this.sums = new SumSource(environment, served, trees);
         this.scrubber = new Scrubber(environment, trees);
         this.auditor = new Auditor(copier, served, shares, trees);
-        this.doubts = new DoubtDesk(environment, asking.doubts(), served);
+        this.doubts = new DoubtDesk(environment, copier, served);
         this.losses = new LossDesk(environment, doubts);
         this.handovers = new HandoverHandler(copier, served);
-        this.cleaner = new Cleaner(environment, asking.handovers(), served, shares);
+        this.cleaner = new Cleaner(copier, served, shares);
     }
 
     /**
@@ -121,7 +125,7 @@ public final class Repair implements Repairs {
         cleaner.close();
         handovers.close();
         pacer.close();
-        asking.close();
+        calls.close();
         source.close();
     }
 
@@ -203,19 +207,19 @@ public final class Repair implements Repairs {
         if (message instanceof CopyRequest request) {
             source.onRequest(from, request);
         } else if (message instanceof CopyReply reply) {
-            asking.copies().answer(from.node(), reply.requestId(), reply);
+            calls.answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof SumsRequest request) {
             sums.onRequest(from, request);
         } else if (message instanceof SumsReply reply) {
-            asking.sums().answer(from.node(), reply.requestId(), reply);
+            calls.answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof DoubtRequest request) {
             doubts.onRequest(from, request);
         } else if (message instanceof DoubtReply reply) {
-            asking.doubts().answer(from.node(), reply.requestId(), reply);
+            calls.answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof HandoverRequest request) {
             handovers.onRequest(from, request);
         } else if (message instanceof HandoverReply reply) {
-            asking.handovers().answer(from.node(), reply.requestId(), reply);
+            calls.answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof MoveRequest request) {
             environment.messenger().send(from.endpoint(), newOwner.progress(request.movement()));
         }
