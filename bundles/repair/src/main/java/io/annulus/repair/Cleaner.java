@@ -3,12 +3,14 @@ package io.annulus.repair;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.CleanupStatus;
 import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.message.HandoverReply;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.region.HandedOver;
 import io.annulus.support.loop.Backoff;
+import io.annulus.support.peer.Calls;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -36,7 +38,7 @@ final class Cleaner {
     private record Attempt(long epoch, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {}
 
     private final RepairEnvironment environment;
-    private final Copier upkeep;
+    private final Calls<HandoverReply> requests;
     private final ServedKeyspaces served;
     private final KnownShares shares;
 
@@ -46,9 +48,9 @@ final class Cleaner {
     private long dropped;
     private Cancellable timer = () -> {};
 
-    Cleaner(Copier upkeep, ServedKeyspaces served, KnownShares shares) {
-        this.environment = upkeep.environment();
-        this.upkeep = upkeep;
+    Cleaner(RepairEnvironment environment, Calls<HandoverReply> requests, ServedKeyspaces served, KnownShares shares) {
+        this.environment = environment;
+        this.requests = requests;
         this.served = served;
         this.shares = shares;
 
@@ -117,7 +119,7 @@ final class Cleaner {
         List<KeyspaceRange> foreign = LeftoverSearch.foreign(settings.name(), shares.of(ring, kept));
         // Doubts about arcs that were given away; one that cannot be removed now only keeps being reported.
         environment.doubts().remove(foreign, Completion.of(removed -> {}, failure -> {}));
-        running = Optional.of(new Cleanup(upkeep, ring, keyspace, this::ended));
+        running = Optional.of(new Cleanup(environment, requests, ring, keyspace, this::ended));
         running.get().start(foreign);
     }
 

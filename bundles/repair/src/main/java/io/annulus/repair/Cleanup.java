@@ -2,12 +2,14 @@ package io.annulus.repair;
 
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.HandoverReply;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.RangeDrop;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -46,7 +48,7 @@ final class Cleanup {
     }
 
     private final RepairEnvironment environment;
-    private final Copier upkeep;
+    private final Calls<HandoverReply> requests;
     private final Ring ring;
     private final Served keyspace;
     private final Consumer<Cleanup> ended;
@@ -62,9 +64,14 @@ final class Cleanup {
     private String problem = "";
 
     /** @param ended is told of the end, unless it is closed before */
-    Cleanup(Copier upkeep, Ring ring, Served keyspace, Consumer<Cleanup> ended) {
-        this.environment = upkeep.environment();
-        this.upkeep = upkeep;
+    Cleanup(
+            RepairEnvironment environment,
+            Calls<HandoverReply> requests,
+            Ring ring,
+            Served keyspace,
+            Consumer<Cleanup> ended) {
+        this.environment = environment;
+        this.requests = requests;
         this.ring = ring;
         this.keyspace = keyspace;
         this.ended = ended;
@@ -152,7 +159,7 @@ final class Cleanup {
         Steps owners = new Steps();
         for (RingMember owner : ownersOf(arc)) {
             Completion<Optional<String>> ended = owners.add(failure -> failure.ifPresent(why -> waitFor(owner, why)));
-            handovers.add(new Handover(upkeep, owner, arc, ring.epoch(), ended::onResult));
+            handovers.add(new Handover(environment, requests, owner, arc, ring.epoch(), ended::onResult));
         }
         handovers.forEach(Handover::start);
         owners.then(() -> {

@@ -10,6 +10,7 @@ import io.annulus.spi.repair.Span;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
 import java.util.BitSet;
 import java.util.Deque;
@@ -34,6 +35,7 @@ final class Comparison {
     private static final int NO_ARC = -1;
 
     private final Copier copier;
+    private final Calls<SumsReply> requests;
     private final Steps groups = new Steps();
     private final HashTrees trees;
     private final Ring ring;
@@ -59,6 +61,7 @@ final class Comparison {
     Comparison(
             Round.Means means, Ring ring, ArcPair pair, Served keyspace, boolean copies, Consumer<Comparison> ended) {
         this.copier = means.copier();
+        this.requests = copier.asking().sums();
         this.trees = means.trees();
         this.ring = ring;
         this.pair = pair;
@@ -132,8 +135,7 @@ final class Comparison {
         if (closed) {
             return;
         }
-        copier.ask(
-                SumsReply.class,
+        requests.ask(
                 pair.other(),
                 TIMEOUT_MILLIS,
                 id -> new SumsRequest(id, keyspace.wireName(), pair.arcBits(), pair.arc(), group, sum(own)),
@@ -151,10 +153,9 @@ final class Comparison {
         if (closed) {
             return;
         }
-        copier.ask(
-                SumsReply.class,
+        requests.ask(
                 pair.other(),
-                Copier.TIMEOUT.firstMillis(),
+                Asking.TIMEOUT.firstMillis(),
                 id -> new SumsRequest(id, keyspace.wireName(), pair.arcBits(), NO_ARC, group, 0),
                 probe -> {
                     if (probe.isPresent()) {

@@ -1,13 +1,6 @@
 package io.annulus.repair;
 
-import io.annulus.api.message.Message;
-import io.annulus.api.ring.RingMember;
-import io.annulus.support.loop.Backoff;
-import io.annulus.support.peer.Calls;
 import io.annulus.support.scan.Pacer;
-import java.util.Optional;
-import java.util.function.Consumer;
-import java.util.function.LongFunction;
 
 /**
  * What the passes of one undertaking share: whom they ask through, the pace at which records come in, and how much came. Owned by the
@@ -17,12 +10,6 @@ final class Copier {
 
     /** Epoch of one that may copy under any ring, since no movement waits for it. */
     static final long UPKEEP = 0;
-
-    /** By the failures in a row. */
-    static final Backoff PAUSE = new Backoff(100, 6_400);
-
-    /** By the timeouts in a row, because a link may be slow or a record large. */
-    static final Backoff TIMEOUT = new Backoff(5_000, 320_000);
 
     private static final int LEAST_PAGE_BYTES = 1024;
     private static final int SMALL_PAGE_BYTES = 64 << 10;
@@ -39,7 +26,7 @@ final class Copier {
     private static final long SHORT_REST_NANOS = 100_000_000;
 
     private final RepairEnvironment environment;
-    private final Calls<Message> calls;
+    private final Asking asking;
     private final Pacer pacer;
     private final long epoch;
     private long bytes;
@@ -52,9 +39,9 @@ final class Copier {
      * @param epoch least epoch of a ring whose owners may be copied from
      * @param bytes taken in former lives
      */
-    Copier(RepairEnvironment environment, Calls<Message> calls, Pacer pacer, long epoch, long bytes) {
+    Copier(RepairEnvironment environment, Asking asking, Pacer pacer, long epoch, long bytes) {
         this.environment = environment;
-        this.calls = calls;
+        this.asking = asking;
         this.pacer = pacer;
         this.epoch = epoch;
         this.bytes = bytes;
@@ -62,29 +49,15 @@ final class Copier {
 
     /** A copier for another undertaking, which shares the rate limit of this one. */
     Copier under(long otherEpoch) {
-        return new Copier(environment, calls, pacer, otherEpoch, 0);
+        return new Copier(environment, asking, pacer, otherEpoch, 0);
     }
 
     RepairEnvironment environment() {
         return environment;
     }
 
-    Calls<Message> calls() {
-        return calls;
-    }
-
-    /** The receiver gets nothing if no reply comes in time, or one of another type. */
-    <R> void ask(
-            Class<R> type,
-            RingMember to,
-            long timeoutMillis,
-            LongFunction<Message> request,
-            Consumer<Optional<R>> receiver) {
-        calls.ask(
-                to,
-                timeoutMillis,
-                request,
-                reply -> receiver.accept(reply.filter(type::isInstance).map(type::cast)));
+    Asking asking() {
+        return asking;
     }
 
     Pacer pacer() {

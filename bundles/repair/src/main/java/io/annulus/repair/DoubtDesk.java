@@ -14,6 +14,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Calls;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -22,7 +23,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Tells other nodes where this one may lack acknowledged writes, and lists or accepts the doubts of all members. Event loop. */
-record DoubtDesk(RepairEnvironment environment, Copier upkeep, ServedKeyspaces served) {
+record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served) {
 
     private static final int TIMEOUT_MILLIS = 3_000;
 
@@ -41,12 +42,7 @@ record DoubtDesk(RepairEnvironment environment, Copier upkeep, ServedKeyspaces s
         Steps steps = new Steps();
         for (RingMember member : others(ring)) {
             Completion<Optional<DoubtReply>> asked = steps.add(reply -> replies.put(member.node(), reply));
-            upkeep.ask(
-                    DoubtReply.class,
-                    member,
-                    TIMEOUT_MILLIS,
-                    id -> new DoubtRequest(id, Optional.empty(), accept),
-                    asked::onResult);
+            requests.ask(member, TIMEOUT_MILLIS, id -> new DoubtRequest(id, Optional.empty(), accept), asked::onResult);
         }
         Completion<DoubtReply> own = steps.add(reply -> replies.put(environment.self(), Optional.of(reply)));
         answer(new DoubtRequest(0, Optional.empty(), accept), own::onResult);

@@ -6,6 +6,7 @@ import io.annulus.api.message.HandoverRequest;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.support.peer.Calls;
 import java.util.Optional;
 import java.util.function.Consumer;
 
@@ -15,7 +16,7 @@ final class Handover {
     private static final int MOST_FAILURES = 5;
 
     private final RepairEnvironment environment;
-    private final Copier upkeep;
+    private final Calls<HandoverReply> requests;
     private final RingMember owner;
     private final KeyspaceRange arc;
     private final long epoch;
@@ -26,9 +27,15 @@ final class Handover {
     private boolean closed;
 
     /** @param ended takes why it failed, or nothing when the owner has it all; never before {@link #start} returns */
-    Handover(Copier upkeep, RingMember owner, KeyspaceRange arc, long epoch, Consumer<Optional<String>> ended) {
-        this.environment = upkeep.environment();
-        this.upkeep = upkeep;
+    Handover(
+            RepairEnvironment environment,
+            Calls<HandoverReply> requests,
+            RingMember owner,
+            KeyspaceRange arc,
+            long epoch,
+            Consumer<Optional<String>> ended) {
+        this.environment = environment;
+        this.requests = requests;
         this.owner = owner;
         this.arc = arc;
         this.epoch = epoch;
@@ -37,10 +44,9 @@ final class Handover {
     }
 
     void start() {
-        upkeep.ask(
-                HandoverReply.class,
+        requests.ask(
                 owner,
-                Copier.TIMEOUT.firstMillis(),
+                Asking.TIMEOUT.firstMillis(),
                 requestId -> new HandoverRequest(requestId, id, epoch, arc),
                 this::take);
     }
@@ -62,7 +68,7 @@ final class Handover {
         failures = status.equals(Optional.of(ReplicaStatus.OVERLOADED)) ? 0 : failures + 1;
         if (failures < MOST_FAILURES && environment.isReachable(owner)) {
             long pause =
-                    Copier.PAUSE.jitteredNanos(failures, environment.runtime().random());
+                    Asking.PAUSE.jitteredNanos(failures, environment.runtime().random());
             timer = environment.loop().schedule(pause, this::start);
         } else {
             ended.accept(Optional.of(status.map(Handover::explained).orElse("does not respond")));

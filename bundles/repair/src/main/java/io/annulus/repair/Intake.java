@@ -45,7 +45,7 @@ final class Intake {
         Pacer pacer = new Pacer(
                 environment.loop(), environment.runtime().time(), movement.bytesPerSecond(), movement.paused());
         long bytes = kept.map(Progress::bytes).orElse(0L);
-        this.copier = new Copier(environment, upkeep.calls(), pacer, movement.id(), bytes);
+        this.copier = new Copier(environment, upkeep.asking(), pacer, movement.id(), bytes);
     }
 
     void start() {

@@ -66,7 +66,7 @@ final class PageWrite {
             return;
         }
         long pause =
-                Copier.PAUSE.jitteredNanos(failures++, environment.runtime().random());
+                Asking.PAUSE.jitteredNanos(failures++, environment.runtime().random());
         timer = environment.loop().schedule(pause, () -> write(refused, done));
     }
 }

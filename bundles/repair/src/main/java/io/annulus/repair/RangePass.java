@@ -149,7 +149,7 @@ final class RangePass {
                 span.lastKey(),
                 told,
                 maxBytes);
-        copier.ask(CopyReply.class, source.member(), Copier.TIMEOUT.millis(source.silences()), request, reply -> {
+        copier.asking().copies().ask(source.member(), Asking.TIMEOUT.millis(source.silences()), request, reply -> {
             reply.ifPresent(any -> copier.answeredAfter(environment.now() - askedNanos));
             take(own, hashes, maxBytes, reply);
         });
@@ -209,12 +209,14 @@ final class RangePass {
             source.end();
             ended.accept(this);
         } else if (hasGaps && (purpose == Purpose.MOVE || purpose == Purpose.HEAL) && environment.isAtSecondLevel()) {
-            copier.ask(
-                    DoubtReply.class,
-                    source.member(),
-                    Copier.TIMEOUT.firstMillis(),
-                    id -> new DoubtRequest(id, Optional.of(source.range().in(keyspace.name())), false),
-                    this::takeGaps);
+            copier.asking()
+                    .doubts()
+                    .ask(
+                            source.member(),
+                            Asking.TIMEOUT.firstMillis(),
+                            id -> new DoubtRequest(
+                                    id, Optional.of(source.range().in(keyspace.name())), false),
+                            this::takeGaps);
         } else {
             endInVain();
         }
@@ -243,7 +245,7 @@ final class RangePass {
 
     private long afterPause(int failures) {
         return environment.now()
-                + Copier.PAUSE.jitteredNanos(failures - 1, environment.runtime().random());
+                + Asking.PAUSE.jitteredNanos(failures - 1, environment.runtime().random());
     }
 
     private boolean isSound(CopyReply reply) {

@@ -21,7 +21,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
-import io.annulus.support.peer.Calls;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -35,7 +34,7 @@ public final class Repair implements Repairs {
 
     private final RepairEnvironment environment;
     private final ServedKeyspaces served;
-    private final Calls<Message> calls;
+    private final Asking asking;
     private final DoubtDesk doubts;
     private final LossDesk losses;
     private final HandoverHandler handovers;
@@ -58,10 +57,7 @@ public final class Repair implements Repairs {
         this.environment = environment;
         this.served = new ServedKeyspaces(environment);
         this.source = new CopySource(environment, served);
-        this.calls = new Calls<>(
-                environment,
-                Calls.Unsent.NEXT_TURN,
-                environment.runtime().random().nextLong());
+        this.asking = new Asking(environment);
         KnownShares shares = new KnownShares(environment.self());
         this.pacer = new Pacer(
                 environment.loop(),
@@ -69,17 +65,17 @@ public final class Repair implements Repairs {
                 environment.config().bytesPerSecond(),
                 false);
 
-        this.copier = new Copier(environment, calls, pacer, Copier.UPKEEP, 0);
+        this.copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
         this.newOwner = new NewOwner(copier, served);
         this.trees = new HashTrees(copier, served, shares);
         this.healer = new Healer(copier, served, shares);
         this.sums = new SumSource(environment, served, trees);
         this.scrubber = new Scrubber(environment, trees);
         this.auditor = new Auditor(copier, served, shares, trees);
-        this.doubts = new DoubtDesk(environment, copier, served);
+        this.doubts = new DoubtDesk(environment, asking.doubts(), served);
         this.losses = new LossDesk(environment, doubts);
         this.handovers = new HandoverHandler(copier, served);
-        this.cleaner = new Cleaner(copier, served, shares);
+        this.cleaner = new Cleaner(environment, asking.handovers(), served, shares);
     }
 
     /**
@@ -125,7 +121,7 @@ public final class Repair implements Repairs {
         cleaner.close();
         handovers.close();
         pacer.close();
-        calls.close();
+        asking.close();
         source.close();
     }
 
@@ -207,19 +203,19 @@ public final class Repair implements Repairs {
         if (message instanceof CopyRequest request) {
             source.onRequest(from, request);
         } else if (message instanceof CopyReply reply) {
-            calls.answer(from.node(), reply.requestId(), reply);
+            asking.copies().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof SumsRequest request) {
             sums.onRequest(from, request);
         } else if (message instanceof SumsReply reply) {
-            calls.answer(from.node(), reply.requestId(), reply);
+            asking.sums().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof DoubtRequest request) {
             doubts.onRequest(from, request);
         } else if (message instanceof DoubtReply reply) {
-            calls.answer(from.node(), reply.requestId(), reply);
+            asking.doubts().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof HandoverRequest request) {
             handovers.onRequest(from, request);
         } else if (message instanceof HandoverReply reply) {
-            calls.answer(from.node(), reply.requestId(), reply);
+            asking.handovers().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof MoveRequest request) {
             environment.messenger().send(from.endpoint(), newOwner.progress(request.movement()));
         }
