@@ -19,13 +19,18 @@ import java.util.Map;
 public final class AnnulusConfigBuilder {
     private AnnulusConfig config;
 
+    /** A configuration cannot tell a chosen name from an equal one that follows the address. */
+    private boolean isNamed;
+
     AnnulusConfigBuilder(AnnulusConfig config) {
         this.config = config;
     }
 
     /** Sets the node's name; see {@link AnnulusConfig#withName}. */
     public AnnulusConfigBuilder name(String name) {
-        return use(config.withName(name));
+        config = config.withName(name);
+        isNamed = true;
+        return this;
     }
 
     /** Sets the host and UDP port at which other nodes reach this one. */
@@ -99,7 +104,13 @@ public final class AnnulusConfigBuilder {
     }
 
     private AnnulusConfigBuilder use(AnnulusConfig changed) {
-        config = changed;
+        boolean isRenamedByAddress =
+                !changed.node().endpoint().equals(config.node().endpoint())
+                        && AnnulusConfig.isNameOf(
+                                changed.node().node(), changed.node().endpoint());
+        config = isNamed && isRenamedByAddress
+                ? changed.withName(config.node().node().name())
+                : changed;
         return this;
     }
 }

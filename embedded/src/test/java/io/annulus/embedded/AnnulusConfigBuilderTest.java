@@ -100,6 +100,30 @@ class AnnulusConfigBuilderTest {
     }
 
     @Test
+    void aChosenNameStaysEvenIfItIsThatOfTheOldAddress() {
+        String name = AnnulusConfig.in(directory).node().node().name();
+
+        assertEquals(
+                name,
+                AnnulusConfig.builder(directory)
+                        .name(name)
+                        .address("127.0.0.2", 7001)
+                        .build()
+                        .node()
+                        .node()
+                        .name());
+        assertEquals(
+                name,
+                AnnulusConfig.builder(directory)
+                        .name(name)
+                        .set("port", "7001")
+                        .build()
+                        .node()
+                        .node()
+                        .name());
+    }
+
+    @Test
     void aRefusedCallChangesNothing() {
         AnnulusConfigBuilder builder = AnnulusConfig.builder(directory).set("annulus.keyspace-carts/name", "baskets");
         AnnulusConfig before = builder.build();
