@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /** Waits for the store's answers on the command's thread, which Ctrl-C interrupts. */
 public final class Answers {
@@ -53,6 +54,12 @@ public final class Answers {
         } catch (ExecutionException e) {
             throw failed(e.getCause());
         }
+    }
+
+    /** Asks what may only be asked on the loop of the node, and waits as {@link #await} does. */
+    public static <T> T ask(EventLoop loop, Supplier<T> question, long timeoutMillis)
+            throws CommandException, InterruptedException {
+        return await(Answers.<T>on(loop, done -> done.onResult(question.get())), timeoutMillis);
     }
 
     /** Begins an operation that is called on the loop of the node. */

@@ -2,12 +2,7 @@ package io.annulus.shell;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
-import io.annulus.api.cluster.ClusterKeys;
-import io.annulus.api.net.Network;
-import io.annulus.api.repair.Repairs;
-import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.EventLoop;
-import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.doctor.Host;
 import java.util.Optional;
 
@@ -23,28 +18,12 @@ public interface Node {
     Annulus annulus() throws CommandException, InterruptedException;
 
     /**
-     * What changes the ring, waited for while the node is starting.
+     * One of the node's services, waited for while the node is starting.
      *
      * @throws CommandException when it does not come up in time
      * @throws InterruptedException when the user does not want to wait any longer
      */
-    Topology topology() throws CommandException, InterruptedException;
-
-    /**
-     * The cluster's keys, there whether the node has started or not.
-     *
-     * @throws CommandException when the transport is not installed
-     * @throws InterruptedException when the user does not want to wait any longer
-     */
-    ClusterKeys clusterKeys() throws CommandException, InterruptedException;
-
-    /**
-     * What goes between the node and others, waited for while the node is starting.
-     *
-     * @throws CommandException when it does not come up in time
-     * @throws InterruptedException when the user does not want to wait any longer
-     */
-    Network network() throws CommandException, InterruptedException;
+    <T> T await(Class<T> service) throws CommandException, InterruptedException;
 
     /** One of the node's services, when it is there at this moment. */
     <T> Optional<T> now(Class<T> service);
@@ -65,22 +44,6 @@ public interface Node {
      * @throws InterruptedException when the user does not want to wait any longer
      */
     Keyspace keyspace(String name) throws CommandException, InterruptedException;
-
-    /**
-     * The storage of the node, waited for while it is starting.
-     *
-     * @throws CommandException when it is not opened in time
-     * @throws InterruptedException when the user does not want to wait any longer
-     */
-    StorageEngine storage() throws CommandException, InterruptedException;
-
-    /**
-     * What keeps the node's records the same as those of others, waited for while the node is starting.
-     *
-     * @throws CommandException when it does not come up in time
-     * @throws InterruptedException when the user does not want to wait any longer
-     */
-    Repairs repairs() throws CommandException, InterruptedException;
 
     /**
      * The loop that storage and repair are used on, waited for while the node is starting.

@@ -29,7 +29,7 @@ abstract class ChangeAction extends CommitAction {
                     (follow ? "--follow" : "--despite-refusals") + " requires --commit. Nothing was changed.");
         }
         List<RingChange> changes = changes(node);
-        RingPlan plan = add(node.topology(), changes);
+        RingPlan plan = add(node.await(Topology.class), changes);
         if (commit) {
             commit(node, out, GivenUp.by(changes));
         } else if (json) {

@@ -6,7 +6,6 @@ import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -35,26 +34,23 @@ public final class ClientsCommand extends ListAction {
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         List<ClientFigures> all = node.annulus().clients();
-        if (json) {
-            out.println(Json.of(all.stream().map(ClientsCommand::fields).toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of(
-                            "ID",
-                            "Bundle",
-                            "Keyspace",
-                            "Since",
-                            "Ops/s",
-                            "In flight",
-                            "Succeeded",
-                            "p99",
-                            "Failed",
-                            "Rejected",
-                            "Limits"),
-                    all.stream().map(ClientsCommand::row).toList());
-        }
+        printList(
+                out,
+                all,
+                ClientsCommand::fields,
+                List.of(
+                        "ID",
+                        "Bundle",
+                        "Keyspace",
+                        "Since",
+                        "Ops/s",
+                        "In flight",
+                        "Succeeded",
+                        "p99",
+                        "Failed",
+                        "Rejected",
+                        "Limits"),
+                ClientsCommand::row);
     }
 
     private static List<Object> row(ClientFigures figures) {

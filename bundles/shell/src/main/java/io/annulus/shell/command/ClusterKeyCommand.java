@@ -32,7 +32,7 @@ public final class ClusterKeyCommand extends NodeAction {
             throw new CommandException("--new and --forget-old cannot be combined. Run --new, copy"
                     + " the key file to all nodes, then run --forget-old.");
         }
-        ClusterKeys keys = node.clusterKeys();
+        ClusterKeys keys = node.await(ClusterKeys.class);
         if (renew) {
             List<String> names = keys.renew();
             out.println("Created key " + names.get(0) + " in " + keys.file());

@@ -2,7 +2,7 @@ package io.annulus.shell.command;
 
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingPlan;
-import io.annulus.shell.Answers;
+import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Sentences;
@@ -35,10 +35,10 @@ abstract class CommitAction extends NodeAction {
      * @param typed names of members that the user is ready to give up
      */
     final void commit(Node node, PrintStream out, Set<String> typed) throws CommandException, InterruptedException {
-        RingPlan plan = Answers.await(node.topology().plan(), Jobs.PATIENCE_MILLIS);
+        RingPlan plan = Jobs.ask(node, Topology::plan);
         check(plan);
         GivenUp.check(plan.changes(), typed);
-        RingJob job = Answers.await(node.topology().commit(despiteRefusals), Jobs.PATIENCE_MILLIS);
+        RingJob job = Jobs.ask(node, topology -> topology.commit(despiteRefusals));
         if (!json) {
             out.println("Committed: " + Jobs.changes(job) + ". " + whatNext(job));
         }

@@ -8,7 +8,6 @@ import io.annulus.api.cluster.ClusterKeys;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.net.Network;
 import io.annulus.api.net.PeerTraffic;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.JvmAccess;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
@@ -84,7 +83,9 @@ public final class DoctorCommand extends NodeAction {
         List<PeerTraffic> peers = List.of();
         Others others = Others.NONE;
         try {
-            peers = network.isEmpty() || runtime.isEmpty() ? peers : peers(network.get(), runtime.get());
+            peers = network.isEmpty() || runtime.isEmpty()
+                    ? peers
+                    : Answers.ask(runtime.get().loop(), network.get()::peers, PATIENCE_MILLIS);
             others = annulus.isEmpty() ? others : others(annulus.get());
         } catch (CommandException e) {
             // A dead or stuck loop is a finding of its own, and the checks that need no loop still run.
@@ -114,13 +115,6 @@ public final class DoctorCommand extends NodeAction {
                 new Startup(
                         node.now(JvmAccess.class).map(JvmAccess::description),
                         runtime.map(present -> present.problems().current()).orElse(List.of())));
-    }
-
-    private static List<PeerTraffic> peers(Network network, NodeRuntime runtime)
-            throws CommandException, InterruptedException {
-        return Answers.await(
-                Answers.on(runtime.loop(), (Completion<List<PeerTraffic>> done) -> done.onResult(network.peers())),
-                PATIENCE_MILLIS);
     }
 
     /** All questions go at once, since one silent node has each of them last as long as may be. */

@@ -4,7 +4,6 @@ import io.annulus.api.watch.NodeEvent;
 import io.annulus.api.watch.NodeWatch;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -27,18 +26,12 @@ public final class EventsCommand extends ListAction {
                 .orElseThrow(
                         () -> new CommandException("Events are not being recorded. Install the feature annulus-watch."))
                 .events();
-        if (json) {
-            out.println(Json.of(events.stream().map(EventsCommand::fields).toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Time", "Topic", "Message"),
-                    events.stream()
-                            .map(event ->
-                                    List.of(Instant.ofEpochMilli(event.wallMillis()), event.topic(), event.message()))
-                            .toList());
-        }
+        printList(
+                out,
+                events,
+                EventsCommand::fields,
+                List.of("Time", "Topic", "Message"),
+                event -> List.of(Instant.ofEpochMilli(event.wallMillis()), event.topic(), event.message()));
     }
 
     private static Map<String, Object> fields(NodeEvent event) {

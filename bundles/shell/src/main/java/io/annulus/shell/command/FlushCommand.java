@@ -7,7 +7,6 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import io.annulus.shell.osgi.KeyspaceCompleter;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +59,7 @@ public final class FlushCommand extends ListAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        StorageEngine storage = node.storage();
+        StorageEngine storage = node.await(StorageEngine.class);
         Map<String, TableFigures> before = tables(storage);
         if (name != null && !before.containsKey(name)) {
             throw new CommandException("This node has no table for keyspace '" + name + "'. Its tables are "
@@ -72,15 +71,7 @@ public final class FlushCommand extends ListAction {
                 .filter(table -> before.containsKey(table.name()))
                 .map(table -> written(before.get(table.name()), table))
                 .toList();
-        if (json) {
-            out.println(Json.of(written.stream().map(Written::fields).toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Keyspace", "Memtables", "Flushed", "SSTables"),
-                    written.stream().map(Written::row).toList());
-        }
+        printList(out, written, Written::fields, List.of("Keyspace", "Memtables", "Flushed", "SSTables"), Written::row);
     }
 
     private static void await(Node node, Job job, long millis) throws CommandException, InterruptedException {

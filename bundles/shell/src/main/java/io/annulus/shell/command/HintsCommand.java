@@ -53,15 +53,7 @@ public final class HintsCommand extends ListAction {
             await(annulus, Spans.timeoutMillis("--wait", wait));
         }
         List<Kept> all = kept(annulus, Opinions.ask(annulus));
-        if (json) {
-            out.println(Json.of(all.stream().map(Kept::fields).toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Stored on", "Target", "Hints", "Size", "Oldest"),
-                    all.stream().map(Kept::row).toList());
-        }
+        printList(out, all, Kept::fields, List.of("Stored on", "Target", "Hints", "Size", "Oldest"), Kept::row);
     }
 
     private void release(Annulus annulus, PrintStream out) throws CommandException {

@@ -3,7 +3,6 @@ package io.annulus.shell.command;
 import io.annulus.api.NodeStatus;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.NodeSettings;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.Job;
@@ -143,12 +142,7 @@ public final class InfoCommand extends ListAction {
         if (runtime.get().loop().fault().isPresent()) {
             return Clock.UNKNOWN;
         }
-        return Answers.await(
-                Answers.on(
-                        runtime.get().loop(),
-                        (Completion<Clock> done) ->
-                                done.onResult(Clock.of(runtime.get().clock()))),
-                PATIENCE_MILLIS);
+        return Answers.ask(runtime.get().loop(), () -> Clock.of(runtime.get().clock()), PATIENCE_MILLIS);
     }
 
     /** What goes on besides requests, one sentence each. */

@@ -67,8 +67,8 @@ public final class JobCommand extends NodeAction {
         long number = number();
         boolean isSteered = pause || resume || cancel || throttle != null;
         RingJob job = isSteered
-                ? Answers.await(steered(node.topology(), number), Jobs.PATIENCE_MILLIS)
-                : found(node.topology(), number);
+                ? Answers.await(steered(node.await(Topology.class), number), Jobs.PATIENCE_MILLIS)
+                : found(node.await(Topology.class), number);
         if (follow) {
             job = (json ? JobFollower.silent(node) : JobFollower.showing(node, out)).follow(job);
         }

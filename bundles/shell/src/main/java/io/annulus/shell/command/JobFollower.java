@@ -1,7 +1,7 @@
 package io.annulus.shell.command;
 
 import io.annulus.api.ring.RingJob;
-import io.annulus.shell.Answers;
+import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import java.io.OutputStream;
@@ -69,7 +69,7 @@ final class JobFollower {
     }
 
     private RingJob later(RingJob job) throws CommandException, InterruptedException {
-        List<RingJob> all = Answers.await(node.topology().jobs(), Jobs.PATIENCE_MILLIS);
+        List<RingJob> all = Jobs.ask(node, Topology::jobs);
         Optional<RingJob> same =
                 all.stream().filter(other -> other.id() == job.id()).findFirst();
         // A job that waited has got its number, and what was committed meanwhile belongs to it too.

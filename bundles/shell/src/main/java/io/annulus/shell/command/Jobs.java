@@ -3,12 +3,18 @@ package io.annulus.shell.command;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingJob.Progress;
+import io.annulus.api.ring.Topology;
+import io.annulus.shell.Answers;
+import io.annulus.shell.CommandException;
+import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 
 /** Jobs that change the ring, as text and as JSON. */
@@ -18,6 +24,11 @@ final class Jobs {
     static final int PATIENCE_MILLIS = 30_000;
 
     private Jobs() {}
+
+    static <T> T ask(Node node, Function<Topology, CompletionStage<T>> question)
+            throws CommandException, InterruptedException {
+        return Answers.await(question.apply(node.await(Topology.class)), PATIENCE_MILLIS);
+    }
 
     /** One line: how far a job is, and what it waits for. */
     static String line(RingJob job) {

@@ -4,7 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingChange;
-import io.annulus.shell.Answers;
+import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Levels;
@@ -56,8 +56,7 @@ public final class KeyspaceAlterCommand extends ChangeAction {
                 .filter(known -> known.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> Keyspaces.unknown(name, annulus));
-        List<RingChange> planned =
-                Answers.await(node.topology().plan(), Jobs.PATIENCE_MILLIS).changes();
+        List<RingChange> planned = Jobs.ask(node, Topology::plan).changes();
         return List.of(new RingChange.Alter(altered(Quorums.latest(annulus.ring(), settings, planned))));
     }
 

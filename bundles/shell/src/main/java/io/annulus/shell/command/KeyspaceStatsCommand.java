@@ -2,11 +2,11 @@ package io.annulus.shell.command;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.KeyspaceCompleter;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
@@ -30,7 +30,7 @@ public final class KeyspaceStatsCommand extends ListAction {
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         Annulus annulus = node.annulus();
-        StorageFigures storage = node.storage().figures();
+        StorageFigures storage = node.await(StorageEngine.class).figures();
         List<KeyspaceStats> all = annulus.keyspaces().stream()
                 .filter(settings -> name == null || name.equals(settings.name()))
                 .map(settings -> stats(annulus, storage, settings))
@@ -38,14 +38,8 @@ public final class KeyspaceStatsCommand extends ListAction {
         if (name != null && all.isEmpty()) {
             throw Keyspaces.unknown(name, annulus);
         }
-        if (json) {
-            out.println(Json.of(all.stream().map(KeyspaceStats::fields).toList()));
-        } else if (name == null) {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    KeyspaceStats.COLUMNS,
-                    all.stream().map(KeyspaceStats::row).toList());
+        if (json || name == null) {
+            printList(out, all, KeyspaceStats::fields, KeyspaceStats.COLUMNS, KeyspaceStats::row);
         } else {
             all.get(0).print(out, !noFormat);
         }

@@ -4,7 +4,6 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingState;
 import io.annulus.shell.Node;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -26,36 +25,28 @@ public final class KeyspacesCommand extends ListAction {
         List<KeyspaceSettings> keyspaces = node.annulus().keyspaces();
         Map<String, String> sources = node.annulus().keyspaceSources();
         RingState ring = node.annulus().ring();
-        if (json) {
-            out.println(Json.of(keyspaces.stream()
-                    .map(settings -> {
-                        Map<String, Object> fields = fields(settings, Quorums.latest(ring, settings, List.of()));
-                        fields.put("source", sources.get(settings.name()));
-                        return fields;
-                    })
-                    .toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of(
-                            "Name",
-                            "Mode",
-                            "N",
-                            "R",
-                            "W",
-                            "Sloppy",
-                            "Timeout",
-                            "Max value",
-                            "Max siblings",
-                            "Durability",
-                            "Compression",
-                            "Source"),
-                    keyspaces.stream()
-                            .map(settings -> row(
-                                    settings, Quorums.latest(ring, settings, List.of()), sources.get(settings.name())))
-                            .toList());
-        }
+        printList(
+                out,
+                keyspaces,
+                settings -> {
+                    Map<String, Object> fields = fields(settings, Quorums.latest(ring, settings, List.of()));
+                    fields.put("source", sources.get(settings.name()));
+                    return fields;
+                },
+                List.of(
+                        "Name",
+                        "Mode",
+                        "N",
+                        "R",
+                        "W",
+                        "Sloppy",
+                        "Timeout",
+                        "Max value",
+                        "Max siblings",
+                        "Durability",
+                        "Compression",
+                        "Source"),
+                settings -> row(settings, Quorums.latest(ring, settings, List.of()), sources.get(settings.name())));
     }
 
     private static List<?> row(KeyspaceSettings settings, KeyspaceQuorum quorum, String source) {

@@ -3,7 +3,6 @@ package io.annulus.shell.command;
 import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;
 import io.annulus.shell.Node;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -31,15 +30,7 @@ public final class LatencyCommand extends ListAction {
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         List<OperationFigures> all = node.annulus().operations();
-        if (json) {
-            out.println(Json.of(all.stream().map(LatencyCommand::fields).toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    COLUMNS,
-                    all.stream().map(LatencyCommand::row).toList());
-        }
+        printList(out, all, LatencyCommand::fields, COLUMNS, LatencyCommand::row);
     }
 
     static List<Object> row(OperationFigures figures) {

@@ -5,7 +5,6 @@ import io.annulus.api.LeaseHolder;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.KeyspaceCompleter;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -52,14 +51,11 @@ public final class LeasesCommand extends ListAction {
                 all.add(fields);
             }
         }
-        if (json) {
-            out.println(Json.of(all));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Keyspace", "Lease", "Holder", "Token", "Duration, ms", "Version"),
-                    all.stream().map(fields -> List.copyOf(fields.values())).toList());
-        }
+        printList(
+                out,
+                all,
+                fields -> fields,
+                List.of("Keyspace", "Lease", "Holder", "Token", "Duration, ms", "Version"),
+                fields -> List.copyOf(fields.values()));
     }
 }

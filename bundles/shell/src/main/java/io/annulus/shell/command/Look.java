@@ -4,6 +4,8 @@ import io.annulus.api.Annulus;
 import io.annulus.api.LoadStatus;
 import io.annulus.api.Operation;
 import io.annulus.api.OperationFigures;
+import io.annulus.api.net.Network;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.shell.CommandException;
@@ -42,8 +44,8 @@ record Look(
                 node.installation().uptimeMillis(),
                 operations,
                 annulus.status().load(),
-                node.network().counters(),
-                node.storage().figures(),
+                node.await(Network.class).counters(),
+                node.await(StorageEngine.class).figures(),
                 InfoCommand.busy(node, annulus.status()));
     }
 

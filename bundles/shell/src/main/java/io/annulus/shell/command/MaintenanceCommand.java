@@ -63,13 +63,11 @@ public final class MaintenanceCommand extends ListAction {
         } else if (maintenance.isEmpty() && !noFormat) {
             out.println("No node is in maintenance.");
         } else {
-            Tables.print(
+            printTable(
                     out,
-                    !noFormat,
+                    maintenance.entrySet(),
                     List.of("Node", "Remaining"),
-                    maintenance.entrySet().stream()
-                            .map(entry -> List.of(entry.getKey(), Spans.duration(entry.getValue())))
-                            .toList());
+                    entry -> List.of(entry.getKey(), Spans.duration(entry.getValue())));
         }
     }
 }

@@ -58,11 +58,11 @@ public final class MembersCommand extends ListAction {
         if (!noFormat) {
             out.println("View of " + witness + ". Use kv:members --from NODE for another node's view.");
         }
-        Tables.print(
+        printTable(
                 out,
-                !noFormat,
+                members,
                 List.of("Node", "Status", "Silent for", "Address", "Rack", "Weight", "Owns", "Ring epoch", "Starts"),
-                members.stream().map(view -> row(view, beliefs, shares, isOwn)).toList());
+                view -> row(view, beliefs, shares, isOwn));
     }
 
     private static Map<NodeId, MemberStatus> own(Annulus annulus) {

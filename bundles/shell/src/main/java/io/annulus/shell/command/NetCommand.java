@@ -2,11 +2,9 @@ package io.annulus.shell.command;
 
 import io.annulus.api.net.Network;
 import io.annulus.api.net.PeerTraffic;
-import io.annulus.api.runtime.Completion;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -33,36 +31,18 @@ public final class NetCommand extends ListAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        Network network = node.network();
+        Network network = node.await(Network.class);
         if (counters) {
-            Map<String, Long> all = network.counters();
-            if (json) {
-                out.println(Json.of(all));
-            } else {
-                Tables.print(
-                        out,
-                        !noFormat,
-                        List.of("Counter", "Value"),
-                        all.entrySet().stream()
-                                .map(entry -> List.<Object>of(entry.getKey(), entry.getValue()))
-                                .toList());
-            }
+            printMap(out, network.counters(), "Counter");
             return;
         }
-        List<PeerTraffic> peers = Answers.await(
-                Answers.on(
-                        node.loop(),
-                        (Completion<List<PeerTraffic>> completion) -> completion.onResult(network.peers())),
-                PATIENCE_MILLIS);
-        if (json) {
-            out.println(Json.of(peers.stream().map(NetCommand::fields).toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Peer", "Kind", "Sent", "Received", "Queued", "Rejected", "Round trip"),
-                    peers.stream().map(NetCommand::row).toList());
-        }
+        List<PeerTraffic> peers = Answers.ask(node.loop(), network::peers, PATIENCE_MILLIS);
+        printList(
+                out,
+                peers,
+                NetCommand::fields,
+                List.of("Peer", "Kind", "Sent", "Received", "Queued", "Rejected", "Round trip"),
+                NetCommand::row);
     }
 
     private static List<Object> row(PeerTraffic peer) {

@@ -2,7 +2,7 @@ package io.annulus.shell.command;
 
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingPlan;
-import io.annulus.shell.Answers;
+import io.annulus.api.ring.Topology;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.NodeAction;
 import io.annulus.support.json.Json;
@@ -28,8 +28,7 @@ public final class PlanCommand extends NodeAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        RingPlan plan = Answers.await(
-                discard ? node.topology().discard() : node.topology().plan(), Jobs.PATIENCE_MILLIS);
+        RingPlan plan = Jobs.ask(node, discard ? Topology::discard : Topology::plan);
         if (json) {
             out.println(Json.of(Plans.fields(plan)));
         } else if (discard && !plan.changes().isEmpty()) {

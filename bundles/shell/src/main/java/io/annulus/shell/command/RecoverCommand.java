@@ -1,9 +1,10 @@
 package io.annulus.shell.command;
 
 import io.annulus.api.admin.RecoveryPlan;
+import io.annulus.api.net.Network;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
-import io.annulus.shell.Answers;
+import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.support.json.Json;
@@ -34,12 +35,12 @@ public final class RecoverCommand extends ListAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        if (confirm != null && !confirm.equals(node.network().clusterName())) {
+        if (confirm != null && !confirm.equals(node.await(Network.class).clusterName())) {
             throw new CommandException(
                     "'" + confirm + "' is not the name of this cluster. Nothing was changed. The name is"
                             + " cluster.name in etc/annulus.transport.cfg.");
         }
-        RecoveryPlan plan = Answers.await(node.topology().planRecovery(), Jobs.PATIENCE_MILLIS);
+        RecoveryPlan plan = Jobs.ask(node, Topology::planRecovery);
         Map<String, Object> fields = fields(plan);
         if (!json) {
             print(out, plan);
@@ -47,7 +48,7 @@ public final class RecoverCommand extends ListAction {
         String next =
                 "Nothing was changed. If these nodes are permanently lost, run kv:recover --confirm CLUSTER_NAME.";
         if (confirm != null) {
-            RingJob job = Answers.await(node.topology().recover(plan), Jobs.PATIENCE_MILLIS);
+            RingJob job = Jobs.ask(node, topology -> topology.recover(plan));
             fields.put("job", Jobs.fields(job));
             next = "Recovered. Run kv:jobs to follow the streaming. Never start"
                     + " the lost nodes on their old data directories again.";
@@ -57,14 +58,11 @@ public final class RecoverCommand extends ListAction {
 
     private void print(PrintStream out, RecoveryPlan plan) {
         plan.changes().forEach(change -> out.println("change  " + change));
-        Tables.print(
+        printTable(
                 out,
-                !noFormat,
+                plan.risks(),
                 List.of("Keyspace", "Keys that may lose acknowledged writes", "Keys that lose every replica"),
-                plan.risks().stream()
-                        .<List<?>>map(risk ->
-                                List.of(risk.keyspace(), percent(risk.mayLoseWrites()), percent(risk.losesAll())))
-                        .toList());
+                risk -> List.of(risk.keyspace(), percent(risk.mayLoseWrites()), percent(risk.losesAll())));
     }
 
     private static String percent(double share) {

@@ -58,11 +58,11 @@ public final class RegionsCommand extends ListAction {
                     .map(name -> "This is region " + name + ".")
                     .orElse("This ring has no links. kv:region add creates one."));
         }
-        Tables.print(
+        printTable(
                 out,
-                !noFormat,
+                links,
                 List.of("Region", "State", "Direction", "Lag", "Behind", "Last full sync", "Sent", "Keyspaces"),
-                links.stream().map(RegionsCommand::row).toList());
+                RegionsCommand::row);
         links.stream()
                 .filter(link -> !noFormat && !link.problem().isEmpty())
                 .forEach(link -> out.println(link.link().region() + ": " + Sentences.ended(link.problem())));

@@ -5,7 +5,6 @@ import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.repair.Repairs;
-import io.annulus.api.runtime.Completion;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
@@ -114,7 +113,8 @@ public final class RepairCommand extends NodeAction {
         if (doubts || acceptLoss || status || stop || dryRun) {
             throw new CommandException("--holders-stopped can be combined only with --json. Nothing was changed.");
         }
-        long epoch = Answers.await(Answers.<Long>on(node.loop(), node.repairs()::confirmHoldersStopped), VOTE_MILLIS);
+        long epoch = Answers.await(
+                Answers.<Long>on(node.loop(), node.await(Repairs.class)::confirmHoldersStopped), VOTE_MILLIS);
         out.println(json ? Json.of(Map.of("ringEpoch", epoch)) : "Leases no longer wait for unreachable nodes.");
     }
 
@@ -125,7 +125,7 @@ public final class RepairCommand extends NodeAction {
                     "Give only one of --doubts, --accept-loss, --status and --stop. Nothing was changed.");
         }
         boolean accepts = acceptLoss && !dryRun;
-        Repairs repairs = node.repairs();
+        Repairs repairs = node.await(Repairs.class);
         DoubtReport report = Answers.await(
                 Answers.<DoubtReport>on(node.loop(), accepts ? repairs::acceptLoss : repairs::doubts), VOTE_MILLIS);
         if (json) {
@@ -169,10 +169,8 @@ public final class RepairCommand extends NodeAction {
 
     /** Asks on the loop. */
     static <T> T ask(Node node, Function<Repairs, T> question) throws CommandException, InterruptedException {
-        Repairs repairs = node.repairs();
-        return Answers.await(
-                Answers.on(node.loop(), (Completion<T> completion) -> completion.onResult(question.apply(repairs))),
-                PATIENCE_MILLIS);
+        Repairs repairs = node.await(Repairs.class);
+        return Answers.ask(node.loop(), () -> question.apply(repairs), PATIENCE_MILLIS);
     }
 
     private static String told(RepairRound round) {

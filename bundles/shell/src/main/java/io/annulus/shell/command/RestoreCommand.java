@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.Annulus;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
@@ -60,7 +61,7 @@ public final class RestoreCommand extends NodeAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        Snapshots snapshots = node.storage().snapshots();
+        Snapshots snapshots = node.await(StorageEngine.class).snapshots();
         if (cancel && dryRun) {
             out.println("Any scheduled restore would be cancelled. Nothing was changed.");
             return;

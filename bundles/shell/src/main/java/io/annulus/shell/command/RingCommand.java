@@ -42,8 +42,6 @@ public final class RingCommand extends ListAction {
         if (!noFormat) {
             out.println("epoch " + ring.epoch() + ", hash " + Long.toHexString(ring.hash()) + ", "
                     + (1 << ring.arcBits()) + " arcs, this node: " + standing(state));
-        }
-        if (!noFormat) {
             ring.movement().ifPresent(movement -> out.println(told(movement)));
         }
         if (arcs) {
@@ -64,16 +62,17 @@ public final class RingCommand extends ListAction {
 
     private void printMembers(PrintStream out, Ring ring) {
         Shares shares = new Shares(ring);
-        List<List<?>> rows = ring.members().stream()
-                .<List<?>>map(member -> List.of(
+        printTable(
+                out,
+                ring.members(),
+                List.of("Node", "Endpoint", "Rack", "Weight", "Arcs", "Owns"),
+                member -> List.of(
                         member.node(),
                         member.endpoint(),
                         member.rack(),
                         member.weight(),
                         shares.arcsOf(member.node()),
-                        shares.percentOf(member.node())))
-                .toList();
-        Tables.print(out, !noFormat, List.of("Node", "Endpoint", "Rack", "Weight", "Arcs", "Owns"), rows);
+                        shares.percentOf(member.node())));
     }
 
     private void printArcs(PrintStream out, Ring ring) {

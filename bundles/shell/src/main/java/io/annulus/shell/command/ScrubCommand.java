@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.repair.Repairs;
 import io.annulus.api.storage.Job;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
@@ -72,7 +73,7 @@ public final class ScrubCommand extends NodeAction {
 
     private static Found look(Node node, Job job, long healedBefore) throws CommandException, InterruptedException {
         RepairStatus status = RepairCommand.ask(node, Repairs::status);
-        int damaged = node.storage().integrity().quarantined().size();
+        int damaged = node.await(StorageEngine.class).integrity().quarantined().size();
         return new Found(
                 job.state().isEnd(),
                 job.done(),

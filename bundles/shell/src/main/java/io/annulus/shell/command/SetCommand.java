@@ -206,16 +206,6 @@ public final class SetCommand extends ListAction {
                 settings.put(each, held.toString());
             }
         });
-        if (json) {
-            out.println(Json.of(settings));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Key", "Value"),
-                    settings.entrySet().stream()
-                            .map(entry -> List.of(entry.getKey(), entry.getValue()))
-                            .toList());
-        }
+        printMap(out, settings, "Key");
     }
 }

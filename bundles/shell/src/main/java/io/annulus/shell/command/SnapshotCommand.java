@@ -2,6 +2,7 @@ package io.annulus.shell.command;
 
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
@@ -42,7 +43,7 @@ public final class SnapshotCommand extends ListAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        Snapshots snapshots = node.storage().snapshots();
+        Snapshots snapshots = node.await(StorageEngine.class).snapshots();
         switch (action) {
             case "list" -> list(snapshots, out);
             case "create" -> {
@@ -61,21 +62,16 @@ public final class SnapshotCommand extends ListAction {
 
     private void list(Snapshots snapshots, PrintStream out) {
         List<Snapshot> all = snapshots.list();
-        if (json) {
-            out.println(Json.of(all.stream().map(StorageJson::fields).toList()));
-            return;
-        }
-        Tables.print(
+        printList(
                 out,
-                !noFormat,
+                all,
+                StorageJson::fields,
                 List.of("Snapshot", "Files", "Size", "Used only by snapshots"),
-                all.stream()
-                        .map(snapshot -> List.of(
-                                snapshot.name(),
-                                snapshot.files(),
-                                Spans.size(snapshot.bytes()),
-                                Spans.size(snapshot.heldBytes())))
-                        .toList());
+                snapshot -> List.of(
+                        snapshot.name(),
+                        snapshot.files(),
+                        Spans.size(snapshot.bytes()),
+                        Spans.size(snapshot.heldBytes())));
     }
 
     private <T> T await(Node node, Consumer<io.annulus.api.runtime.Completion<T>> operation)

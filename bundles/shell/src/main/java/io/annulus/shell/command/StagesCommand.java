@@ -4,14 +4,12 @@ import io.annulus.api.Annulus;
 import io.annulus.api.LoadStatus;
 import io.annulus.api.net.Network;
 import io.annulus.api.repair.Repairs;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Stage;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
-import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -41,25 +39,23 @@ public final class StagesCommand extends ListAction {
         Optional<StorageEngine> storage = node.now(StorageEngine.class);
         Optional<Network> network = node.now(Network.class);
         Optional<Repairs> repairs = node.now(Repairs.class);
-        stages.addAll(Answers.await(
-                Answers.on(node.loop(), (Completion<List<Stage>> done) -> {
+        stages.addAll(Answers.ask(
+                node.loop(),
+                () -> {
                     List<Stage> all = new ArrayList<>();
                     runtime.ifPresent(part -> all.addAll(part.stages()));
                     storage.ifPresent(part -> all.addAll(part.stages()));
                     network.ifPresent(part -> all.addAll(part.stages()));
                     repairs.ifPresent(part -> all.addAll(part.stages()));
-                    done.onResult(all);
-                }),
+                    return all;
+                },
                 PATIENCE_MILLIS));
-        if (json) {
-            out.println(Json.of(stages.stream().map(StagesCommand::fields).toList()));
-        } else {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Stage", "Pending", "Limit", "Usage", "Completed", "Rejected"),
-                    stages.stream().map(StagesCommand::row).toList());
-        }
+        printList(
+                out,
+                stages,
+                StagesCommand::fields,
+                List.of("Stage", "Pending", "Limit", "Usage", "Completed", "Rejected"),
+                StagesCommand::row);
     }
 
     private static Stage operations(Annulus annulus) {

@@ -137,9 +137,9 @@ public final class StatusCommand extends ListAction {
 
     private void print(
             PrintStream out, List<MemberView> members, Optional<Shares> shares, Opinions opinions, Versions versions) {
-        Tables.print(
+        printTable(
                 out,
-                !noFormat,
+                members,
                 List.of(
                         "Node",
                         "Status",
@@ -154,9 +154,7 @@ public final class StatusCommand extends ListAction {
                         "Ring state",
                         "Hints",
                         "Version"),
-                members.stream()
-                        .map(view -> row(view, shares, opinions, versions))
-                        .toList());
+                view -> row(view, shares, opinions, versions));
     }
 
     private static List<?> row(MemberView view, Optional<Shares> shares, Opinions opinions, Versions versions) {

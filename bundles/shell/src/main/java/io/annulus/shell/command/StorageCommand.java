@@ -33,7 +33,7 @@ public final class StorageCommand extends ListAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        StorageEngine storage = node.storage();
+        StorageEngine storage = node.await(StorageEngine.class);
         StorageFigures figures = storage.figures();
         List<Job> jobs = storage.jobs().stream()
                 .filter(job -> allJobs || !job.state().isEnd())
@@ -46,9 +46,9 @@ public final class StorageCommand extends ListAction {
         if (!noFormat) {
             print(out, storage.status(), figures);
         }
-        Tables.print(
+        printTable(
                 out,
-                !noFormat,
+                figures.tables(),
                 List.of(
                         "Table",
                         "SSTables",
@@ -62,20 +62,12 @@ public final class StorageCommand extends ListAction {
                         "Flushed",
                         "Compacted",
                         "Space amp."),
-                figures.tables().stream().map(StorageCommand::row).toList());
+                StorageCommand::row);
         if (!jobs.isEmpty()) {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Job", "State", "Done", "Total", "Unit", "Cause"),
-                    jobs.stream().map(StorageCommand::row).toList());
+            printTable(out, jobs, List.of("Job", "State", "Done", "Total", "Unit", "Cause"), StorageCommand::row);
         }
         if (!damage.isEmpty()) {
-            Tables.print(
-                    out,
-                    !noFormat,
-                    List.of("Corrupt table", "From", "To", "File", "Cause"),
-                    damage.stream().map(StorageCommand::row).toList());
+            printTable(out, damage, List.of("Corrupt table", "From", "To", "File", "Cause"), StorageCommand::row);
         }
     }
 

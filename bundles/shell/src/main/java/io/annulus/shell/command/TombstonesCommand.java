@@ -1,6 +1,7 @@
 package io.annulus.shell.command;
 
 import io.annulus.api.TombstoneStatus;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
@@ -26,7 +27,7 @@ public final class TombstonesCommand extends ListAction {
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         TombstoneStatus status = node.annulus().tombstones();
-        List<TableFigures> tables = node.storage().figures().tables().stream()
+        List<TableFigures> tables = node.await(StorageEngine.class).figures().tables().stream()
                 .filter(table -> !table.name().startsWith("_"))
                 .toList();
         if (json) {
@@ -39,17 +40,15 @@ public final class TombstonesCommand extends ListAction {
             out.println("blocker    "
                     + (status.problem().isEmpty() ? "none, except the minimum tombstone age" : status.problem()));
         }
-        Tables.print(
+        printTable(
                 out,
-                !noFormat,
+                tables,
                 List.of("Keyspace", "Tombstones", "Expiring", "Est. size"),
-                tables.stream()
-                        .map(table -> List.of(
-                                table.name(),
-                                table.records().tombstones(),
-                                table.records().expiring(),
-                                Spans.size(bytes(table))))
-                        .toList());
+                table -> List.of(
+                        table.name(),
+                        table.records().tombstones(),
+                        table.records().expiring(),
+                        Spans.size(bytes(table))));
     }
 
     /** Their part of the table, as if all records were of one size. */

@@ -3,7 +3,6 @@ package io.annulus.shell.command;
 import io.annulus.api.admin.UpgradeStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Topology;
-import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
@@ -31,21 +30,17 @@ public final class UpgradeCommand extends ListAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        Topology topology = node.topology();
-        UpgradeStatus status =
-                Answers.await(commit ? topology.commitUpgrade() : topology.upgradeStatus(), Jobs.PATIENCE_MILLIS);
+        UpgradeStatus status = Jobs.ask(node, commit ? Topology::commitUpgrade : Topology::upgradeStatus);
         Versions versions = Versions.ask(node.annulus()).get();
         if (json) {
             out.println(Json.of(fields(status, versions)));
             return;
         }
-        Tables.print(
+        printTable(
                 out,
-                !noFormat,
+                status.supported().entrySet(),
                 List.of("Node", "Version", "Supports level"),
-                status.supported().entrySet().stream()
-                        .<List<?>>map(entry -> List.of(entry.getKey(), versions.text(entry.getKey()), entry.getValue()))
-                        .toList());
+                entry -> List.of(entry.getKey(), versions.text(entry.getKey()), entry.getValue()));
         if (!noFormat) {
             out.println(summary(status));
             status.obstacles().forEach(out::println);

@@ -1,6 +1,5 @@
 package io.annulus.shell.command;
 
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.Answers;
@@ -46,7 +45,7 @@ public final class VerifyCommand extends NodeAction {
     protected void run(Node node, PrintStream out) throws Exception {
         long bytesPerSecond = Spans.bytesPerSecond("--pace", pace);
         long millis = Spans.millis("--timeout", timeout);
-        Job job = stop ? stopped(node.storage()) : begun(node, bytesPerSecond);
+        Job job = stop ? stopped(node.await(StorageEngine.class)) : begun(node, bytesPerSecond);
         boolean isOver =
                 Answers.within(Answers.on(node.loop(), job::onEnd), millis).isPresent();
         if (json) {
@@ -70,13 +69,8 @@ public final class VerifyCommand extends NodeAction {
 
     /** Begins one, or takes the one under way that was asked for before. */
     static Job begun(Node node, long bytesPerSecond) throws CommandException, InterruptedException {
-        StorageEngine storage = node.storage();
-        return Answers.await(
-                Answers.on(
-                        node.loop(),
-                        (Completion<Job> completion) ->
-                                completion.onResult(storage.integrity().verifyAnew(bytesPerSecond))),
-                BEGIN_MILLIS);
+        StorageEngine storage = node.await(StorageEngine.class);
+        return Answers.ask(node.loop(), () -> storage.integrity().verifyAnew(bytesPerSecond), BEGIN_MILLIS);
     }
 
     private static Job stopped(StorageEngine storage) throws CommandException {

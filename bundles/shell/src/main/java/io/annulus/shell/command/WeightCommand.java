@@ -3,7 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
-import io.annulus.shell.Answers;
+import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.NodeCompleter;
@@ -50,13 +50,12 @@ public final class WeightCommand extends ChangeAction {
     /** What was said of it last: in jobs that have not ended, then in this node's plan. */
     private static RingMember asPlanned(RingMember member, Node node) throws CommandException, InterruptedException {
         List<RingChange> changes = new ArrayList<>();
-        for (RingJob job : Answers.await(node.topology().jobs(), Jobs.PATIENCE_MILLIS)) {
+        for (RingJob job : Jobs.ask(node, Topology::jobs)) {
             if (!job.state().isEnd()) {
                 changes.addAll(job.changes());
             }
         }
-        changes.addAll(
-                Answers.await(node.topology().plan(), Jobs.PATIENCE_MILLIS).changes());
+        changes.addAll(Jobs.ask(node, Topology::plan).changes());
         RingMember last = member;
         for (RingChange change : changes) {
             if (change instanceof RingChange.Reweigh reweigh && reweigh.node().equals(member.node())) {

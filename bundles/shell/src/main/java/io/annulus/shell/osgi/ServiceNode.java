@@ -4,13 +4,8 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.admin.Problem;
-import io.annulus.api.cluster.ClusterKeys;
-import io.annulus.api.net.Network;
-import io.annulus.api.repair.Repairs;
-import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.NodeRuntime;
-import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Console;
 import io.annulus.shell.Installation;
@@ -131,33 +126,8 @@ final class ServiceNode implements Node, AutoCloseable {
     }
 
     @Override
-    public Topology topology() throws CommandException, InterruptedException {
-        return await(Topology.class);
-    }
-
-    @Override
-    public ClusterKeys clusterKeys() throws CommandException, InterruptedException {
-        return await(ClusterKeys.class);
-    }
-
-    @Override
-    public Network network() throws CommandException, InterruptedException {
-        return await(Network.class);
-    }
-
-    @Override
     public Console console() {
         return console;
-    }
-
-    @Override
-    public StorageEngine storage() throws CommandException, InterruptedException {
-        return await(StorageEngine.class);
-    }
-
-    @Override
-    public Repairs repairs() throws CommandException, InterruptedException {
-        return await(Repairs.class);
     }
 
     @Override
@@ -197,7 +167,8 @@ final class ServiceNode implements Node, AutoCloseable {
                         .contains(problem.kind());
     }
 
-    private <T> T await(Class<T> type) throws CommandException, InterruptedException {
+    @Override
+    public <T> T await(Class<T> type) throws CommandException, InterruptedException {
         Optional<T> service = now(type);
         while (service.isEmpty()) {
             sleepOr("The node did not start within " + waitSeconds

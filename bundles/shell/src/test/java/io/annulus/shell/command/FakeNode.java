@@ -19,15 +19,12 @@ import io.annulus.api.Reach;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.ReplicaHolding;
 import io.annulus.api.TombstoneStatus;
-import io.annulus.api.cluster.ClusterKeys;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
-import io.annulus.api.net.Network;
-import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.PreferenceList;
 import io.annulus.api.ring.RangeCopy;
@@ -38,10 +35,8 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
-import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.JvmAccess;
-import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Console;
@@ -123,18 +118,12 @@ final class FakeNode implements Annulus {
         }
 
         @Override
-        public Topology topology() {
-            return topology;
-        }
-
-        @Override
-        public ClusterKeys clusterKeys() {
-            return keys;
-        }
-
-        @Override
-        public Network network() {
-            return new FakeNetwork();
+        public <T> T await(Class<T> service) {
+            return Stream.of(topology, keys, new FakeNetwork(), storage, repairs)
+                    .filter(service::isInstance)
+                    .map(service::cast)
+                    .findFirst()
+                    .orElseThrow();
         }
 
         @Override
@@ -172,16 +161,6 @@ final class FakeNode implements Annulus {
         @Override
         public Console console() {
             return FakeNode.this.console();
-        }
-
-        @Override
-        public StorageEngine storage() {
-            return storage;
-        }
-
-        @Override
-        public Repairs repairs() {
-            return repairs;
         }
 
         @Override
