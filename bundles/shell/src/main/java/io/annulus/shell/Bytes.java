@@ -5,6 +5,7 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Base64;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 
@@ -52,8 +53,9 @@ public final class Bytes {
         return hex ? HEX.formatHex(bytes) : text(bytes).orElseGet(() -> "base64:" + base64(bytes));
     }
 
-    /** Adds a field with the text of the bytes, or with base64 (or hexadecimal digits) and a field {@code encoding}. */
-    public static void addTo(Map<String, Object> fields, String name, byte[] bytes, boolean hex) {
+    /** A field with the text of the bytes, or with base64 (or hexadecimal digits) and a field {@code encoding}. */
+    public static Map<String, Object> fields(String name, byte[] bytes, boolean hex) {
+        Map<String, Object> fields = new LinkedHashMap<>();
         Optional<String> text = hex ? Optional.empty() : text(bytes);
         if (text.isPresent()) {
             fields.put(name, text.get());
@@ -61,6 +63,7 @@ public final class Bytes {
             fields.put(name, hex ? HEX.formatHex(bytes) : base64(bytes));
             fields.put("encoding", hex ? "hex" : "base64");
         }
+        return fields;
     }
 
     private static String base64(byte[] bytes) {

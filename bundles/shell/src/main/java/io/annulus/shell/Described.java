@@ -8,7 +8,6 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.storage.Snapshot;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
@@ -30,7 +29,7 @@ public final class Described {
 
     private static String told(MemberView view) {
         String silent = view.status() == MemberStatus.UP ? "" : " for " + Spans.duration(view.silentMillis());
-        return word(view.status()) + silent + ", " + view.member().rack();
+        return Words.of(view.status()) + silent + ", " + view.member().rack();
     }
 
     /** The keyspaces that the node serves. */
@@ -48,7 +47,7 @@ public final class Described {
         Map<String, String> described = new TreeMap<>();
         jobs.forEach(job -> described.put(
                 String.valueOf(job.id()),
-                word(job.state()) + ": "
+                Words.of(job.state()) + ": "
                         + job.changes().stream().map(RingChange::toString).collect(Collectors.joining("; "))));
         return described;
     }
@@ -58,9 +57,5 @@ public final class Described {
         Map<String, String> described = new TreeMap<>();
         snapshots.forEach(snapshot -> described.put(snapshot.name(), Spans.size(snapshot.bytes())));
         return described;
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

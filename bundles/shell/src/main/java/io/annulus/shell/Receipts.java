@@ -5,7 +5,6 @@ import io.annulus.api.ReplicaAnswer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 
@@ -35,7 +34,7 @@ public final class Receipts {
         return receipt.replicas().stream()
                 .map(answer -> answer.node()
                         + (answer.role() == ReplicaAnswer.Role.STAND_IN ? " stand-in " : " ")
-                        + answer.outcome().name().toLowerCase(Locale.ROOT).replace('_', ' '))
+                        + Words.of(answer.outcome()).replace('_', ' '))
                 .collect(Collectors.joining(", "));
     }
 

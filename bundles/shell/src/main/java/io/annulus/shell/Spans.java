@@ -89,4 +89,9 @@ public final class Spans {
     public static String percent(double fraction) {
         return String.format(Locale.ROOT, "%.1f %%", fraction * 100);
     }
+
+    /** A ratio such as an amplification, as {@code 1.25}. */
+    public static String ratio(double ratio) {
+        return String.format(Locale.ROOT, "%.2f", ratio);
+    }
 }

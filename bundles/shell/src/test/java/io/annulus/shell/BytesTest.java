@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
@@ -36,22 +35,19 @@ class BytesTest {
     @Test
     void whatIsNoTextIsMarkedAsBase64() {
         assertEquals("base64:/wA=", Bytes.show(NO_TEXT, false));
-        Map<String, Object> fields = new LinkedHashMap<>();
-        Bytes.addTo(fields, "value", NO_TEXT, false);
+        Map<String, Object> fields = Bytes.fields("value", NO_TEXT, false);
         assertEquals(Map.of("value", "/wA=", "encoding", "base64"), fields);
     }
 
     @Test
     void hexIsMarkedInFieldsToo() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        Bytes.addTo(fields, "value", new byte[] {'a'}, true);
+        Map<String, Object> fields = Bytes.fields("value", new byte[] {'a'}, true);
         assertEquals(Map.of("value", "61", "encoding", "hex"), fields);
     }
 
     @Test
     void textHasNoFieldForItsEncoding() {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        Bytes.addTo(fields, "value", new byte[0], false);
+        Map<String, Object> fields = Bytes.fields("value", new byte[0], false);
         assertEquals(Map.of("value", ""), fields);
     }
 }

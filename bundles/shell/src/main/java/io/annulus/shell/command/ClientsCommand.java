@@ -6,6 +6,7 @@ import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.time.ZoneId;
@@ -127,7 +128,7 @@ public final class ClientsCommand extends ListAction {
     private static Map<String, Object> operation(OperationFigures figures) {
         Latencies times = figures.succeeded();
         Map<String, Object> fields = new LinkedHashMap<>();
-        fields.put("operation", figures.operation().name().toLowerCase(Locale.ROOT));
+        fields.put("operation", Words.of(figures.operation()));
         fields.put("succeeded", times.count());
         fields.put("failed", figures.failed().count());
         fields.put("p50Micros", times.percentile(0.5));

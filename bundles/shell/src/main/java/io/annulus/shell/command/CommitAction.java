@@ -43,7 +43,7 @@ abstract class CommitAction extends NodeAction {
             out.println("Committed: " + Jobs.changes(job) + ". " + whatNext(job));
         }
         if (follow) {
-            job = (json ? JobFollower.silent(node) : JobFollower.showing(node, out)).follow(job);
+            job = new JobFollower(node, out, json).follow(job);
         }
         if (json) {
             out.println(Json.of(Jobs.fields(job)));

@@ -6,6 +6,7 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.shell.CommandException;
+import io.annulus.shell.Words;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +38,7 @@ final class DeadMember {
     private static void checkUnseen(NodeId node, Opinions opinions) throws CommandException {
         List<NodeId> seeing = opinions.seeing(node);
         if (!seeing.isEmpty()) {
-            throw new CommandException(node + " is down for this node but up for " + Opinions.names(seeing)
+            throw new CommandException(node + " is down for this node but up for " + Words.names(seeing)
                     + ". Check the network between them, or stop " + node + " permanently first.");
         }
     }

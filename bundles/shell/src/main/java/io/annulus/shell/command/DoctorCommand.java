@@ -14,6 +14,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
+import io.annulus.shell.Words;
 import io.annulus.shell.doctor.Connections;
 import io.annulus.shell.doctor.Doctor;
 import io.annulus.shell.doctor.Finding;
@@ -29,7 +30,6 @@ import java.io.IOException;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -143,7 +143,7 @@ public final class DoctorCommand extends NodeAction {
     private static Map<String, Object> fields(Finding finding) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("check", finding.check());
-        fields.put("severity", finding.severity().name().toLowerCase(Locale.ROOT));
+        fields.put("severity", Words.of(finding.severity()));
         fields.put("evidence", finding.evidence());
         fields.put("why", finding.why());
         fields.put("mend", finding.mend());

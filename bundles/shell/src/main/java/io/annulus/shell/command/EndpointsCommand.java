@@ -7,11 +7,11 @@ import io.annulus.api.ring.Token;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Command;
@@ -74,13 +74,12 @@ public final class EndpointsCommand extends KeyAction {
     }
 
     private Map<String, Object> fields(Sibling sibling) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        Bytes.addTo(fields, "value", sibling.value(), hex);
+        Map<String, Object> fields = Bytes.fields("value", sibling.value(), hex);
         fields.put("dot", sibling.dot().toString());
         return fields;
     }
 
     private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', '-');
+        return Words.of(constant).replace('_', '-');
     }
 }

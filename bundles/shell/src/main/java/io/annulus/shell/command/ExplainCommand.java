@@ -19,6 +19,7 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Levels;
 import io.annulus.shell.Node;
 import io.annulus.shell.Receipts;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -152,7 +153,7 @@ public final class ExplainCommand extends KeyAction {
     }
 
     private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+        return Words.of(constant).replace('_', ' ');
     }
 
     /** One copy of the key: where it is, what it held, and its part in the read. */

@@ -4,7 +4,6 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.ReadResult.Found;
-import io.annulus.api.Session;
 import io.annulus.api.Sibling;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
@@ -15,10 +14,8 @@ import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
@@ -62,10 +59,7 @@ public final class GetCommand extends SessionAction {
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {
         ReadOptions options = (replicas == null ? ReadOptions.defaults() : Levels.read(replicas))
                 .withTimeoutMillis(timeoutMillis(keyspace));
-        Optional<Session> known = session();
-        if (known.isPresent()) {
-            options = options.withSession(known.get());
-        }
+        options = session().map(options::withSession).orElse(options);
         ReadResult result = Answers.await(keyspace.get(key, options), options.timeoutMillis());
         if (json) {
             out.println(Json.of(fields(key, result)));
@@ -130,8 +124,7 @@ public final class GetCommand extends SessionAction {
     }
 
     private Map<String, Object> fields(Sibling sibling) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        Bytes.addTo(fields, "value", sibling.value(), hex);
+        Map<String, Object> fields = Bytes.fields("value", sibling.value(), hex);
         fields.put("dot", sibling.dot().toString());
         fields.put("writtenMillis", sibling.writtenMillis());
         return fields;

@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -54,7 +55,7 @@ final class Happening {
             if (times.count() + failed > 0) {
                 rows.add(List.of(
                         kind.keyspace(),
-                        kind.operation().name().toLowerCase(Locale.ROOT),
+                        Words.of(kind.operation()),
                         decimal(times.count() / seconds),
                         LatencyCommand.time(times, 0.5),
                         LatencyCommand.time(times, 0.99),
@@ -86,7 +87,7 @@ final class Happening {
     private Map<String, Object> fields(Look.Kind kind) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("keyspace", kind.keyspace());
-        fields.put("operation", kind.operation().name().toLowerCase(Locale.ROOT));
+        fields.put("operation", Words.of(kind.operation()));
         fields.put("succeeded", LatencyCommand.times(succeeded(kind)));
         fields.put("failed", failed(kind));
         return fields;

@@ -8,6 +8,7 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
@@ -79,7 +80,7 @@ public final class HintsCommand extends ListAction {
     private static void await(Annulus annulus, int timeoutMillis) throws CommandException, InterruptedException {
         Set<NodeId> owing = Answers.await(annulus.awaitHints(timeoutMillis), timeoutMillis);
         if (!owing.isEmpty()) {
-            throw new CommandException("Hints stored on " + Opinions.names(List.copyOf(owing))
+            throw new CommandException("Hints stored on " + Words.names(owing)
                     + " were not all delivered within " + timeoutMillis
                     + " ms. Run kv:status to find nodes that are down and kv:hints to list the remaining hints.");
         }

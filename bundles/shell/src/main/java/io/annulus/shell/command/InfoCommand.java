@@ -12,12 +12,12 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Installation;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
@@ -115,7 +115,7 @@ public final class InfoCommand extends ListAction {
                     + self.generation() + (self.generation() == 1 ? " time, " : " times, ") + Spans.size(freeBytes)
                     + " free");
             out.println("ring     epoch " + self.ringEpoch() + ", "
-                    + status.ring().standing().name().toLowerCase(Locale.ROOT));
+                    + Words.of(status.ring().standing()));
             out.println("clock    " + clock.words);
             out.println("jobs     " + (busy.isEmpty() ? "none" : busy.get(0)));
             busy.stream().skip(1).forEach(more -> out.println("         " + more));

@@ -70,7 +70,7 @@ public final class JobCommand extends NodeAction {
                 ? Answers.await(steered(node.await(Topology.class), number), Jobs.PATIENCE_MILLIS)
                 : found(node.await(Topology.class), number);
         if (follow) {
-            job = (json ? JobFollower.silent(node) : JobFollower.showing(node, out)).follow(job);
+            job = new JobFollower(node, out, json).follow(job);
         }
         if (json) {
             out.println(Json.of(Jobs.fields(job)));

@@ -19,21 +19,11 @@ final class JobFollower {
     private final PrintStream out;
     private final ProgressLine line;
 
-    private JobFollower(Node node, PrintStream out, int columns) {
+    /** @param silent whether to print nothing, else the job's state meanwhile */
+    JobFollower(Node node, PrintStream out, boolean silent) {
         this.node = node;
-        this.out = out;
-        this.line = new ProgressLine(out, columns);
-    }
-
-    /** Follows a job, and prints its state meanwhile. */
-    static JobFollower showing(Node node, PrintStream out) {
-        return new JobFollower(node, out, node.console().columns());
-    }
-
-    /** Follows a job, and prints nothing. */
-    static JobFollower silent(Node node) {
-        return new JobFollower(
-                node, new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8), 0);
+        this.out = silent ? new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8) : out;
+        this.line = new ProgressLine(this.out, silent ? 0 : node.console().columns());
     }
 
     /**

@@ -8,10 +8,10 @@ import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
@@ -36,12 +36,12 @@ final class Jobs {
         String copied = ranges == 0
                 ? ""
                 : ", " + copied(job) + " (" + done(job) + " of " + ranges + " ranges, " + Spans.size(bytes(job)) + ")";
-        return "job " + job.id() + " " + word(job) + copied + (job.explanation().isEmpty() ? "" : ": ")
-                + job.explanation();
+        return "job " + job.id() + " " + Words.of(job.state()) + copied
+                + (job.explanation().isEmpty() ? "" : ": ") + job.explanation();
     }
 
     static void print(PrintStream out, RingJob job) {
-        out.println("job      " + job.id() + ", " + word(job)
+        out.println("job      " + job.id() + ", " + Words.of(job.state())
                 + (job.explanation().isEmpty() ? "" : ": " + job.explanation()));
         job.changes().forEach(change -> out.println("change   " + change));
         if (job.bytesPerSecond() > 0) {
@@ -64,7 +64,7 @@ final class Jobs {
     }
 
     static List<?> row(RingJob job) {
-        return List.of(job.id(), word(job), copied(job), changes(job), job.explanation());
+        return List.of(job.id(), Words.of(job.state()), copied(job), changes(job), job.explanation());
     }
 
     static String changes(RingJob job) {
@@ -109,9 +109,5 @@ final class Jobs {
 
     private static long bytes(RingJob job) {
         return job.progress().stream().mapToLong(Progress::bytes).sum();
-    }
-
-    private static String word(RingJob job) {
-        return job.state().name().toLowerCase(Locale.ROOT);
     }
 }

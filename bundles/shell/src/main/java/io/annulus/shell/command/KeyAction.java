@@ -55,7 +55,7 @@ abstract class KeyAction extends NodeAction {
     final Map<String, Object> fields(byte[] key) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("keyspace", keyspaceName);
-        Bytes.addTo(fields, "key", key, hex);
+        fields.putAll(Bytes.fields("key", key, hex));
         return fields;
     }
 }

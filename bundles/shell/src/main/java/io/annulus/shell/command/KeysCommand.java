@@ -4,7 +4,6 @@ import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
 import org.apache.karaf.shell.api.action.Command;
@@ -39,8 +38,7 @@ public final class KeysCommand extends KeyspaceAction {
         }
         AtomicLong listed = new AtomicLong();
         forKeys(node.keyspace(keyspaceName), key -> {
-            Map<String, Object> fields = new LinkedHashMap<>();
-            Bytes.addTo(fields, "key", key, hex);
+            Map<String, Object> fields = Bytes.fields("key", key, hex);
             out.println(json ? Json.of(fields) : Bytes.show(key, hex));
             return listed.incrementAndGet() != limit && !out.checkError();
         });

@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -54,8 +53,8 @@ record KeyspaceStats(Map<String, Object> settings, List<OperationFigures> operat
                         known.sstables(),
                         known.entries(),
                         known.records().tombstones(),
-                        decimal(known.writeAmplification()),
-                        decimal(known.spaceAmplification())))
+                        Spans.ratio(known.writeAmplification()),
+                        Spans.ratio(known.spaceAmplification())))
                 .orElse(List.of("-", "-", "-", "-", "-", "-", "-")));
         return row;
     }
@@ -77,7 +76,7 @@ record KeyspaceStats(Map<String, Object> settings, List<OperationFigures> operat
 
     private static void print(PrintStream out, TableFigures table) {
         out.println("on disk    " + Spans.size(table.liveBytes()) + " in " + table.sstables()
-                + " SSTables, space amplification " + decimal(table.spaceAmplification()));
+                + " SSTables, space amplification " + Spans.ratio(table.spaceAmplification()));
         out.println("in memory  " + Spans.size(table.memtableBytes()) + " in memtables, "
                 + Spans.size(table.indexBytes()) + " in indexes and Bloom filters");
         out.println("entries    " + table.entries() + " in SSTables, "
@@ -85,7 +84,7 @@ record KeyspaceStats(Map<String, Object> settings, List<OperationFigures> operat
                 + table.records().expiring() + " expiring");
         out.println("written    " + Spans.size(table.userBytes()) + ", " + Spans.size(table.flushedBytes())
                 + " flushed, " + Spans.size(table.compactedBytes()) + " compacted, write amplification "
-                + decimal(table.writeAmplification()));
+                + Spans.ratio(table.writeAmplification()));
     }
 
     Map<String, Object> fields() {
@@ -109,9 +108,5 @@ record KeyspaceStats(Map<String, Object> settings, List<OperationFigures> operat
         return operations.stream()
                 .mapToLong(figures -> figures.failed().count())
                 .sum();
-    }
-
-    private static String decimal(double number) {
-        return String.format(Locale.ROOT, "%.2f", number);
     }
 }

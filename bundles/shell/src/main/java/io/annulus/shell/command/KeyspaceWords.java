@@ -3,13 +3,13 @@ package io.annulus.shell.command;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
+import io.annulus.shell.Words;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 /** What {@code kv:keyspace-create} and {@code kv:keyspace-set} share. */
 final class KeyspaceWords {
@@ -41,8 +41,8 @@ final class KeyspaceWords {
         Set<NodeId> behind = Answers.await(change, MOST_MILLIS);
         out.println(result);
         if (!behind.isEmpty()) {
-            out.println("These members have not confirmed it, and follow when they are back: "
-                    + behind.stream().map(NodeId::name).collect(Collectors.joining(", ")) + ".");
+            out.println(
+                    "These members have not confirmed it, and follow when they are back: " + Words.names(behind) + ".");
         }
     }
 }

@@ -4,10 +4,10 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingState;
 import io.annulus.shell.Node;
+import io.annulus.shell.Words;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -60,8 +60,8 @@ public final class KeyspacesCommand extends ListAction {
                 settings.timeoutMillis() + " ms",
                 settings.maxValueBytes() + " bytes",
                 mostValues(settings),
-                lowerCase(settings.durability()),
-                lowerCase(settings.storage().compression()),
+                Words.of(settings.durability()),
+                Words.of(settings.storage().compression()),
                 source);
     }
 
@@ -77,15 +77,11 @@ public final class KeyspacesCommand extends ListAction {
         fields.put("timeoutMillis", settings.timeoutMillis());
         fields.put("maxValueBytes", settings.maxValueBytes());
         fields.put("maxSiblings", mostValues(settings));
-        fields.put("durability", lowerCase(settings.durability()));
-        fields.put("compression", lowerCase(settings.storage().compression()));
+        fields.put("durability", Words.of(settings.durability()));
+        fields.put("compression", Words.of(settings.storage().compression()));
         fields.put("filterBits", settings.storage().filterBits());
         fields.put("tuning", settings.storage().tuning());
         return fields;
-    }
-
-    private static String lowerCase(Enum<?> value) {
-        return value.name().toLowerCase(Locale.ROOT);
     }
 
     private static int mostValues(KeyspaceSettings settings) {

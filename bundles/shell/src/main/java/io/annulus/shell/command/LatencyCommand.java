@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;
 import io.annulus.shell.Node;
+import io.annulus.shell.Words;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -37,7 +38,7 @@ public final class LatencyCommand extends ListAction {
         Latencies times = figures.succeeded();
         return List.of(
                 figures.keyspace(),
-                name(figures),
+                Words.of(figures.operation()),
                 times.count(),
                 time(times, 0.5),
                 time(times, 0.99),
@@ -49,10 +50,6 @@ public final class LatencyCommand extends ListAction {
                                 .collect(Collectors.joining(", ")));
     }
 
-    private static String name(OperationFigures figures) {
-        return figures.operation().name().toLowerCase(Locale.ROOT);
-    }
-
     static String time(Latencies times, double part) {
         return times.count() == 0
                 ? ""
@@ -62,7 +59,7 @@ public final class LatencyCommand extends ListAction {
     static Map<String, Object> fields(OperationFigures figures) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("keyspace", figures.keyspace());
-        fields.put("operation", name(figures));
+        fields.put("operation", Words.of(figures.operation()));
         fields.put("succeeded", times(figures.succeeded()));
         fields.put("failed", times(figures.failed()));
         fields.put("failures", new TreeMap<>(figures.failures()));

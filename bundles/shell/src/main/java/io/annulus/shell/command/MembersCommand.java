@@ -9,6 +9,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import io.annulus.shell.osgi.NodeCompleter;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
@@ -119,6 +120,6 @@ public final class MembersCommand extends ListAction {
 
     /** A node may not have heard of another yet. */
     private static String word(MemberStatus status) {
-        return status == null ? "unknown" : status.name().toLowerCase(Locale.ROOT);
+        return status == null ? "unknown" : Words.of(status);
     }
 }

@@ -9,7 +9,6 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -53,10 +52,7 @@ public final class NetCommand extends ListAction {
                 peer.receivedMessages() + ", " + Spans.size(peer.receivedBytes()),
                 Spans.size(peer.waitingBytes()),
                 peer.refused(),
-                Optional.of(peer.roundTripMicros())
-                        .filter(micros -> micros >= 0)
-                        .map(micros -> micros + " us")
-                        .orElse(""));
+                peer.roundTripMicros() < 0 ? "" : peer.roundTripMicros() + " us");
     }
 
     private static Map<String, Object> fields(PeerTraffic peer) {

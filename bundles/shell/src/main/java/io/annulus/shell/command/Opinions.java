@@ -6,6 +6,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
+import io.annulus.shell.Words;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /** What every node that answers in time says of itself, and believes of the others. */
-final class Opinions {
+record Opinions(Map<NodeId, NodeOpinion> answers) {
 
     /** Nodes that are down cost a command no more than this. */
     private static final int TIMEOUT_MILLIS = 500;
@@ -30,12 +31,6 @@ final class Opinions {
      * @param nodes who uses it, in order of name
      */
     record Use(long epoch, long hash, List<NodeId> nodes) {}
-
-    private final Map<NodeId, NodeOpinion> answers;
-
-    private Opinions(Map<NodeId, NodeOpinion> answers) {
-        this.answers = answers;
-    }
 
     /** Asks all nodes that this one has heard of. */
     static Opinions ask(Annulus annulus) throws CommandException, InterruptedException {
@@ -86,7 +81,7 @@ final class Opinions {
         return rings.stream()
                 .map(use -> told(use)
                         + " at "
-                        + (use.equals(rings.get(0)) ? count(use.nodes().size()) : names(use.nodes())))
+                        + (use.equals(rings.get(0)) ? count(use.nodes().size()) : Words.names(use.nodes())))
                 .collect(Collectors.joining(", "));
     }
 
@@ -100,10 +95,5 @@ final class Opinions {
 
     private static String count(int nodes) {
         return nodes == 1 ? "1 node" : nodes + " nodes";
-    }
-
-    /** Names in a row. */
-    static String names(List<NodeId> nodes) {
-        return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
     }
 }

@@ -5,9 +5,9 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Node;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -35,7 +35,7 @@ public final class OutcomeCommand extends KeyAction {
         WriteFate fate = Answers.await(keyspace.outcome(key, WriteId.parse(id)), timeoutMillis(keyspace));
         if (json) {
             Map<String, Object> fields = fields(key);
-            fields.put("fate", fate.name().toLowerCase(Locale.ROOT).replace('_', '-'));
+            fields.put("fate", Words.of(fate).replace('_', '-'));
             out.println(Json.of(fields));
             return;
         }

@@ -7,11 +7,11 @@ import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
+import io.annulus.shell.Spans;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -62,11 +62,7 @@ public final class RecoverCommand extends ListAction {
                 out,
                 plan.risks(),
                 List.of("Keyspace", "Keys that may lose acknowledged writes", "Keys that lose every replica"),
-                risk -> List.of(risk.keyspace(), percent(risk.mayLoseWrites()), percent(risk.losesAll())));
-    }
-
-    private static String percent(double share) {
-        return String.format(Locale.ROOT, "%.1f %%", 100 * share);
+                risk -> List.of(risk.keyspace(), Spans.percent(risk.mayLoseWrites()), Spans.percent(risk.losesAll())));
     }
 
     private static Map<String, Object> fields(RecoveryPlan plan) {

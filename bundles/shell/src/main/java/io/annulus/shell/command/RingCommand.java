@@ -5,6 +5,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.shell.Node;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
@@ -137,7 +138,6 @@ public final class RingCommand extends ListAction {
     }
 
     private static String standing(RingState state) {
-        return state.standing().name().toLowerCase(Locale.ROOT)
-                + (state.explanation().isEmpty() ? "" : " (" + state.explanation() + ")");
+        return Words.of(state.standing()) + (state.explanation().isEmpty() ? "" : " (" + state.explanation() + ")");
     }
 }

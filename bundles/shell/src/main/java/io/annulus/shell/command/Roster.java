@@ -7,11 +7,10 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.shell.CommandException;
-import java.util.Collection;
+import io.annulus.shell.Words;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.stream.Collectors;
 
 /** Who may change their place in the ring: the nodes that were heard of, and the members that the ring names. */
 final class Roster {
@@ -40,7 +39,7 @@ final class Roster {
         RingMember member = members.get(node);
         if (member == null) {
             throw new CommandException(
-                    node + " is not a member of the ring. Members: " + names(members.keySet()) + ".");
+                    node + " is not a member of the ring. Members: " + Words.names(members.keySet()) + ".");
         }
         return member;
     }
@@ -69,7 +68,7 @@ final class Roster {
     private RingMember asItSays(NodeId node) throws CommandException {
         MemberView view = heard.get(node);
         if (view == null) {
-            throw new CommandException("Node " + node + " is unknown. Known nodes: " + names(heard.keySet())
+            throw new CommandException("Node " + node + " is unknown. Known nodes: " + Words.names(heard.keySet())
                     + ". Start it with the seeds of this cluster and wait until kv:status lists it.");
         }
         if (view.status() != MemberStatus.UP) {
@@ -89,9 +88,5 @@ final class Roster {
         } catch (IllegalArgumentException e) {
             throw new CommandException(e.getMessage(), e);
         }
-    }
-
-    private static String names(Collection<NodeId> nodes) {
-        return nodes.stream().map(NodeId::name).collect(Collectors.joining(", "));
     }
 }

@@ -14,11 +14,11 @@ import io.annulus.api.storage.StorageStatus;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
@@ -86,7 +86,7 @@ public final class StatusCommand extends ListAction {
                 .filter(view -> view.status() != MemberStatus.UP
                         && named.contains(view.member().node())
                         && !annulus.maintenance().containsKey(view.member().node()))
-                .map(view -> view.member().node() + " is " + word(view.status()))
+                .map(view -> view.member().node() + " is " + Words.of(view.status()))
                 .forEach(wrong::add);
         if (json) {
             out.println(Json.of(wrong));
@@ -103,11 +103,11 @@ public final class StatusCommand extends ListAction {
         StorageStatus storage = status.storage();
         out.println("node     " + status.self().node() + " at " + status.self().endpoint());
         out.println("serving  " + (status.serving() ? "yes" : "no"));
-        out.println("ring     " + word(ring.standing())
+        out.println("ring     " + Words.of(ring.standing())
                 + ring.ring().map(known -> ", epoch " + known.epoch()).orElse("")
                 + (ring.explanation().isEmpty() ? "" : ": " + ring.explanation()));
         ring.ring().ifPresent(known -> out.println("level    " + level(known.featureLevel())));
-        out.println("storage  " + word(storage.state()) + ", " + Spans.size(storage.diskBytes()) + " on disk, "
+        out.println("storage  " + Words.of(storage.state()) + ", " + Spans.size(storage.diskBytes()) + " on disk, "
                 + Spans.size(storage.memtableBytes()) + " in memory, " + storage.sstables() + " SSTables"
                 + (storage.cause().isEmpty() ? "" : ": " + storage.cause()));
         out.println("members  " + status.membersUp() + " up of " + status.members() + ", "
@@ -132,7 +132,7 @@ public final class StatusCommand extends ListAction {
                 .map(view -> view.member().node())
                 .filter(node -> opinions.of(node).isEmpty())
                 .toList();
-        return opinions.spread() + (silent.isEmpty() ? "" : "; no answer from " + Opinions.names(silent));
+        return opinions.spread() + (silent.isEmpty() ? "" : "; no answer from " + Words.names(silent));
     }
 
     private void print(
@@ -162,7 +162,7 @@ public final class StatusCommand extends ListAction {
         NodeId node = member.node();
         return List.of(
                 node,
-                word(view.status()),
+                Words.of(view.status()),
                 opinions.seeing(node).size() + " of " + opinions.others(node),
                 member.endpoint(),
                 member.rack(),
@@ -172,15 +172,11 @@ public final class StatusCommand extends ListAction {
                 view.silentMillis() + " ms",
                 opinions.of(node).map(opinion -> opinion.ringEpoch()).orElse(member.ringEpoch()),
                 opinions.of(node)
-                        .map(opinion -> word(opinion.standing()) + (opinion.serving() ? "" : ", not serving"))
+                        .map(opinion -> Words.of(opinion.standing()) + (opinion.serving() ? "" : ", not serving"))
                         .orElse("no answer"),
                 opinions.of(node)
                         .map(opinion -> String.valueOf(opinion.hints().records()))
                         .orElse("-"),
                 versions.text(node));
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

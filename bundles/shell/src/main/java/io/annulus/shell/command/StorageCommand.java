@@ -9,11 +9,11 @@ import io.annulus.api.storage.StorageStatus;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.shell.Words;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
@@ -75,15 +75,15 @@ public final class StorageCommand extends ListAction {
         StorageFigures.Disk disk = figures.disk();
         StorageFigures.Memory memory = figures.memory();
         StorageFigures.Reads reads = figures.reads();
-        out.println("storage  " + word(status.state()) + (status.cause().isEmpty() ? "" : ": " + status.cause()));
+        out.println("storage  " + Words.of(status.state()) + (status.cause().isEmpty() ? "" : ": " + status.cause()));
         out.println("disk     " + Spans.size(disk.live()) + " of data, " + Spans.size(disk.log()) + " of commit log, "
                 + Spans.size(disk.obsolete()) + " obsolete, " + Spans.size(disk.snapshots())
                 + " used only by snapshots; " + Spans.size(disk.usable()) + " free");
         out.println("memory   " + Spans.size(memory.memtables()) + " in memtables, " + Spans.size(memory.cache())
                 + " in the block cache, " + Spans.size(memory.indexes()) + " in indexes and Bloom filters");
         out.println("writes   " + Spans.size(figures.loggedBytes()) + " to the commit log, write amplification "
-                + decimal(figures.writeAmplification()));
-        out.println("reads    " + reads.lookups() + " SSTable lookups, " + decimal(reads.amplification())
+                + Spans.ratio(figures.writeAmplification()));
+        out.println("reads    " + reads.lookups() + " SSTable lookups, " + Spans.ratio(reads.amplification())
                 + " blocks read per lookup; " + reads.asked() + " SSTables read, " + reads.falselyAsked()
                 + " false positives, " + reads.passedOver() + " skipped");
     }
@@ -101,13 +101,13 @@ public final class StorageCommand extends ListAction {
                 Spans.size(table.userBytes()),
                 Spans.size(table.flushedBytes()),
                 Spans.size(table.compactedBytes()),
-                decimal(table.spaceAmplification()));
+                Spans.ratio(table.spaceAmplification()));
     }
 
     private static List<?> row(Job job) {
         return List.of(
                 job.name(),
-                word(job.state()),
+                Words.of(job.state()),
                 job.done(),
                 job.total() == 0 ? "-" : String.valueOf(job.total()),
                 job.unit(),
@@ -135,13 +135,5 @@ public final class StorageCommand extends ListAction {
                 "snapshots",
                 storage.snapshots().list().stream().map(Snapshot::name).toList());
         return fields;
-    }
-
-    private static String decimal(double number) {
-        return String.format(Locale.ROOT, "%.2f", number);
-    }
-
-    private static String word(Enum<?> constant) {
-        return constant.name().toLowerCase(Locale.ROOT);
     }
 }

@@ -3,7 +3,6 @@ package io.annulus.shell.command;
 import io.annulus.shell.TerminalStream;
 import java.io.PrintStream;
 import java.util.List;
-import org.apache.karaf.shell.support.table.Row;
 import org.apache.karaf.shell.support.table.ShellTable;
 
 /** Tables as Karaf's own commands print them. */
@@ -28,10 +27,7 @@ final class Tables {
         }
         ShellTable table = new ShellTable().forceAscii().emptyTableText("(none)");
         columns.forEach(table::column);
-        for (List<String> cells : printed) {
-            Row row = table.addRow();
-            cells.forEach(row::addContent);
-        }
+        printed.forEach(cells -> table.addRow().addContent(cells.toArray()));
         table.print(out);
     }
 }

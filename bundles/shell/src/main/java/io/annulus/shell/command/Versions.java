@@ -11,12 +11,10 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 
 /** The software versions of the nodes that answer in time. */
-final class Versions {
+record Versions(Map<NodeId, NodeReport> reports) {
 
     private static final int TIMEOUT_MILLIS = 500;
     private static final long PATIENCE_MILLIS = 900;
-
-    private final Map<NodeId, NodeReport> reports;
 
     /** A question that was sent, so that a command can ask other things while it waits. */
     record Pending(CompletionStage<Map<NodeId, NodeReport>> answers) {
@@ -24,10 +22,6 @@ final class Versions {
         Versions get() throws CommandException, InterruptedException {
             return new Versions(Answers.within(answers, PATIENCE_MILLIS).orElse(Map.of()));
         }
-    }
-
-    private Versions(Map<NodeId, NodeReport> reports) {
-        this.reports = reports;
     }
 
     static Pending ask(Annulus annulus) {

@@ -14,7 +14,6 @@ import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -129,10 +128,12 @@ public final class WatchCommand extends KeyspaceAction {
     private void print(PrintStream out, byte[] key, ReadResult now) {
         printed++;
         if (json) {
-            Map<String, Object> fields = fields("key", key);
+            Map<String, Object> fields = Bytes.fields("key", key, hex);
             fields.put(
                     "values",
-                    now.values().stream().map(value -> fields("value", value)).toList());
+                    now.values().stream()
+                            .map(value -> Bytes.fields("value", value, hex))
+                            .toList());
             out.println(Json.of(fields));
         } else {
             out.println(Bytes.show(key, hex) + " = "
@@ -142,11 +143,5 @@ public final class WatchCommand extends KeyspaceAction {
                                     .map(value -> Bytes.show(value, hex))
                                     .collect(Collectors.joining(" | "))));
         }
-    }
-
-    private Map<String, Object> fields(String name, byte[] bytes) {
-        Map<String, Object> fields = new LinkedHashMap<>();
-        Bytes.addTo(fields, name, bytes, hex);
-        return fields;
     }
 }

@@ -3,10 +3,10 @@ package io.annulus.shell.command;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.shell.Answers;
 import io.annulus.shell.CommandException;
+import io.annulus.shell.Words;
 import java.io.PrintStream;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.Collectors;
 
 /** What {@code kv:truncate} and {@code kv:keyspace-drop} share. */
 final class Wipes {
@@ -29,7 +29,7 @@ final class Wipes {
         if (!behind.isEmpty()) {
             out.println(
                     "These members have not confirmed it. They delete their data when they are back, including what they take until then:  "
-                            + behind.stream().map(NodeId::name).collect(Collectors.joining(", ")) + ".");
+                            + Words.names(behind) + ".");
         }
     }
 }

@@ -5,7 +5,6 @@ import io.annulus.api.Context;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
-import io.annulus.api.Session;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
@@ -105,7 +104,7 @@ abstract class WriteAction extends SessionAction {
             Map<String, Object> fields = fields(key);
             fields.put("applied", result.applied());
             fields.put("version", result.version());
-            result.current().ifPresent(current -> Bytes.addTo(fields, "value", current, hex));
+            result.current().ifPresent(current -> fields.putAll(Bytes.fields("value", current, hex)));
             fields.put("receipt", Receipts.fields(result.receipt()));
             out.println(Json.of(fields));
         } else if (result.applied()) {
@@ -130,10 +129,7 @@ abstract class WriteAction extends SessionAction {
                 .withTimeoutMillis(timeoutMillis(keyspace))
                 .withDomains(racks)
                 .withSyncedAcks(synced);
-        Optional<Session> known = session();
-        if (known.isPresent()) {
-            options = options.withSession(known.get());
-        }
+        options = session().map(options::withSession).orElse(options);
         if (writeId != null) {
             options = options.withWriteId(writeId.equals(NEW) ? keyspace.newWriteId(key) : WriteId.parse(writeId));
         }

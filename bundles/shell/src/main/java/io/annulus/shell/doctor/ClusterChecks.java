@@ -14,6 +14,7 @@ import io.annulus.shell.doctor.Check.Fault;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -183,16 +184,11 @@ final class ClusterChecks {
                                 "Spread clients across the nodes, or add nodes. Use kv:net and the disk-sync check to find the bottleneck."));
     }
 
-    /** What is wrong with a keyspace in a ring. */
-    private interface KeyspaceLook {
-        Stream<Fault> at(KeyspaceSettings keyspace, Ring ring);
-    }
-
-    private static Stream<Fault> keyspaces(Patient patient, KeyspaceLook look) {
+    private static Stream<Fault> keyspaces(Patient patient, BiFunction<KeyspaceSettings, Ring, Stream<Fault>> look) {
         return of(patient).flatMap(annulus -> {
             Optional<Ring> ring = annulus.ring().ring();
             return ring.stream()
-                    .flatMap(known -> annulus.keyspaces().stream().flatMap(keyspace -> look.at(keyspace, known)));
+                    .flatMap(known -> annulus.keyspaces().stream().flatMap(keyspace -> look.apply(keyspace, known)));
         });
     }
 
