@@ -1,7 +1,6 @@
 package io.annulus.http;
 
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 
 /** All figures of a node, as text of Prometheus' exposition format 0.0.4. Any thread. */
@@ -25,16 +24,12 @@ public final class Metrics {
     public static String text(Figures figures) {
         StringBuilder out = new StringBuilder();
         ALL.forEach(metric -> metric.write(figures, out));
-        counters(figures.counters()).forEach(metric -> metric.write(figures, out));
+        // The transport names its counts itself.
+        figures.counters().forEach((name, count) -> Metric.counter(
+                        "annulus_" + name.replace('.', '_'),
+                        "Transport counter " + name + ", as listed by kv:net --counters.",
+                        same -> Stream.of(Sample.of(count)))
+                .write(figures, out));
         return out.toString();
-    }
-
-    /** The transport names its counts itself. */
-    private static Stream<Metric> counters(Map<String, Long> counters) {
-        return counters.entrySet().stream()
-                .map(entry -> Metric.counter(
-                        "annulus_" + entry.getKey().replace('.', '_'),
-                        "Transport counter " + entry.getKey() + ", as listed by kv:net --counters.",
-                        figures -> Stream.of(Sample.of(entry.getValue()))));
     }
 }

@@ -66,36 +66,23 @@ final class OperationMetrics {
     private static Stream<Sample> histogram(OperationFigures figures) {
         Latencies times = figures.succeeded();
         Stream<Sample> buckets = IntStream.rangeClosed(FIRST_POWER, LAST_POWER)
-                .mapToObj(power -> bucket(figures, Double.toString((1L << power) / MICROS), times.within(1L << power)));
+                .mapToObj(power -> sample(
+                        figures, "_bucket", times.within(1L << power), "le", Double.toString((1L << power) / MICROS)));
         return Stream.concat(
                 buckets,
                 Stream.of(
-                        bucket(figures, "+Inf", times.count()),
+                        sample(figures, "_bucket", times.count(), "le", "+Inf"),
                         sample(figures, "_sum", times.totalMicros() / MICROS),
                         sample(figures, "_count", times.count())));
     }
 
-    private static Sample bucket(OperationFigures figures, String bound, double value) {
-        return new Sample(
-                "_bucket",
-                new String[] {"keyspace", figures.keyspace(), "operation", name(figures.operation()), "le", bound},
-                value);
-    }
-
-    private static Sample sample(OperationFigures figures, String suffix, double value) {
-        return new Sample(
-                suffix, new String[] {"keyspace", figures.keyspace(), "operation", name(figures.operation())}, value);
-    }
-
     private static Stream<Sample> failures(OperationFigures figures) {
         return figures.failures().entrySet().stream()
-                .map(entry -> Sample.of(
-                        entry.getValue(),
-                        "keyspace",
-                        figures.keyspace(),
-                        "operation",
-                        name(figures.operation()),
-                        "cause",
-                        entry.getKey()));
+                .map(entry -> sample(figures, "", entry.getValue(), "cause", entry.getKey()));
+    }
+
+    private static Sample sample(OperationFigures figures, String suffix, double value, String... moreLabels) {
+        Stream<String> labels = Stream.of("keyspace", figures.keyspace(), "operation", name(figures.operation()));
+        return new Sample(suffix, Stream.concat(labels, Stream.of(moreLabels)).toArray(String[]::new), value);
     }
 }

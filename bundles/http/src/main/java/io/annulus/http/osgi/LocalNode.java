@@ -2,7 +2,6 @@ package io.annulus.http.osgi;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.net.Network;
-import io.annulus.api.net.PeerTraffic;
 import io.annulus.api.region.Regions;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.NodeRuntime;
@@ -64,9 +63,7 @@ public final class LocalNode {
                 engine.map(StorageEngine::figures),
                 engine.map(present -> present.integrity().quarantined().size()).orElse(0),
                 transport.map(Network::counters).orElse(Map.of()),
-                transport
-                        .flatMap(present -> this.<List<PeerTraffic>>onLoop(present::peers))
-                        .orElse(List.of()),
+                transport.flatMap(present -> onLoop(present::peers)).orElse(List.of()),
                 regions.map(Regions::links).orElse(List.of()));
     }
 

@@ -10,12 +10,10 @@ import io.annulus.http.PageState;
 import io.annulus.http.Scene;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.Consumer;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
@@ -118,11 +116,12 @@ public final class Watcher {
         looksSinceAsked++;
         if (looksSinceAsked >= ASK_LOOKS) {
             looksSinceAsked = 0;
-            ask(annulus.opinions(ASK_MILLIS), answer -> heard.updateAndGet(last -> last.withOpinions(answer)));
-            ask(
-                    annulus.reports(ASK_MILLIS),
-                    answer -> heard.updateAndGet(last -> last.withReports(answer, System.currentTimeMillis())));
-            node.topology().ifPresent(topology -> ask(topology.jobs(), answer -> changes = answer));
+            // What fails is asked for again; until then the last answer stands.
+            annulus.opinions(ASK_MILLIS).thenAccept(answer -> heard.updateAndGet(last -> last.withOpinions(answer)));
+            annulus.reports(ASK_MILLIS)
+                    .thenAccept(
+                            answer -> heard.updateAndGet(last -> last.withReports(answer, System.currentTimeMillis())));
+            node.topology().ifPresent(topology -> topology.jobs().thenAccept(answer -> changes = answer));
         }
         show(PageState.of(new Scene(
                 annulus,
@@ -137,14 +136,5 @@ public final class Watcher {
                 node.work(),
                 watch.events(),
                 System.currentTimeMillis())));
-    }
-
-    /** What fails is asked for again; until then the last answer stands. */
-    private static <T> void ask(CompletionStage<T> question, Consumer<T> answered) {
-        question.whenComplete((answer, failure) -> {
-            if (failure == null) {
-                answered.accept(answer);
-            }
-        });
     }
 }
