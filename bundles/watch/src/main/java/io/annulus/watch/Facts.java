@@ -25,7 +25,7 @@ final class Facts {
     /** A number that stands alone, unlike the digits in node2, node-2 or 10.0.0.2. */
     private static final Pattern FIGURE = Pattern.compile("(?<![\\w.-])-?\\d++(?:[.,]\\d++)?+(?!\\w|[.-]\\w)");
 
-    private final Map<String, Long> damaged = new TreeMap<>();
+    private Map<String, Long> damaged = Map.of();
     private long refused = -1;
     private int looksSinceRefusal = CALM_LOOKS;
 
@@ -113,8 +113,7 @@ final class Facts {
                                         + (count == 1 ? " corrupt range" : " corrupt ranges"),
                                 Map.of("table", table, "ranges", count))
                         .endingWith("damage/healed", "table " + table + " was repaired")));
-        damaged.clear();
-        damaged.putAll(now);
+        damaged = now;
     }
 
     /** Flushes and compactions go on all the time: only that one failed is worth telling. */

@@ -8,15 +8,9 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Something that JMX shows until it is closed. */
-final class ShownBean implements AutoCloseable {
+record ShownBean(String name) implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(ShownBean.class);
-
-    private final String name;
-
-    private ShownBean(String name) {
-        this.name = name;
-    }
 
     /**
      * Shows it, in the domain of all our names. A node that JMX does not show is no worse for its clients.
