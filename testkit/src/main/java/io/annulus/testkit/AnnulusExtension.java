@@ -143,7 +143,7 @@ public final class AnnulusExtension implements BeforeEachCallback, AfterEachCall
     }
 
     private static String onlyKeyspace(TestCluster cluster) {
-        List<String> names = cluster.keyspaces();
+        List<String> names = cluster.nodes().keyspaces();
         if (names.size() != 1) {
             throw new ParameterResolutionException(
                     "there are the keyspaces " + names + "; choose one with @InKeyspace(\"" + names.get(0) + "\")");

@@ -66,23 +66,17 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
     @Override
     public CompletionStage<ReadResult> get(byte[] key, ReadOptions options) {
-        return begin(false, Optional.empty(), options.timeoutMillis(), faults.ofRead(), real -> real.get(key, options));
+        return reading(options.timeoutMillis(), real -> real.get(key, options));
     }
 
     @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
-        return begin(
-                true,
-                options.writeId(),
-                options.timeoutMillis(),
-                faults.ofWrite(),
-                real -> real.put(key, value, options));
+        return writingKey(options, real -> real.put(key, value, options));
     }
 
     @Override
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
-        return begin(
-                true, options.writeId(), options.timeoutMillis(), faults.ofWrite(), real -> real.delete(key, options));
+        return writingKey(options, real -> real.delete(key, options));
     }
 
     @Override
@@ -95,12 +89,7 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
     @Override
     public CompletionStage<ConditionalResult> compareAndSet(
             byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
-        return begin(
-                true,
-                options.writeId(),
-                options.timeoutMillis(),
-                faults.ofWrite(),
-                real -> real.compareAndSet(key, expected, value, options));
+        return writingKey(options, real -> real.compareAndSet(key, expected, value, options));
     }
 
     @Override
@@ -110,7 +99,7 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
             @Override
             public CompletionStage<Optional<Lease>> acquire(
                     String name, String holder, Duration duration, Duration wait) {
-                return begin(true, Optional.empty(), 0, faults.ofWrite(), real -> real.leases()
+                return writing(0, real -> real.leases()
                         .acquire(name, holder, duration, wait)
                         .thenApply(lease -> lease.map(DrivenLease::new)));
             }
@@ -155,20 +144,17 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
         @Override
         public CompletionStage<Boolean> renew() {
-            return begin(true, Optional.empty(), 0, faults.ofWrite(), keyspace -> real.renew());
+            return writing(0, keyspace -> real.renew());
         }
 
         @Override
         public void keepAlive() {
-            driven.ask(world -> {
-                real.keepAlive();
-                return this;
-            });
+            driven.inside(world -> real.keepAlive());
         }
 
         @Override
         public CompletionStage<Boolean> release() {
-            return begin(true, Optional.empty(), 0, faults.ofWrite(), keyspace -> real.release());
+            return writing(0, keyspace -> real.release());
         }
 
         @Override
@@ -183,23 +169,18 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         return new FirstOwners() {
             @Override
             public CompletionStage<ReadResult> get(byte[] key, ReadOptions options) {
-                return begin(
-                        false, Optional.empty(), options.timeoutMillis(), faults.ofRead(), real -> real.firstOwners(n)
-                                .get(key, options));
+                return reading(
+                        options.timeoutMillis(), real -> real.firstOwners(n).get(key, options));
             }
 
             @Override
             public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
-                return begin(
-                        true, options.writeId(), options.timeoutMillis(), faults.ofWrite(), real -> real.firstOwners(n)
-                                .put(key, value, options));
+                return writingKey(options, real -> real.firstOwners(n).put(key, value, options));
             }
 
             @Override
             public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
-                return begin(
-                        true, options.writeId(), options.timeoutMillis(), faults.ofWrite(), real -> real.firstOwners(n)
-                                .delete(key, options));
+                return writingKey(options, real -> real.firstOwners(n).delete(key, options));
             }
         };
     }
@@ -211,28 +192,18 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
     @Override
     public CompletionStage<WriteFate> outcome(byte[] key, WriteId id) {
-        return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.outcome(key, id));
+        return asking(real -> real.outcome(key, id));
     }
 
     @Override
     public CompletionStage<WriteResult> change(
             byte[] key, DataType type, Change change, ReadOptions read, WriteOptions write) {
-        return begin(
-                true,
-                Optional.empty(),
-                write.timeoutMillis(),
-                faults.ofWrite(),
-                real -> real.change(key, type, change, read, write));
+        return writing(write.timeoutMillis(), real -> real.change(key, type, change, read, write));
     }
 
     @Override
     public CompletionStage<Reading<List<Field>>> read(byte[] key, DataType type, ReadOptions options) {
-        return begin(
-                false,
-                Optional.empty(),
-                options.timeoutMillis(),
-                faults.ofRead(),
-                real -> real.read(key, type, options));
+        return reading(options.timeoutMillis(), real -> real.read(key, type, options));
     }
 
     @Override
@@ -287,14 +258,12 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
             @Override
             public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
-                return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.records()
-                        .refusalOfJoin(record));
+                return asking(real -> real.records().refusalOfJoin(record));
             }
 
             @Override
             public CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
-                return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.records()
-                        .awaitStandIns(age));
+                return asking(real -> real.records().awaitStandIns(age));
             }
 
             @Override
@@ -304,8 +273,7 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
             @Override
             public CompletionStage<DataIdentity> identity() {
-                return begin(false, Optional.empty(), 0, Optional.empty(), real -> real.records()
-                        .identity());
+                return asking(real -> real.records().identity());
             }
 
             @Override
@@ -350,6 +318,15 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
         return begin(true, Optional.empty(), timeoutMillis, faults.ofWrite(), call);
     }
 
+    private <T> CompletionStage<T> writingKey(WriteOptions options, Function<Keyspace, CompletionStage<T>> call) {
+        return begin(true, options.writeId(), options.timeoutMillis(), faults.ofWrite(), call);
+    }
+
+    /** A read that takes no injected fault. */
+    private <T> CompletionStage<T> asking(Function<Keyspace, CompletionStage<T>> call) {
+        return begin(false, Optional.empty(), 0, Optional.empty(), call);
+    }
+
     @Override
     public int featureLevel() {
         return whileUp(Keyspace::featureLevel);
@@ -373,8 +350,13 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
             Optional<Fault> fault,
             Function<Keyspace, CompletionStage<T>> call) {
         Duration timeout = Duration.ofMillis(timeoutMillis == 0 ? settings.timeoutMillis() : timeoutMillis);
-        Request<T> request =
-                new Request<>(number, isWrite, writeId, timeout, () -> node.keyspace(settings.name()), call);
-        return driven.begin(new Operation<>(driven, request, fault));
+        Request<T> request = new Request<>(
+                number,
+                isWrite,
+                writeId,
+                timeout,
+                () -> node.keyspace(settings.name()).isPresent(),
+                () -> whileUp(call));
+        return driven.begin(request, fault);
     }
 }

@@ -60,7 +60,8 @@ final class DrivenWorld {
     }
 
     /** Begins an operation of the calling thread. */
-    <T> DrivenStage<T> begin(Operation<T> operation) {
+    <T> DrivenStage<T> begin(Operation.Request<T> request, Optional<Fault> fault) {
+        Operation<T> operation = new Operation<>(this, request, fault);
         synchronized (this) {
             noteWork();
             operation.start(world, closed);

@@ -9,15 +9,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /** The nodes of a test by their numbers, and what they think of each other. Under the lock of the world. */
-final class Nodes {
-
-    private final List<SimulatedAnnulus> nodes;
-    private final Collection<String> keyspaces;
-
-    Nodes(List<SimulatedAnnulus> nodes, Collection<String> keyspaces) {
-        this.nodes = List.copyOf(nodes);
-        this.keyspaces = List.copyOf(keyspaces);
-    }
+record Nodes(List<SimulatedAnnulus> all, List<String> keyspaces) {
 
     /**
      * A node.
@@ -25,11 +17,11 @@ final class Nodes {
      * @throws IllegalArgumentException when there is none of that number
      */
     SimulatedAnnulus get(int number) {
-        if (number < 1 || number > nodes.size()) {
-            throw new IllegalArgumentException("Node " + number + " does not exist in a cluster of " + nodes.size()
-                    + ". Use 1 to " + nodes.size() + ", or configure a larger cluster.");
+        if (number < 1 || number > all.size()) {
+            throw new IllegalArgumentException("Node " + number + " does not exist in a cluster of " + all.size()
+                    + ". Use 1 to " + all.size() + ", or configure a larger cluster.");
         }
-        return nodes.get(number - 1);
+        return all.get(number - 1);
     }
 
     List<SimulatedNode> simulated(Collection<Integer> numbers) {
@@ -53,10 +45,6 @@ final class Nodes {
                 .orElseThrow(() -> new IllegalStateException("all nodes are down; restart one first"));
     }
 
-    List<SimulatedAnnulus> all() {
-        return nodes;
-    }
-
     /** Whether a node takes requests for all keyspaces. */
     boolean serves(int number) {
         SimulatedAnnulus annulus = get(number);
@@ -67,7 +55,7 @@ final class Nodes {
     /** Whether all nodes that run serve and hold each other to be up. */
     boolean areAllUp() {
         List<Integer> running = running();
-        return nodes.stream().noneMatch(SimulatedAnnulus::isCheckingDirectory)
+        return all.stream().noneMatch(SimulatedAnnulus::isCheckingDirectory)
                 && running.stream()
                         .allMatch(number -> serves(number)
                                 && running.stream().allMatch(other -> holds(number, other, MemberStatus.UP)));
@@ -88,6 +76,6 @@ final class Nodes {
     }
 
     private IntStream numbers() {
-        return IntStream.rangeClosed(1, nodes.size());
+        return IntStream.rangeClosed(1, all.size());
     }
 }

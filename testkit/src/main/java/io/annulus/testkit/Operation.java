@@ -9,7 +9,7 @@ import io.annulus.simulator.SimulatedWorld;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.Function;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 
 /**
@@ -26,6 +26,7 @@ final class Operation<T> {
      * @param isWrite whether it may change something
      * @param writeId its name, where it is a write that has one
      * @param timeout its deadline
+     * @param serves whether the node serves now
      * @param call what asks the node, while it serves
      */
     record Request<T>(
@@ -33,19 +34,8 @@ final class Operation<T> {
             boolean isWrite,
             Optional<WriteId> writeId,
             Duration timeout,
-            Supplier<Optional<Supplier<CompletionStage<T>>>> call) {
-
-        /** A request to a service that is there while the node serves. */
-        <S> Request(
-                int node,
-                boolean isWrite,
-                Optional<WriteId> writeId,
-                Duration timeout,
-                Supplier<Optional<S>> service,
-                Function<S, CompletionStage<T>> call) {
-            this(node, isWrite, writeId, timeout, () -> service.get().map(found -> () -> call.apply(found)));
-        }
-    }
+            BooleanSupplier serves,
+            Supplier<CompletionStage<T>> call) {}
 
     private final DrivenWorld driven;
     private final Request<T> request;
@@ -61,36 +51,33 @@ final class Operation<T> {
     }
 
     void start(SimulatedWorld world, boolean testHasEnded) {
-        Optional<Supplier<CompletionStage<T>>> call =
-                testHasEnded ? Optional.empty() : request.call().get();
-        if (call.isEmpty()) {
+        if (testHasEnded || isOrphaned()) {
             String why = testHasEnded
                     ? "The test has ended."
                     : "Node " + request.node() + " is down or starting. Call restart or awaitAllUp first.";
             fail(new StoreClosedException(why, Receipt.none(0)));
         } else if (fault.isPresent() && !fault.get().isApplied()) {
-            failByFault(world, fault.get());
+            failByFault(world, request.timeout());
         } else {
             long start = world.nanos();
-            call.get().get().whenComplete((result, failure) -> {
+            request.call().get().whenComplete((result, failure) -> {
                 Duration left = request.timeout().minusNanos(world.nanos() - start);
                 if (failure != null) {
                     fail(failure);
                 } else if (fault.isPresent()) {
-                    world.after(
-                            left.isNegative() ? Duration.ZERO : left,
-                            () -> fail(fault.get().exception(request.writeId())));
+                    failByFault(world, left.isNegative() ? Duration.ZERO : left);
                 } else {
-                    succeed(result);
+                    end(() -> stage.complete(result));
                 }
             });
         }
     }
 
-    private void failByFault(SimulatedWorld world, Fault asked) {
+    private void failByFault(SimulatedWorld world, Duration left) {
+        Fault asked = fault.orElseThrow();
         AnnulusException exception = asked.exception(request.writeId());
         if (asked.isTimeout()) {
-            world.after(request.timeout(), () -> fail(exception));
+            world.after(left, () -> fail(exception));
         } else {
             fail(exception);
         }
@@ -108,16 +95,13 @@ final class Operation<T> {
     }
 
     void fail(Throwable failure) {
-        if (!ended) {
-            ended = true;
-            driven.end(this, () -> stage.completeExceptionally(failure));
-        }
+        end(() -> stage.completeExceptionally(failure));
     }
 
-    private void succeed(T result) {
+    private void end(Runnable completion) {
         if (!ended) {
             ended = true;
-            driven.end(this, () -> stage.complete(result));
+            driven.end(this, completion);
         }
     }
 
@@ -127,7 +111,7 @@ final class Operation<T> {
 
     /** Whether its node has stopped serving. */
     boolean isOrphaned() {
-        return request.call().get().isEmpty();
+        return !request.serves().getAsBoolean();
     }
 
     int node() {

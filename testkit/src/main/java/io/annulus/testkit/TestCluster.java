@@ -69,7 +69,7 @@ public final class TestCluster implements AutoCloseable {
         List<SimulatedAnnulus> wired = driven.ask(world -> world.addRing(prefix, count, 0).stream()
                 .map(node -> new SimulatedAnnulus(node, wiring, AS_IN_PRODUCTION.under(links)))
                 .toList());
-        this.nodes = new Nodes(wired, keyspaces.keySet());
+        this.nodes = new Nodes(wired, List.copyOf(keyspaces.keySet()));
     }
 
     /** Starts a cluster with these keyspaces, for tests without the JUnit extension. The caller must close it. */
@@ -267,11 +267,9 @@ public final class TestCluster implements AutoCloseable {
     <T> CompletionStage<T> onFirstNode(Function<SimulatedAnnulus, CompletionStage<T>> call) {
         int number = driven.ask(world -> nodes.firstRunning());
         SimulatedAnnulus node = nodes.get(number);
-        return driven.begin(new Operation<>(
-                driven,
-                new Operation.Request<>(
-                        number, true, Optional.empty(), MOST_WAIT, node::annulus, any -> call.apply(node)),
-                Optional.empty()));
+        Operation.Request<T> request = new Operation.Request<>(
+                number, true, Optional.empty(), MOST_WAIT, () -> node.annulus().isPresent(), () -> call.apply(node));
+        return driven.begin(request, Optional.empty());
     }
 
     /** Under the lock of the world. */
@@ -293,11 +291,6 @@ public final class TestCluster implements AutoCloseable {
     /** The seed of all randomness in the cluster. */
     public long seed() {
         return seed;
-    }
-
-    /** The names of the keyspaces, in order. */
-    List<String> keyspaces() {
-        return List.copyOf(keyspaces.keySet());
     }
 
     /** Stops the cluster. Operations in flight fail, and later ones are refused. */

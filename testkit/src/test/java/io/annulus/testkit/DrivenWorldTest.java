@@ -4,11 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.Keyspace;
 import io.annulus.api.StoreClosedException;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.testkit.Operation.Request;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -96,15 +94,9 @@ class DrivenWorldTest {
     }
 
     private DrivenStage<String> begin() {
-        Keyspace keyspace = (Keyspace) Proxy.newProxyInstance(
-                Keyspace.class.getClassLoader(), new Class<?>[] {Keyspace.class}, (proxy, method, arguments) -> null);
-        Request<String> neverAnswered = new Request<>(
-                1,
-                true,
-                Optional.empty(),
-                Duration.ofSeconds(5),
-                () -> Optional.of(keyspace),
-                real -> new CompletableFuture<>());
-        return world.begin(new Operation<>(world, neverAnswered, Optional.empty()));
+
+        Request<String> neverAnswered =
+                new Request<>(1, true, Optional.empty(), Duration.ofSeconds(5), () -> true, CompletableFuture::new);
+        return world.begin(neverAnswered, Optional.empty());
     }
 }
