@@ -15,28 +15,19 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** Reads {@code annulus.node}. An existing node keeps its data directory, name and rack, as {@link History} describes. */
-public final class NodeSettingsParser {
+/**
+ * Reads {@code annulus.node}. An existing node keeps its data directory, name and rack, as {@link History} describes.
+ *
+ * @param defaultDirectory used when no data directory is configured
+ * @param cleanedDirectory a directory whose contents the host deletes at times, such as Karaf's {@code data}
+ */
+public record NodeSettingsParser(Optional<Path> defaultDirectory, Optional<Path> cleanedDirectory, StoredNames stored) {
 
     /** @param notices one sentence for each value in use that overrides the configuration */
     public record Result(NodeSettings settings, List<String> notices) {}
 
     private static final String LOCALHOST = "localhost";
     private static final Set<String> LOOPBACK = Set.of(LOCALHOST, "127.0.0.1", "::1");
-
-    private final Optional<Path> defaultDirectory;
-    private final Optional<Path> cleanedDirectory;
-    private final StoredNames stored;
-
-    /**
-     * @param defaultDirectory used when no data directory is configured
-     * @param cleanedDirectory a directory whose contents the host deletes at times, such as Karaf's {@code data}
-     */
-    public NodeSettingsParser(Optional<Path> defaultDirectory, Optional<Path> cleanedDirectory, StoredNames stored) {
-        this.defaultDirectory = defaultDirectory;
-        this.cleanedDirectory = cleanedDirectory;
-        this.stored = stored;
-    }
 
     /** @throws IllegalArgumentException if the values have errors, or have doubts and the node is new */
     public Result read(Values written) {

@@ -26,7 +26,7 @@ public final class TimerWheel {
     private final long originNanos;
     private final Timer[][] slots = new Timer[LEVELS][SLOTS];
     private final long[] occupied = new long[LEVELS];
-    private final Timer due = Timer.sentinel();
+    private final Timer due = new Timer(() -> {});
     private int dueCount;
     private int size;
     private long currentTick;
@@ -36,7 +36,7 @@ public final class TimerWheel {
         originNanos = nowNanos;
         for (Timer[] level : slots) {
             for (int i = 0; i < SLOTS; i++) {
-                level[i] = Timer.sentinel();
+                level[i] = new Timer(() -> {});
             }
         }
     }
@@ -50,7 +50,7 @@ public final class TimerWheel {
     public Cancellable schedule(long nowNanos, long delayNanos, Runnable task) {
         Objects.requireNonNull(task, "task");
         long sinceOrigin = nowNanos - originNanos;
-        Timer timer = new Timer(this, task);
+        Timer timer = new Timer(task);
         size++;
         if (delayNanos <= 0) {
             makeDue(timer);
@@ -179,7 +179,6 @@ public final class TimerWheel {
 
     private void remove(Timer timer) {
         unlink(timer);
-        timer.wheel = null;
         size--;
     }
 
@@ -188,23 +187,17 @@ public final class TimerWheel {
     }
 
     /** A timer, or the head of a circular list of them. The tick of a slot's head is a lower bound for its timers. */
-    private static final class Timer implements Cancellable {
+    private final class Timer implements Cancellable {
 
         private final Runnable task;
-        private TimerWheel wheel;
         private Timer previous = this;
         private Timer next = this;
         private long tick;
         private int level;
         private int slot;
 
-        private Timer(TimerWheel wheel, Runnable task) {
-            this.wheel = wheel;
+        private Timer(Runnable task) {
             this.task = task;
-        }
-
-        private static Timer sentinel() {
-            return new Timer(null, () -> {});
         }
 
         private void linkBefore(Timer head) {
@@ -216,8 +209,8 @@ public final class TimerWheel {
 
         @Override
         public void cancel() {
-            if (wheel != null) {
-                wheel.remove(this);
+            if (next != this) {
+                remove(this);
             }
         }
     }

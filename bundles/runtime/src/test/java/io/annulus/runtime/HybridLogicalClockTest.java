@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
+import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class HybridLogicalClockTest {
@@ -158,7 +159,7 @@ class HybridLogicalClockTest {
 
     @Test
     void alwaysGrowsWhateverTheWallClockDoes() {
-        Xoshiro256 random = new Xoshiro256(Seeds.next("alwaysGrowsWhateverTheWallClockDoes", 0));
+        SplittableRandom random = new SplittableRandom(Seeds.next("alwaysGrowsWhateverTheWallClockDoes", 0));
         long last = clock.next();
         for (int i = 0; i < 100_000; i++) {
             wall = START + random.nextInt(20_000) - 10_000;

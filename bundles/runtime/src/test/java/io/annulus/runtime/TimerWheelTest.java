@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
@@ -117,7 +118,7 @@ class TimerWheelTest {
     /** The wheel beside a map from timer to deadline. */
     private static final class Model {
 
-        private final Xoshiro256 random;
+        private final SplittableRandom random;
         private final TimerWheel wheel = new TimerWheel(ORIGIN);
         private final Map<Integer, Long> deadlines = new LinkedHashMap<>();
         private final Map<Integer, Cancellable> timers = new LinkedHashMap<>();
@@ -125,7 +126,7 @@ class TimerWheelTest {
         private int made;
 
         private Model(long seed) {
-            random = new Xoshiro256(seed);
+            random = new SplittableRandom(seed);
         }
 
         private void run(int steps) {

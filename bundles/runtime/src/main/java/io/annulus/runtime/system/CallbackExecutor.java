@@ -174,7 +174,7 @@ final class CallbackExecutor implements AutoCloseable {
                     .flatMap(Lane::threads)
                     .filter(thread -> thread != Thread.currentThread())
                     .findAny();
-            if (next.isEmpty() || !Joins.until(next.get(), deadlineNanos)) {
+            if (next.isEmpty() || !Threads.join(next.get(), deadlineNanos)) {
                 return next.isEmpty();
             }
         }

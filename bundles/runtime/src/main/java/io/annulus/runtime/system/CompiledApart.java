@@ -1,8 +1,7 @@
 package io.annulus.runtime.system;
 
-import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.InputStreamReader;
+import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -87,9 +86,8 @@ public final class CompiledApart {
 
     /** The names in the list. */
     public static List<String> methods() {
-        try (BufferedReader lines = new BufferedReader(
-                new InputStreamReader(CompiledApart.class.getResourceAsStream(LIST), StandardCharsets.UTF_8))) {
-            return lines.lines().toList();
+        try (InputStream in = CompiledApart.class.getResourceAsStream(LIST)) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         } catch (IOException e) {
             throw new UncheckedIOException("Cannot read the resource " + LIST + ".", e);
         }

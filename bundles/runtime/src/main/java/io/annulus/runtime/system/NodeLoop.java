@@ -10,7 +10,6 @@ import io.annulus.runtime.TimerWheel;
 import io.annulus.spi.health.LoopFault;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -56,14 +55,14 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private static final Pollable[] NO_POLLABLES = {};
 
     private final TimeSource time;
-    private final Thread thread;
-    private final LoopMonitor monitor;
+    private final Thread thread = Threads.daemon("kv-loop", this::run);
+    private final LoopMonitor monitor = new LoopMonitor(thread);
     private final Queue<Runnable> completions = new MpscUnboundedArrayQueue<>(COMPLETIONS_CHUNK);
     private final MpscArrayQueue<Runnable> outside;
     private final LongAdder refused = new LongAdder();
     private final TimerWheel timers;
     private final ReportLimit reports;
-    private final LoopSleep sleep;
+    private final LoopSleep sleep = new LoopSleep(thread);
     private final BooleanSupplier hasWork = this::hasWork;
     private final Consumer<Runnable> timerRunner = this::runTimer;
     private final Queue<Runnable> endOfTurn = new ArrayDeque<>();
@@ -87,11 +86,6 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
         long now = time.nanos();
         timers = new TimerWheel(now);
         reports = new ReportLimit(REPORTS_PER_PERIOD, REPORT_PERIOD_NANOS, now);
-        thread = new Thread(null, this::run, "kv-loop", 0, false);
-        monitor = new LoopMonitor(thread);
-        sleep = new LoopSleep(thread);
-        thread.setDaemon(true);
-        thread.setContextClassLoader(NodeLoop.class.getClassLoader());
     }
 
     /** Starts the thread; once. */
@@ -131,13 +125,11 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     @Override
     public Cancellable addPollable(Pollable pollable) {
         Objects.requireNonNull(pollable, "pollable");
-        pollables.updateAndGet(old -> with(old, pollable));
-        wake();
+        changePollables(all -> all.add(pollable));
         AtomicBoolean cancelled = new AtomicBoolean();
         return () -> {
             if (cancelled.compareAndSet(false, true)) {
-                pollables.updateAndGet(old -> withoutOne(old, pollable));
-                wake();
+                changePollables(all -> all.remove(pollable));
             }
         };
     }
@@ -189,7 +181,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
         if (onLoop()) {
             return;
         }
-        if (!Joins.until(thread, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STOP_LIMIT_MILLIS))) {
+        if (!Threads.join(thread, System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(STOP_LIMIT_MILLIS))) {
             LOG.error(
                     "The event loop did not stop within {} ms and is being interrupted. Its current task is at"
                             + " {}.",
@@ -336,16 +328,12 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
         LOG.error("The event loop is stopping after a fatal JVM error. Restart the node's bundles or its JVM.", e);
     }
 
-    private static Pollable[] with(Pollable[] old, Pollable added) {
-        Pollable[] grown = new Pollable[old.length + 1];
-        System.arraycopy(old, 0, grown, 0, old.length);
-        grown[old.length] = added;
-        return grown;
-    }
-
-    private static Pollable[] withoutOne(Pollable[] old, Pollable removed) {
-        List<Pollable> rest = new ArrayList<>(Arrays.asList(old));
-        rest.remove(removed);
-        return rest.toArray(NO_POLLABLES);
+    private void changePollables(Consumer<List<Pollable>> change) {
+        pollables.updateAndGet(old -> {
+            List<Pollable> all = new ArrayList<>(List.of(old));
+            change.accept(all);
+            return all.toArray(NO_POLLABLES);
+        });
+        wake();
     }
 }

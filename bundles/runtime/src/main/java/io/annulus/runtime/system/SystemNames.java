@@ -9,6 +9,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.ThreadFactory;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 
@@ -26,16 +27,10 @@ final class SystemNames implements NameResolver, AutoCloseable {
 
     SystemNames(EventLoop loop) {
         this.loop = loop;
+        ThreadFactory named = work -> Threads.daemon("kv-names", work);
         thread = new ThreadPoolExecutor(
-                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), SystemNames::newThread);
+                1, 1, IDLE_SECONDS, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MAX_WAITING), named);
         thread.allowCoreThreadTimeOut(true);
-    }
-
-    private static Thread newThread(Runnable work) {
-        Thread thread = new Thread(null, work, "kv-names", 0, false);
-        thread.setDaemon(true);
-        thread.setContextClassLoader(SystemNames.class.getClassLoader());
-        return thread;
     }
 
     @Override

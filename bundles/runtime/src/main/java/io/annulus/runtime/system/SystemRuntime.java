@@ -10,10 +10,8 @@ import io.annulus.api.runtime.Stage;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.runtime.HybridLogicalClock;
 import io.annulus.runtime.RuntimeConfig;
-import io.annulus.runtime.Xoshiro256;
 import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.health.ProblemBoard;
-import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.Executor;
 
@@ -27,7 +25,7 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     private static final List<String> REQUIRED_MODULES = List.of("java.management", "java.naming");
 
     private final TimeSource time;
-    private final RandomSource random = new Xoshiro256(new SecureRandom().nextLong());
+    private final RandomSource random = new SystemRandom();
     private final NodeLoop loop;
     private final HybridClock clock;
     private final CallbackExecutor callbacks;

@@ -27,7 +27,7 @@ final class Watchdog implements AutoCloseable {
     private static final long REPORT_PERIOD_NANOS = TimeUnit.SECONDS.toNanos(10);
 
     private final List<LongPredicate> inspections = new ArrayList<>();
-    private final Thread thread;
+    private final Thread thread = Threads.daemon("kv-watchdog", this::run);
     private final ReportLimit reports = new ReportLimit(1, REPORT_PERIOD_NANOS, System.nanoTime());
 
     /** Set by close, read by the thread. */
@@ -38,12 +38,6 @@ final class Watchdog implements AutoCloseable {
 
     /** Set by the thread before a long pause, and read by {@link #alert}. */
     private volatile boolean resting;
-
-    Watchdog() {
-        thread = new Thread(null, this::run, "kv-watchdog", 0, false);
-        thread.setDaemon(true);
-        thread.setContextClassLoader(Watchdog.class.getClassLoader());
-    }
 
     /** @param added each gets the milliseconds since its last call, and returns whether it needs the short period */
     void start(List<LongPredicate> added) {
@@ -114,6 +108,6 @@ final class Watchdog implements AutoCloseable {
     public void close() {
         stopped = true;
         LockSupport.unpark(thread);
-        Joins.until(thread, System.nanoTime() + STOP_LIMIT_NANOS);
+        Threads.join(thread, System.nanoTime() + STOP_LIMIT_NANOS);
     }
 }

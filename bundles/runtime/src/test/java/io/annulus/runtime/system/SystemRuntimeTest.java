@@ -14,6 +14,7 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -80,5 +81,18 @@ class SystemRuntimeTest {
 
         assertTrue(Object.class.getModule().isOpen("sun.nio.ch", SystemRuntimeTest.class.getModule()));
         assertTrue(new PackageOpener(new RunningJvm()).open().description().startsWith("opened by flags"));
+    }
+
+    @Test
+    void randomNumbersCoverTheirBound() {
+        SystemRandom random = new SystemRandom();
+        assertEquals(
+                List.of(0, 1, 2),
+                Stream.generate(() -> random.nextInt(3))
+                        .limit(1_000)
+                        .distinct()
+                        .sorted()
+                        .toList());
+        assertThrows(IllegalArgumentException.class, () -> random.nextInt(0));
     }
 }
