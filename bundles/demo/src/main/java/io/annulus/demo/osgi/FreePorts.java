@@ -5,7 +5,6 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.util.ArrayList;
 import java.util.List;
@@ -22,10 +21,7 @@ final class FreePorts {
     }
 
     static List<Integer> udp(int count, int first) throws DemoException {
-        return free(
-                count,
-                first,
-                port -> new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), port)));
+        return free(count, first, port -> new DatagramSocket(port, InetAddress.getLoopbackAddress()));
     }
 
     private interface Binding {

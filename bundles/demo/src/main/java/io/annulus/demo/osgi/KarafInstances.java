@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
@@ -22,7 +21,7 @@ import org.apache.karaf.instance.core.InstanceService;
 import org.apache.karaf.instance.core.InstanceSettings;
 
 /** The nodes as instances of Karaf by the name of {@code annulus-demo-1} and so on; whatever has another name is left alone. */
-final class KarafInstances implements Nodes {
+record KarafInstances(InstanceService instances, FeaturesService features, boolean onTerminal) implements Nodes {
 
     private static final String PREFIX = "annulus-demo-";
     private static final String JAVA_OPTIONS = "-Xmx192m -XX:+UseSerialGC -XX:TieredStopAtLevel=1";
@@ -30,16 +29,6 @@ final class KarafInstances implements Nodes {
     private static final int FIRST_NODE_PORT = 7851;
     private static final long KILL_SECONDS = 20;
     private static final int COMPLAINTS = 5;
-
-    private final InstanceService instances;
-    private final FeaturesService features;
-    private final boolean onTerminal;
-
-    KarafInstances(InstanceService instances, FeaturesService features, boolean onTerminal) {
-        this.instances = instances;
-        this.features = features;
-        this.onTerminal = onTerminal;
-    }
 
     @Override
     public List<Integer> numbers() {
@@ -160,15 +149,15 @@ final class KarafInstances implements Nodes {
     @Override
     public String run(int number, String command) throws DemoException {
         NodeFiles files = new NodeFiles(Path.of(instance(number).getLocation()));
-        return new NodeConsole(files.consolePort(), NodeFiles.USER, files.password(), onTerminal).run(command);
+        return new NodeConsole(files, onTerminal).run(command);
     }
 
     @Override
     public String complaints(int number) {
         Path log = Path.of(instance(number).getLocation(), "data", "log", "karaf.log");
         try (Stream<String> lines = Files.lines(log)) {
-            List<String> complaints = new ArrayList<>(
-                    lines.filter(line -> line.matches(".*\\| (WARN|ERROR) .*")).toList());
+            List<String> complaints =
+                    lines.filter(line -> line.matches(".*\\| (WARN|ERROR) .*")).toList();
             return String.join(
                     System.lineSeparator(),
                     complaints.subList(Math.max(0, complaints.size() - COMPLAINTS), complaints.size()));

@@ -13,25 +13,16 @@ import org.apache.sshd.client.config.hosts.HostConfigEntryResolver;
 import org.apache.sshd.client.session.ClientSession;
 import org.apache.sshd.common.keyprovider.KeyIdentityProvider;
 
-/** The console of a node on the loopback address, whose key nobody could know beforehand. One connection for each command. */
-final class NodeConsole {
+/**
+ * The console of a node on the loopback address, whose key nobody could know beforehand. One connection for each command.
+ *
+ * @param onTerminal whether the output is shown on a terminal, so that the node must escape control characters
+ */
+record NodeConsole(NodeFiles files, boolean onTerminal) {
 
     private static final String HOST = "127.0.0.1";
     private static final Duration CONNECT = Duration.ofSeconds(20);
     private static final Duration COMMAND = Duration.ofSeconds(120);
-
-    private final int port;
-    private final String user;
-    private final String password;
-    private final boolean onTerminal;
-
-    /** @param onTerminal whether the output is shown on a terminal, so that the node must escape control characters */
-    NodeConsole(int port, String user, String password, boolean onTerminal) {
-        this.port = port;
-        this.user = user;
-        this.password = password;
-        this.onTerminal = onTerminal;
-    }
 
     /**
      * Runs one command.
@@ -39,6 +30,8 @@ final class NodeConsole {
      * @throws DemoException when it failed, with what it printed, or when the console does not answer
      */
     String run(String command) throws DemoException {
+        int port = files.consolePort();
+        String password = files.password();
         try (SshClient client = SshClient.setUpDefaultClient()) {
             // Nothing of the user's own SSH is used.
             client.setHostConfigEntryResolver(HostConfigEntryResolver.EMPTY);
@@ -46,7 +39,7 @@ final class NodeConsole {
             client.setServerKeyVerifier((session, address, key) -> true);
             client.start();
             try (ClientSession session =
-                    client.connect(user, HOST, port).verify(CONNECT).getSession()) {
+                    client.connect(NodeFiles.USER, HOST, port).verify(CONNECT).getSession()) {
                 session.addPasswordIdentity(password);
                 session.auth().verify(CONNECT);
                 return run(session, command);
