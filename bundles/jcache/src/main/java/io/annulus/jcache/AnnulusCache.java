@@ -9,7 +9,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.BiConsumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import javax.cache.Cache;
@@ -61,7 +60,7 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
         this.listeners = new Listeners<>(this, background);
         this.management = new Management(this, configuration, statistics);
         this.entries = new Entries<>(configuration, store, serializer, listeners, statistics);
-        this.batches = new Batches<>(entries);
+        this.batches = new Batches<>(entries, entries.integration());
         this.hibernate = new HibernatePuts(name, store.host());
         configuration.getCacheEntryListenerConfigurations().forEach(listeners::add);
         management.enableStatistics(configuration.isStatisticsEnabled());
@@ -78,10 +77,15 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
 
     @Override
     public Map<K, V> getAll(Set<? extends K> keys) {
+        open();
         Map<K, V> found = new HashMap<>();
         List<K> missing = new ArrayList<>();
-        forEach(keys, (key, stored) -> valueOf(entries.look(key, stored))
-                .ifPresentOrElse(value -> found.put(key, value), () -> missing.add(key)));
+        CacheStore.batches(List.<K>copyOf(keys)).forEach(batch -> {
+            Iterator<Stored> read =
+                    store.readAll(batch.stream().map(entries::nameOf).toList()).iterator();
+            batch.forEach(key -> valueOf(entries.look(key, read.next()))
+                    .ifPresentOrElse(value -> found.put(key, value), () -> missing.add(key)));
+        });
         if (entries.integration().readsThrough()) {
             found.putAll(batches.load(missing, slot -> !slot.existed));
         }
@@ -188,15 +192,13 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     @Override
     public void removeAll() {
         open();
-        store.pages().forEach(this::removePage);
-        if (Names.mayMove(store)) {
-            store.pages().forEach(this::removePage);
-        }
+        Names.sweep(store, () -> store.pages().forEach(this::removePage));
     }
 
     @Override
     public void clear() {
-        Names.clear(store, open().turns());
+        open();
+        Names.sweep(store, () -> store.clear(entries.turns()::discard));
     }
 
     @Override
@@ -379,14 +381,5 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     private Optional<V> valueOf(Slot<K, V> seen) {
         return Optional.ofNullable(
                 entries.read(() -> seen, Entries.Kind.READS, slot -> slot.existed ? slot.getValue() : null));
-    }
-
-    private void forEach(Set<? extends K> keys, BiConsumer<K, Stored> action) {
-        open();
-        CacheStore.batches(List.<K>copyOf(keys)).forEach(batch -> {
-            Iterator<Stored> read =
-                    store.readAll(batch.stream().map(entries::nameOf).toList()).iterator();
-            batch.forEach(key -> action.accept(key, read.next()));
-        });
     }
 }

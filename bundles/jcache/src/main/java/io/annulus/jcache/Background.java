@@ -13,22 +13,17 @@ final class Background implements Executor {
     private static final int WAIT_SECONDS = 10;
 
     private final Semaphore places = new Semaphore(MOST_QUEUED);
-    private final ThreadLocal<Boolean> isOwnThread = ThreadLocal.withInitial(() -> false);
     private final ThreadPoolExecutor thread;
+
+    /** The executor has one thread at a time. Set by its factory, read by callers. */
+    private volatile Thread own;
 
     Background(String cache, ClassLoader loader) {
         thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MOST_QUEUED), task -> {
-            Thread created = new Thread(
-                    null,
-                    () -> {
-                        isOwnThread.set(true);
-                        task.run();
-                    },
-                    "kv-jcache-" + cache,
-                    0,
-                    false);
+            Thread created = new Thread(null, task, "kv-jcache-" + cache, 0, false);
             created.setDaemon(true);
             created.setContextClassLoader(loader);
+            own = created;
             return created;
         });
         thread.allowCoreThreadTimeOut(true);
@@ -38,7 +33,7 @@ final class Background implements Executor {
     @Override
     public void execute(Runnable task) {
         if (!places.tryAcquire()) {
-            if (isOwnThread.get()) {
+            if (Thread.currentThread() == own) {
                 task.run();
                 return;
             }

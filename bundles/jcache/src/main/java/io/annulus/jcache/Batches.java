@@ -20,14 +20,7 @@ import javax.cache.integration.CacheWriterException;
  * Operations on many entries. Each batch of keys is held during its one call of the loader or writer. All nodes take entries in the order of their names,
  * so batches cannot deadlock. Any thread.
  */
-final class Batches<K, V> {
-    private final Entries<K, V> entries;
-    private final Integration<K, V> integration;
-
-    Batches(Entries<K, V> entries) {
-        this.entries = entries;
-        this.integration = entries.integration();
-    }
+record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
 
     void put(Map<? extends K, ? extends V> values) {
         if (integration.hasWriter()) {

@@ -22,7 +22,6 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -79,10 +78,8 @@ final class CanonicalForm {
             return "class " + type.getName();
         } else if (object instanceof Object[] array) {
             return "array " + digests(Arrays.asList(array)).toList();
-        } else if (isStandard(object)) {
-            return standardForm(object).orElseGet(() -> serialForm(object));
         }
-        return serialForm(object);
+        return isStandard(object) ? standardForm(object) : serialForm(object);
     }
 
     /** An application's subclass of a collection or date may compare further fields. */
@@ -92,36 +89,35 @@ final class CanonicalForm {
     }
 
     /** For the JDK's types whose equal instances differ in class or in serialized form. */
-    private Optional<String> standardForm(Object object) {
+    private String standardForm(Object object) {
         if (object instanceof List<?> list) {
-            return Optional.of("list " + digests(list).toList());
+            return "list " + digests(list).toList();
         } else if (object instanceof Set<?> set) {
-            return Optional.of("set " + digests(set).sorted().toList());
+            return "set " + digests(set).sorted().toList();
         } else if (object instanceof Map<?, ?> map) {
-            return Optional.of(
-                    "map " + map.entrySet().stream().map(this::pair).sorted().toList());
+            return "map " + map.entrySet().stream().map(this::pair).sorted().toList();
         } else if (object instanceof Map.Entry<?, ?> entry) {
-            return Optional.of("entry " + pair(entry));
+            return "entry " + pair(entry);
         } else if (object instanceof Date date) {
             boolean hasNanos = date.getClass().getName().equals("java.sql.Timestamp");
-            return Optional.of("date " + (hasNanos ? date.toInstant() : Instant.ofEpochMilli(date.getTime())));
+            return "date " + (hasNanos ? date.toInstant() : Instant.ofEpochMilli(date.getTime()));
         } else if (object instanceof Calendar time) {
-            return Optional.of("calendar "
+            return "calendar "
                     + List.of(
                             time.getCalendarType(),
                             time.getTimeInMillis(),
                             time.getTimeZone().getID(),
                             time.isLenient(),
                             time.getFirstDayOfWeek(),
-                            time.getMinimalDaysInFirstWeek()));
+                            time.getMinimalDaysInFirstWeek());
         } else if (object instanceof BitSet bits) {
-            return Optional.of("bits " + bits);
+            return "bits " + bits;
         } else if (object instanceof URL url) {
-            return Optional.of("url " + url);
+            return "url " + url;
         } else if (object instanceof URI uri) {
-            return Optional.of("uri " + lowered(uri));
+            return "uri " + lowered(uri);
         }
-        return Optional.empty();
+        return serialForm(object);
     }
 
     /** Scheme, host and escapes are compared without case. */

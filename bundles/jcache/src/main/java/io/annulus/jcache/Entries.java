@@ -9,7 +9,6 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.event.EventType;
-import javax.cache.integration.CacheWriterException;
 
 /**
  * Applies operations to single entries atomically. One that calls a loader, a writer or a processor holds the entry meanwhile, and runs once. Any other,
@@ -179,14 +178,10 @@ final class Entries<K, V> {
 
     private void writeThrough(Slot<K, V> slot, Turn turn) {
         turn.hold().ifPresent(Hold::beforeWriter);
-        try {
-            Optional.ofNullable(slot.peek())
-                    .ifPresentOrElse(
-                            value -> integration.write(slot.getKey(), value), () -> integration.delete(slot.getKey()));
-        } catch (CacheWriterException e) {
+        integration.write(slot.getKey(), slot.peek()).ifPresent(failure -> {
             turn.hold().ifPresent(Hold::writerFailed);
-            throw e;
-        }
+            throw failure;
+        });
     }
 
     /** Returns what counts and announces the change, or empty if the operation must start again. */

@@ -1,7 +1,6 @@
 package io.annulus.jcache;
 
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.function.Supplier;
 import javax.cache.expiry.Duration;
 import javax.cache.expiry.ExpiryPolicy;
@@ -9,7 +8,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** Turns a cache's expiry policy into wall times, of which 0 means at once. Any thread. */
-final class Expiry {
+record Expiry(ExpiryPolicy policy, Host host) {
     private static final Logger LOG = LoggerFactory.getLogger(Expiry.class);
 
     /** Reads write an entry at most this often within its duration, so it may expire by that fraction early. */
@@ -18,25 +17,17 @@ final class Expiry {
     /** Covers the difference between the clocks of nodes, which would otherwise move an expiry back and forth. */
     private static final long SKEW_MILLIS = 500;
 
-    private final ExpiryPolicy policy;
-    private final Host host;
-
-    Expiry(ExpiryPolicy policy, Host host) {
-        this.policy = policy;
-        this.host = host;
-    }
-
     long afterCreation() {
-        return timeOf(policy::getExpiryForCreation).orElse(Stored.NEVER);
+        return timeOf(policy::getExpiryForCreation, Stored.NEVER);
     }
 
     long afterUpdate(Stored before) {
-        return timeOf(policy::getExpiryForUpdate).orElse(before.expiryMillis());
+        return timeOf(policy::getExpiryForUpdate, before.expiryMillis());
     }
 
     /** The entry after a read, or empty if the change is not worth a write. */
     Optional<Stored> afterAccess(Stored before) {
-        long millis = timeOf(policy::getExpiryForAccess).orElse(before.expiryMillis());
+        long millis = timeOf(policy::getExpiryForAccess, before.expiryMillis());
         long gainMillis = millis - before.expiryMillis();
         boolean matters = millis == 0
                 || gainMillis < -SKEW_MILLIS
@@ -48,19 +39,19 @@ final class Expiry {
         Integration.closeIfCloseable(policy);
     }
 
-    /** Empty to leave the expiry. The specification has a failing policy fall back to a default. */
-    private OptionalLong timeOf(Supplier<Duration> rule) {
+    /** The specification has a failing policy fall back to a default. */
+    private long timeOf(Supplier<Duration> rule, long unchangedMillis) {
         Duration duration;
         try {
             duration = rule.get();
         } catch (RuntimeException e) {
             LOG.warn("An expiry policy failed, so the entry's expiry stays as it is.", e);
-            return OptionalLong.empty();
+            return unchangedMillis;
         }
         if (duration == null || duration.isZero()) {
-            return duration == null ? OptionalLong.empty() : OptionalLong.of(0);
+            return duration == null ? unchangedMillis : 0;
         }
         long millis = duration.getAdjustedTime(host.millis());
-        return OptionalLong.of(millis < 0 ? Stored.NEVER : millis);
+        return millis < 0 ? Stored.NEVER : millis;
     }
 }

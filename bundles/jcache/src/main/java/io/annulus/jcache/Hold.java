@@ -55,20 +55,18 @@ final class Hold {
 
     /** False if the entry has changed since it was read. */
     boolean acquire(Guard.Use use) {
-        CacheStore.Attempt attempt;
         try {
-            attempt = store.write(held(known, content, use));
+            boolean isAcquired = write(held(known, content, use));
+            if (isAcquired) {
+                renewAfter(RENEW_MILLIS);
+            }
+            return isAcquired;
         } catch (CacheException e) {
             if (e.getCause() instanceof OutcomeUnknownException) {
                 abandon();
             }
             throw e;
         }
-        known = attempt.current();
-        if (attempt.isApplied()) {
-            renewAfter(RENEW_MILLIS);
-        }
-        return attempt.isApplied();
     }
 
     Stored content() {
@@ -112,15 +110,12 @@ final class Hold {
 
     /** Stores a value and frees the entry. False if the hold was lost. */
     boolean release(Stored next) {
-        if (!change(now -> released(now, next))) {
-            while (hasCalledWriter && known.version() != 0 && !write(known.invalidated())) {
-                LOG.debug("An entry of cache '{}' changed while it was being invalidated.", store.cacheName());
-            }
-            end();
-            return false;
+        boolean isReleased = change(now -> released(now, next));
+        while (!isReleased && hasCalledWriter && known.version() != 0 && !write(known.invalidated())) {
+            LOG.debug("An entry of cache '{}' changed while it was being invalidated.", store.cacheName());
         }
         end();
-        return true;
+        return isReleased;
     }
 
     /** Frees the entry if it is still held, in the background if that fails. */

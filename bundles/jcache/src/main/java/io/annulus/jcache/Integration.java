@@ -71,12 +71,9 @@ final class Integration<K, V> {
         return loaded;
     }
 
-    void write(K key, V value) {
-        writing(it -> it.write(new CacheEntry<>(key, value))).ifPresent(Integration::raise);
-    }
-
-    void delete(K key) {
-        writing(it -> it.delete(key)).ifPresent(Integration::raise);
+    /** @param value null to delete the key */
+    Optional<CacheWriterException> write(K key, V value) {
+        return writing(value == null ? it -> it.delete(key) : it -> it.write(new CacheEntry<>(key, value)));
     }
 
     /** After a failure, the set has only the keys that were not written. */
@@ -114,9 +111,5 @@ final class Integration<K, V> {
         } catch (RuntimeException e) {
             return Optional.of(e instanceof CacheWriterException known ? known : new CacheWriterException(e));
         }
-    }
-
-    private static void raise(CacheWriterException failure) {
-        throw failure;
     }
 }

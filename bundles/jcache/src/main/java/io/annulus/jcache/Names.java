@@ -37,24 +37,20 @@ final class Names {
         this.serializer = serializer;
     }
 
-    /** Removes all entries, under whatever name. */
-    static void clear(CacheStore store, Turns turns) {
-        store.clear(turns::discard);
-        if (mayMove(store)) {
-            store.clear(turns::discard);
-        }
-    }
-
     static void destroy(CacheStore store) {
-        clear(store, new Turns(store));
+        Turns turns = new Turns(store);
+        sweep(store, () -> store.clear(turns::discard));
         if (store.read(SURVEY).version() != 0) {
             store.delete(SURVEY);
         }
     }
 
-    /** Whether an iteration may have missed an entry because it moved. */
-    static boolean mayMove(CacheStore store) {
-        return says(store.read(SURVEY), MOVING);
+    /** Runs a pass over all entries, and again if it may have missed one because that moved. */
+    static void sweep(CacheStore store, Runnable pass) {
+        pass.run();
+        if (says(store.read(SURVEY), MOVING)) {
+            pass.run();
+        }
     }
 
     /** @throws CacheException if equal keys might get different names */
