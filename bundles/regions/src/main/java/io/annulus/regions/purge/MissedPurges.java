@@ -48,6 +48,9 @@ public final class MissedPurges {
     /** By keyspace, the other region's time with which it has checked all records of this one. */
     private final Map<String, Long> checkedMillis = new HashMap<>();
 
+    /** By keyspace, the other region's time for which a full sync has been started. */
+    private final Map<String, Long> startedMillis = new HashMap<>();
+
     private final Set<String> running = new HashSet<>();
     private long steppedNanos;
 
@@ -147,14 +150,18 @@ public final class MissedPurges {
     private void step(LinkedKeyspace keyspace, CatchUps catchUps, Runnable ended) {
         String name = keyspace.settings().name();
         long theirs = theirMillis(name);
+        noteStartedCheck(name, theirs);
         if (!isBehind(keyspace) && separatedMillis(name).isEmpty()) {
             endAcceptance(keyspace, catchUps, ended);
         } else if (!isBehind(keyspace) || isClear(name)) {
             adopt(keyspace, theirs, catchUps, ended);
         } else if (!channel.link().sends(name)) {
             ended.run();
-        } else if (LinkChanges.recheckedMillis(local.agreed(), region(), name) != theirs) {
-            local.vote(ring -> LinkChanges.rechecked(ring.agreed(), region(), name, theirs), ended);
+        } else if (startedMillis.getOrDefault(name, 0L) != theirs) {
+            local.vote(ring -> LinkChanges.rechecked(ring.agreed(), region(), name, theirs), () -> {
+                noteStartedCheck(name, theirs);
+                ended.run();
+            });
         } else {
             surveys.lag(channel.link(), name, reply -> {
                 if (reply instanceof Lag) {
@@ -162,6 +169,13 @@ public final class MissedPurges {
                 }
                 ended.run();
             });
+        }
+    }
+
+    /** The ring keeps only the last request. Members that need different times would otherwise restart each other's full sync for ever. */
+    private void noteStartedCheck(String name, long theirs) {
+        if (LinkChanges.recheckedMillis(local.agreed(), region(), name) == theirs) {
+            startedMillis.put(name, theirs);
         }
     }
 

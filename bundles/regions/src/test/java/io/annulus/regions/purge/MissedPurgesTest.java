@@ -67,6 +67,16 @@ class MissedPurgesTest {
     }
 
     @Test
+    void aCheckThatAnotherMemberStartsForAnotherTimeIsNotStartedAgain() {
+        fallBehind(RegionLink.Direction.BOTH);
+
+        agree("rechecked/west/carts", THEIRS + 1);
+        east.seconds(20);
+
+        assertEquals(1, new Links(east.ring.agreed).to("west").orElseThrow().syncs());
+    }
+
+    @Test
     void purgesWhileDetachedDoNotCountAsShared() {
         fallBehind(RegionLink.Direction.RECEIVE);
         east.host.purgedMillis = THEIRS + 1;
