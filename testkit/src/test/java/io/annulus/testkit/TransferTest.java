@@ -11,6 +11,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Leases;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.ReadOptions;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
@@ -328,6 +329,19 @@ class TransferTest {
             cluster.heal();
             cluster.advance(Duration.ofMillis(600));
             assertEquals(List.of("100 keys"), exportAt(cluster, 4));
+        }
+    }
+
+    @Test
+    void anExportIsRefusedWhileUnreachableNodesCouldHoldAWriteAlone() {
+        try (TestCluster cluster = withHintsOnTwoOfFive()) {
+            String refusal = assertThrows(UnavailableException.class, () -> exportAt(cluster, 4))
+                    .getMessage();
+
+            assertTrue(
+                    refusal.contains("could miss acknowledged writes") && refusal.contains("--accept-missing"),
+                    refusal);
+            assertFalse(Files.exists(directory.resolve("backup")));
         }
     }
 

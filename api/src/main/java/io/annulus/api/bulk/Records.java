@@ -21,11 +21,10 @@ public interface Records {
     CompletionStage<Chunk<StoredRecord>> read(Cursor cursor);
 
     /**
-     * Waits for a few seconds until {@link #read} finds the writes that stand-ins have helped to acknowledge at the keyspace's W. Fails with an
-     * {@link io.annulus.api.UnavailableException} if their hints take longer.
+     * Waits for a few seconds until {@link #read} finds the writes that stand-ins have helped to acknowledge at the keyspace's W.
      *
      * @param age younger writes are not awaited, so a repetition can end while new hints arrive
-     * @return the nodes that are down if they are W or more, because a write may be on them alone; otherwise none
+     * @return none if it finds them all; otherwise the nodes that are silent or lack hints
      */
     default CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
         return CompletableFuture.completedStage(Set.of());

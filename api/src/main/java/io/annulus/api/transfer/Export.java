@@ -33,6 +33,7 @@ public final class Export {
     private final KeySample sample = new KeySample();
     private long startMillis = System.currentTimeMillis();
     private long keys;
+    private boolean isResumable = true;
 
     private Export(Keyspace keyspace, Path file, FileFormat format, Progress progress) throws InterruptedException {
         this.keyspace = keyspace;
@@ -52,9 +53,24 @@ public final class Export {
      * @return the number of keys with a value
      * @throws FileAlreadyExistsException if the file exists
      * @throws IllegalStateException if the keyspace is truncated meanwhile
-     * @throws io.annulus.api.AnnulusException if an arc could not be read, or stand-ins did not deliver their hints, for a minute
+     * @throws io.annulus.api.AnnulusException if an arc could not be read, or unreachable nodes and hints could hide a write, in 60 tries
      */
     public static long run(Keyspace keyspace, Path file, FileFormat format, Progress progress)
+            throws IOException, InterruptedException {
+        return begin(keyspace, file, format, progress, false);
+    }
+
+    /**
+     * As {@link #run}, but goes on if unreachable nodes and hints could hide a write. It then names those nodes in a note, and cannot be resumed.
+     * Every arc must still be readable.
+     */
+    public static long runAcceptingMissing(Keyspace keyspace, Path file, FileFormat format, Progress progress)
+            throws IOException, InterruptedException {
+        return begin(keyspace, file, format, progress, true);
+    }
+
+    private static long begin(
+            Keyspace keyspace, Path file, FileFormat format, Progress progress, boolean acceptsMissing)
             throws IOException, InterruptedException {
         Export work = new Export(keyspace, file, format, progress);
         try (PartialFile partial = new PartialFile(file)) {
@@ -67,9 +83,11 @@ public final class Export {
             partial.keep(0);
             format.begin(
                     partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), work.startMillis));
-            Set<NodeId> down = Retries.standIns(progress, keyspace);
-            if (!down.isEmpty()) {
-                progress.note("Nodes " + down + " are down, so the file may lack writes that they hold as stand-ins.");
+            Set<NodeId> hiding = Retries.standIns(progress, keyspace, acceptsMissing);
+            if (!hiding.isEmpty()) {
+                work.isResumable = false;
+                progress.note("The file may lack writes, because nodes " + hiding
+                        + " do not reply or their hints are not delivered.");
             }
             return work.write(partial, Cursor.start()).keys();
         }
@@ -131,7 +149,7 @@ public final class Export {
                     .count();
             sample.add(page.items());
             next = page.next();
-            if (next.isPresent() && checkpoint.step()) {
+            if (isResumable && next.isPresent() && checkpoint.step()) {
                 save(partial, next.get());
             }
             progress.at(keys, next.map(Cursor::position).orElse(1.0));

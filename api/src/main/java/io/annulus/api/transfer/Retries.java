@@ -3,7 +3,9 @@ package io.annulus.api.transfer;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
+import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
@@ -20,7 +22,7 @@ import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 
-/** Repeats steps that can be repeated, through outages of up to a minute. */
+/** Repeats steps that can be repeated, through outages of at least a minute. */
 final class Retries {
     private static final int TRIES = 60;
     private static final Duration PAUSE = Duration.ofSeconds(1);
@@ -47,11 +49,21 @@ final class Retries {
     }
 
     /** Each try waits for the writes from before the first one. Pauses measure that age, because a test cluster's time is virtual. */
-    static Set<NodeId> standIns(Progress progress, Keyspace keyspace) throws InterruptedException {
+    static Set<NodeId> standIns(Progress progress, Keyspace keyspace, boolean acceptsMissing)
+            throws InterruptedException {
         AtomicInteger pauses = new AtomicInteger();
-        return call(
-                progress,
-                () -> Blocking.await(keyspace.records().awaitStandIns(PAUSE.multipliedBy(pauses.getAndIncrement()))));
+        return call(progress, () -> {
+            Set<NodeId> hiding =
+                    Blocking.await(keyspace.records().awaitStandIns(PAUSE.multipliedBy(pauses.getAndIncrement())));
+            if (!hiding.isEmpty() && !acceptsMissing) {
+                throw new UnavailableException(
+                        "The export could miss acknowledged writes, because nodes " + hiding
+                                + " do not reply or their hints are not delivered."
+                                + " Start them and run kv:hints --wait, or use kv:export --accept-missing (Export.runAcceptingMissing).",
+                        Receipt.none(0));
+            }
+            return hiding;
+        });
     }
 
     static void checkInterrupt() throws InterruptedException {

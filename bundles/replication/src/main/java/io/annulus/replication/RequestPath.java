@@ -185,7 +185,7 @@ final class RequestPath {
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
-        annulus.connect(forgetter::status, handoff.held(), reads);
+        annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
     }
@@ -221,12 +221,7 @@ final class RequestPath {
                 clients,
                 typed,
                 new KeyspaceRecords(
-                        keys,
-                        pages,
-                        agreedRetention.retention(),
-                        writes,
-                        leases,
-                        annulus.clusterReports()::awaitStandIns),
+                        keys, pages, agreedRetention.retention(), writes, leases, annulus.hintWaits()::awaitStandIns),
                 new Notifications(keys, environment.versioning(), subscriptions),
                 other -> newHandle(own, typed, other));
     }

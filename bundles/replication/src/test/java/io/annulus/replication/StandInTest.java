@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Guarantee;
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.NodeReport;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.ReplicaAnswer.Outcome;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Records;
 import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.message.ReportReply;
 import io.annulus.simulator.DiskSettings;
+import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -44,6 +49,29 @@ final class StandInTest {
         assertEquals(List.of("a"), cluster.heldValues(down, KEY));
         assertEquals(List.of("a"), cluster.heldValues(other, KEY));
         assertEquals(0, cluster.owner(KEY, 3).path().hints.count());
+    }
+
+    @Test
+    void anExportAwaitsTheHintsOfEarlierReleases() {
+        Cluster cluster = Cluster.of(5, KeyspaceMode.CAUSAL);
+        List<Host> owners = List.of(cluster.owner(KEY, 0), cluster.owner(KEY, 1), cluster.owner(KEY, 2));
+        for (Host standIn : List.of(cluster.owner(KEY, 3), cluster.owner(KEY, 4))) {
+            owners.forEach(
+                    owner -> standIn.membership.believe(owner.node.settings().node(), MemberStatus.DOWN));
+            standIn.messenger.change(message -> message instanceof ReportReply reply
+                    ? new ReportReply(reply.requestId(), new NodeReport(Map.of(), Map.of()))
+                    : message);
+        }
+        cluster.await(cluster.owner(KEY, 3)
+                .keyspace()
+                .put(KEY, bytes("a"), WriteOptions.acks(2).withSloppy(true)));
+        Records records = owners.get(0).keyspace().records();
+
+        assertEquals(2, cluster.await(records.awaitStandIns(Duration.ZERO)).size());
+
+        owners.forEach(owner -> cluster.believe(owner, MemberStatus.UP));
+        cluster.settle();
+        assertEquals(0, cluster.await(records.awaitStandIns(Duration.ZERO)).size());
     }
 
     @Test

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
 
 /** Notes what is sent, and can refuse to send. */
 final class TestMessenger implements Messenger {
@@ -21,9 +22,14 @@ final class TestMessenger implements Messenger {
     private Predicate<Endpoint> refuses = to -> false;
     private Predicate<Endpoint> losesTo = to -> false;
     private int longEcho;
+    private UnaryOperator<Message> change = UnaryOperator.identity();
 
     TestMessenger(Messenger real) {
         this.real = real;
+    }
+
+    void change(UnaryOperator<Message> outgoing) {
+        change = outgoing;
     }
 
     void refuse(Predicate<Endpoint> to) {
@@ -49,7 +55,7 @@ final class TestMessenger implements Messenger {
         if (losesTo.test(to) && echoBytes(message) >= longEcho) {
             return true;
         }
-        return real.send(to, message);
+        return real.send(to, change.apply(message));
     }
 
     private static int echoBytes(Message message) {

@@ -8,7 +8,6 @@ import io.annulus.api.message.EchoRequest;
 import io.annulus.api.message.ReportReply;
 import io.annulus.api.message.ReportRequest;
 import io.annulus.api.message.Verb;
-import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
 import io.annulus.support.peer.Gather;
@@ -23,7 +22,7 @@ import java.util.function.Supplier;
  * Exchanges settings and statistics with the other nodes, and tests which datagram sizes reach them. Owned by the
  * event loop.
  */
-public final class ClusterReports {
+final class ClusterReports {
 
     /** What is tried with each node. */
     private enum Trial {
@@ -90,11 +89,6 @@ public final class ClusterReports {
     void reach(int timeoutMillis, Consumer<Map<NodeId, Reach>> receiver) {
         new Gather<Trial, Set<NodeId>>(List.of(Trial.values()), (trial, result) -> echo(trial, timeoutMillis, result))
                 .start(answered -> receiver.accept(judged(answered)));
-    }
-
-    /** See {@link StandInWait}. */
-    public void awaitStandIns(int writes, long ageNanos, int timeoutMillis, Completion<Set<NodeId>> done) {
-        new StandInWait(node, this, writes, node.now() - ageNanos, node.now() + timeoutMillis * 1_000_000L, done).ask();
     }
 
     private void echo(Trial trial, int timeoutMillis, Consumer<Set<NodeId>> receiver) {

@@ -201,10 +201,6 @@ public final class Drain {
         }
     }
 
-    HintStore hints() {
-        return hints;
-    }
-
     private void show(Phase phase, long hints, String problem) {
         status = new DrainStatus(phase, clients.operations(), hints, problem);
     }

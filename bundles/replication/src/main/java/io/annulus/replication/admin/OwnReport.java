@@ -14,6 +14,7 @@ import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
+import io.annulus.replication.hint.HintStore;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -29,7 +30,7 @@ final class OwnReport {
     private OwnReport() {}
 
     static NodeReport of(
-            NodeContext node, StorageEngine engine, Retention retention, Drain drain, StoreAnnulus annulus) {
+            NodeContext node, StorageEngine engine, Retention retention, HintStore hints, StoreAnnulus annulus) {
         Map<String, String> settings = new TreeMap<>(node.messenger().sharedSettings());
         settings.putAll(node.membership().sharedSettings());
         settings.put("annulus.replication/tombstone.hours", Long.toString(retention.targetKeepMillis() / HOUR_MILLIS));
@@ -39,14 +40,18 @@ final class OwnReport {
         figures.putAll(new NodeVersion(Build.VERSION, FeatureLevel.highest()).asFigure());
         addOperations(annulus, figures);
         addStorage(engine, figures);
-        drain.hints().agesOfWrites().entrySet().stream()
+        hints.agesOfWrites().entrySet().stream()
                 .sorted(Map.Entry.<NodeId, Long>comparingByValue().reversed())
                 .limit(NodeReport.MOST - figures.size())
                 .forEach(age -> figures.put(HINT_AGE + age.getKey().name(), age.getValue()));
         return new NodeReport(bounded(settings), figures);
     }
 
-    /** The owners for which a node has hints of at least this age. Earlier releases report none. */
+    static boolean namesOwnersOfHints(NodeReport report) {
+        return NodeVersion.of(report).featureLevel() >= FeatureLevel.THIRD;
+    }
+
+    /** The owners for which a node has hints of at least this age. */
     static List<NodeId> ownersOfHints(NodeReport report, long ageMillis) {
         return report.figures().entrySet().stream()
                 .filter(figure -> figure.getKey().startsWith(HINT_AGE) && figure.getValue() >= ageMillis)

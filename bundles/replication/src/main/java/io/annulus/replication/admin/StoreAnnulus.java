@@ -37,6 +37,7 @@ import io.annulus.replication.definition.KeyspaceCommands;
 import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.health.HintProgress;
 import io.annulus.replication.health.NodeHealth;
+import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.operation.ArgumentChecks;
 import io.annulus.replication.operation.Asked;
@@ -117,9 +118,10 @@ public final class StoreAnnulus implements Annulus {
         this.health = new NodeHealth(
                 this, node.membership(), storage, clients, node.runtime().problems(), handoff);
         this.views = new ClusterViews(node, this::status, firstId);
-        this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, drain, this), firstId);
+        this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, kept, this), firstId);
     }
 
+    private HintStore kept;
     private HeldHints held;
     private Reads readPath;
     private GenerationChange.Starter generations;
@@ -308,10 +310,7 @@ public final class StoreAnnulus implements Annulus {
 
     @Override
     public void announceMaintenance(long millis) {
-        if (millis < 0 || millis > Maintenance.MAX_MILLIS) {
-            throw new IllegalArgumentException("A maintenance period of " + millis + " ms is out of range (0 to "
-                    + Maintenance.MAX_MILLIS + " ms, which is 30 days).");
-        }
+        Maintenance.checkPeriod(millis);
         node.loop().execute(() -> maintenance.announce(millis));
     }
 
@@ -329,12 +328,12 @@ public final class StoreAnnulus implements Annulus {
     public CompletionStage<Set<NodeId>> awaitHints(int timeoutMillis) {
         checkTimeout(timeoutMillis);
         StoreStage<Set<NodeId>> stage = newStage();
-        submit(() -> new HintWait(node, views, timeoutMillis, stage).ask(), stage);
+        submit(() -> hintWaits().awaitAll(timeoutMillis, Completion.of(stage::deliver, stage::deliverFailure)), stage);
         return stage;
     }
 
-    public ClusterReports clusterReports() {
-        return reports;
+    public HintWaits hintWaits() {
+        return new HintWaits(node, views, reports);
     }
 
     @Override
@@ -402,7 +401,8 @@ public final class StoreAnnulus implements Annulus {
     }
 
     /** Connects the parts that are created after this service. Call it before the service is published. */
-    public void connect(Supplier<TombstoneStatus> purge, HeldHints heldHints, Reads ownReads) {
+    public void connect(Supplier<TombstoneStatus> purge, HintStore hintStore, HeldHints heldHints, Reads ownReads) {
+        kept = hintStore;
         readPath = ownReads;
         tombstones = purge;
         held = heldHints;

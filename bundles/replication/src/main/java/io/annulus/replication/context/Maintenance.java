@@ -88,4 +88,12 @@ public final class Maintenance {
     private long now() {
         return node.clock().millis();
     }
+
+    /** Any thread. */
+    public static void checkPeriod(long millis) {
+        if (millis < 0 || millis > MAX_MILLIS) {
+            throw new IllegalArgumentException("A maintenance period of " + millis + " ms is out of range (0 to "
+                    + MAX_MILLIS + " ms, which is 30 days).");
+        }
+    }
 }

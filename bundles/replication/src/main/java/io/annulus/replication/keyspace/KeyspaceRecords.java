@@ -48,7 +48,7 @@ public final class KeyspaceRecords implements Records {
         void await(int writes, long ageNanos, int timeoutMillis, Completion<Set<NodeId>> done);
     }
 
-    private static final int STAND_IN_MILLIS = 3_000;
+    private static final int STAND_IN_MILLIS = 3_500;
 
     private final Caller caller;
     private final StandIns standIns;

@@ -34,6 +34,11 @@ public final class ExportCommand extends KeyspaceAction {
                     "Continue an interrupted export. The file may then lack writes and deletes since the first attempt began.")
     boolean resume;
 
+    @Option(
+            name = "--accept-missing",
+            description = "Start although unreachable nodes or undelivered hints could hide acknowledged writes.")
+    boolean acceptsMissing;
+
     @Argument(name = "file", required = true, description = "File to create.")
     String file;
 
@@ -55,7 +60,9 @@ public final class ExportCommand extends KeyspaceAction {
                 "Run it again, or continue it with --resume.",
                 progress -> resume
                         ? Export.resume(keyspace, path, layout, progress).keys()
-                        : Export.run(keyspace, path, layout, progress));
+                        : acceptsMissing
+                                ? Export.runAcceptingMissing(keyspace, path, layout, progress)
+                                : Export.run(keyspace, path, layout, progress));
         out.println("Exported " + keys + " keys to " + path + ".");
     }
 }

@@ -43,6 +43,7 @@ final class ExportAttempt implements FileFormat, Progress {
     private final boolean mayFail;
     private final Runnable onBegin;
     private final Supplier<Scan> scan;
+    private boolean hasWarned;
 
     ExportAttempt(Call call, boolean mayFail, Runnable onBegin, Supplier<Scan> scan) {
         this.call = call;
@@ -56,12 +57,7 @@ final class ExportAttempt implements FileFormat, Progress {
         Records real = call.keyspace().records();
         Records driven = proxy(Records.class, (self, method, arguments) -> switch (method.getName()) {
             case "identity" -> await("identifies", real::identity);
-            case "awaitStandIns" ->
-                await("awaits the stand-ins of", () -> real.awaitStandIns((Duration) arguments[0]))
-                        .thenApply(down -> {
-                            scan.get().standInsAwaited(down.isEmpty());
-                            return down;
-                        });
+            case "awaitStandIns" -> await("awaits the stand-ins of", () -> real.awaitStandIns((Duration) arguments[0]));
             case "read" ->
                 await("exports", () -> real.read((Cursor) arguments[0]))
                         .thenApply(page -> shortened((Cursor) arguments[0], page));
@@ -104,6 +100,15 @@ final class ExportAttempt implements FileFormat, Progress {
             throw new Killed();
         }
         stage.pause(0, 60);
+    }
+
+    @Override
+    public void note(String text) {
+        hasWarned |= text.startsWith("The file may lack writes");
+    }
+
+    boolean hasWarned() {
+        return hasWarned;
     }
 
     @Override

@@ -39,6 +39,7 @@ final class ExportJob {
 
     private Start start;
     private boolean wasRefused;
+    private int attempts;
 
     ExportJob(Stage stage, Registers registers, LeaseClients leases) {
         this.stage = stage;
@@ -72,13 +73,17 @@ final class ExportJob {
     private Optional<Finished> attempt(Call call, boolean mayFail, Path file) throws IOException, InterruptedException {
         boolean resumes = files.containsKey("backup.progress") && !wasRefused && stage.oneIn(2);
         wasRefused = false;
+        // An operator whose attempts keep failing asks for less.
+        boolean acceptsMissing = ++attempts % 3 == 0;
         ExportAttempt around = new ExportAttempt(call, mayFail, () -> begin(call), () -> start.scan());
         String what = "the " + (resumes ? "resumed" : "new") + " export of " + call.space() + " at " + call;
         long keys;
         try {
             keys = resumes
                     ? Export.resume(around.keyspace(), file, around, around).keys()
-                    : Export.run(around.keyspace(), file, around, around);
+                    : acceptsMissing
+                            ? Export.runAcceptingMissing(around.keyspace(), file, around, around)
+                            : Export.run(around.keyspace(), file, around, around);
         } catch (ExportAttempt.Killed | ExportAttempt.DiskFull | IllegalStateException e) {
             wasRefused = e instanceof IllegalStateException;
             if (wasRefused && !e.toString().matches(".*(truncated|another cluster|There is no export).*")) {
@@ -106,6 +111,9 @@ final class ExportJob {
                 .add(
                         record.key(),
                         record.values().stream().map(StoredValue::bytes).toList()));
+        if (resumes || !acceptsMissing || !around.hasWarned()) {
+            start.scan().requireSloppyWrites();
+        }
         start.scan().judge();
         return Optional.of(new Finished(start, records));
     }

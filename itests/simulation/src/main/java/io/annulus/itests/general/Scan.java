@@ -33,9 +33,9 @@ final class Scan {
         return isCurrent && first.isCurrent();
     }
 
-    /** An export owes the writes of a sloppy quorum too, unless it has warned, or a stand-in may have lost its disk. */
-    void standInsAwaited(boolean isWithoutWarning) {
-        hasSloppyWrites = isWithoutWarning;
+    /** An export owes the writes of a sloppy quorum too, unless a stand-in may have lost its disk. */
+    void requireSloppyWrites() {
+        hasSloppyWrites = true;
     }
 
     void page(Call call) {

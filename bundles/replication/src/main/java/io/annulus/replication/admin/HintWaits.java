@@ -1,0 +1,134 @@
+package io.annulus.replication.admin;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.NodeContext;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Waits for the delivery of hints by asking all nodes repeatedly for the age of theirs. Owned by the event loop. */
+public final class HintWaits {
+    private static final int ANSWER_MILLIS = 500;
+    private static final int PAUSE_MILLIS = 100;
+
+    private final NodeContext node;
+    private final ClusterViews views;
+    private final ClusterReports reports;
+
+    HintWaits(NodeContext node, ClusterViews views, ClusterReports reports) {
+        this.node = node;
+        this.views = views;
+        this.reports = reports;
+    }
+
+    /** @param done gets the nodes that may still have hints from before this call */
+    void awaitAll(int timeoutMillis, Completion<Set<NodeId>> done) {
+        new Wait(0, timeoutMillis, done).askForAll();
+    }
+
+    /**
+     * Waits until reachable owners have the writes that stand-ins acknowledged. A write is hidden only if each of its W acknowledgements is of a
+     * silent node, or for an owner that still lacks a hint. Fewer than W such nodes hide nothing.
+     *
+     * @param done gets those nodes if they remain W or more, and otherwise none
+     */
+    public void awaitStandIns(int writes, long ageNanos, int timeoutMillis, Completion<Set<NodeId>> done) {
+        new Wait(ageNanos, timeoutMillis - PAUSE_MILLIS - 2 * ANSWER_MILLIS, done).askForStandIns(writes);
+    }
+
+    private final class Wait {
+        private final long beganNanos = node.now();
+        private final long ageNanos;
+        private final long timeoutMillis;
+        private final Completion<Set<NodeId>> done;
+
+        Wait(long ageNanos, long timeoutMillis, Completion<Set<NodeId>> done) {
+            this.ageNanos = ageNanos;
+            this.timeoutMillis = timeoutMillis;
+            this.done = done;
+        }
+
+        void askForAll() {
+            int patience = (int) Math.max(1, Math.min(ANSWER_MILLIS, leftMillis()));
+            askDelivered(patience, delivered -> {
+                Set<NodeId> owing = node.hintHolders();
+                owing.removeAll(delivered);
+                endOrRepeat(owing, this::askForAll);
+            });
+        }
+
+        void askForStandIns(int writes) {
+            long ageMillis = ageMillis();
+            ask(() -> reports.ask(ANSWER_MILLIS, answers -> {
+                Set<NodeId> hiding = node.hintHolders();
+                answers.forEach((other, report) -> {
+                    if (OwnReport.namesOwnersOfHints(report)) {
+                        hiding.remove(other);
+                    }
+                });
+                Consumer<Set<NodeId>> finish = delivered -> {
+                    hiding.removeAll(delivered);
+                    answers.values().forEach(report -> hiding.addAll(OwnReport.ownersOfHints(report, ageMillis)));
+                    judge(writes, hiding, answers.keySet());
+                };
+                // A node of an earlier release counts as silent while it has old hints for any owner.
+                if (hiding.stream().anyMatch(answers::containsKey)) {
+                    askDelivered(ANSWER_MILLIS, finish);
+                } else {
+                    finish.accept(Set.of());
+                }
+            }));
+        }
+
+        private void judge(int writes, Set<NodeId> hiding, Set<NodeId> answered) {
+            Predicate<NodeId> isDown =
+                    other -> !answered.contains(other) && node.membership().statusOf(other) == MemberStatus.DOWN;
+            if (hiding.size() < writes) {
+                done.onResult(Set.of());
+            } else if (node.hintHolders().containsAll(hiding) && hiding.stream().allMatch(isDown)) {
+                done.onResult(hiding);
+            } else {
+                endOrRepeat(hiding, () -> askForStandIns(writes));
+            }
+        }
+
+        /** Finds the nodes that have only younger hints. What a node says may be as old as its last look. */
+        private void askDelivered(int patienceMillis, Consumer<Set<NodeId>> receiver) {
+            long youngMillis = ageMillis() - StoreAnnulus.STATUS_MILLIS;
+            ask(() -> views.begin(patienceMillis, answers -> {
+                Set<NodeId> delivered = new TreeSet<>(answers.keySet());
+                delivered.removeIf(other -> answers.get(other).hints().oldestMillis() > youngMillis);
+                receiver.accept(delivered);
+            }));
+        }
+
+        private void ask(Runnable survey) {
+            try {
+                survey.run();
+            } catch (AnnulusException e) {
+                done.onFailure(e);
+            }
+        }
+
+        private void endOrRepeat(Set<NodeId> awaited, Runnable again) {
+            if (awaited.isEmpty() || leftMillis() <= 0) {
+                done.onResult(awaited);
+            } else {
+                node.loop().schedule(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), again);
+            }
+        }
+
+        private long ageMillis() {
+            return TimeUnit.NANOSECONDS.toMillis(node.now() - beganNanos + ageNanos);
+        }
+
+        private long leftMillis() {
+            return timeoutMillis - TimeUnit.NANOSECONDS.toMillis(node.now() - beganNanos);
+        }
+    }
+}
