@@ -18,7 +18,9 @@ import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
 import io.annulus.regions.LinkNetwork;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
@@ -30,8 +32,10 @@ import io.annulus.testkit.wiring.SimulatedLinks;
 import io.annulus.testkit.wiring.Upkeep;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -55,10 +59,18 @@ final class LinkedRings {
     /** The nodes that greet as the second release does, from their next start on. */
     final Set<SimulatedNode> secondRelease = new HashSet<>();
 
+    private final Map<SimulatedNode, RingService> ringServices = new HashMap<>();
+
     private final Seams seams = links.under(new Seams() {
         @Override
         public LinkNetwork links(SimulatedNode node, LinkNetwork real) {
             return secondRelease.contains(node) ? new SecondReleaseGateway(real) : real;
+        }
+
+        @Override
+        public RingService rings(SimulatedNode node, RingService real) {
+            ringServices.put(node, real);
+            return real;
         }
 
         @Override
@@ -175,6 +187,14 @@ final class LinkedRings {
                             ring().replicas(Token.of(bytes(key)), settings).read()))
                     .findFirst()
                     .orElseThrow();
+        }
+
+        void agree(String key, String value) {
+            CompletableFuture<Ring> vote = new CompletableFuture<>();
+            Completion<Ring> done = Completion.of(vote::complete, vote::completeExceptionally);
+            RingService service = ringServices.get(node(0));
+            node(0).run(() -> service.agree(ring -> ring.agreed().with(key, value), done));
+            await(vote);
         }
 
         void commit(RingChange change) {
