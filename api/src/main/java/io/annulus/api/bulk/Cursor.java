@@ -28,6 +28,12 @@ public final class Cursor {
         return slice(0, 1);
     }
 
+    /** The start of the smallest part that contains a key, for reading that key's record. In rare cases it contains other keys too. */
+    public static Cursor around(byte[] key) {
+        Token token = Token.of(key);
+        return new Cursor(token, new byte[0], token.high(), false);
+    }
+
     /**
      * The start of one of several disjoint parts of about equal size, for parallel readers.
      *

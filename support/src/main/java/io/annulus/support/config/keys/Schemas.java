@@ -22,8 +22,8 @@ public final class Schemas {
             ClientKeys.FILE);
 
     /** Those, and the files of optional Karaf features. */
-    public static final List<Schema> ALL =
-            Stream.concat(OF_A_NODE.stream(), Stream.of(HttpKeys.FILE)).toList();
+    public static final List<Schema> ALL = Stream.concat(OF_A_NODE.stream(), Stream.of(HttpKeys.FILE, RespKeys.FILE))
+            .toList();
 
     private Schemas() {}
 
