@@ -1,0 +1,166 @@
+package io.annulus.resp;
+
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SelectionKey;
+import java.nio.channels.SocketChannel;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** Moves the bytes of one client, and stops reading while its pipeline or its share of memory is full. Owned by the listener's thread. */
+final class Connection {
+    /** What a connection needs next from the listener. */
+    enum Need {
+        /** An event of its socket, or the end of a command. */
+        EVENT,
+        /** Another turn, because it has buffered input. */
+        TURN,
+        /** Memory that other connections hold. */
+        MEMORY,
+        /** To be closed. */
+        CLOSE
+    }
+
+    private static final int READ_BYTES = 32 << 10;
+    private static final int SCARCE_READ_BYTES = 256;
+    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
+
+    final ClientState client;
+    final long openedNanos = System.nanoTime();
+
+    private final SelectionKey key;
+    private final Wire wire;
+    private final Budget.Account account;
+    private final Output output;
+    private final Pipeline pipeline;
+    private final Parser parser;
+    private ByteBuffer unparsed = NOTHING;
+    private long progressNanos = openedNanos;
+    private boolean isReadable;
+    private boolean isLingering;
+
+    /** @param listener runs a task on the listener's thread, and then gives the connection a turn */
+    Connection(SelectionKey key, Wire wire, ClientState client, BiConsumer<Connection, Runnable> listener) {
+        this.key = key;
+        this.wire = wire;
+        this.client = client;
+        account = client.server.budget().new Account();
+        output = new Output(account);
+        pipeline = new Pipeline(client, account, output, task -> listener.accept(this, task));
+        parser = new Parser(bytes -> account.take(bytes, isAnswered()));
+    }
+
+    void selected() {
+        isReadable |= key.isReadable();
+    }
+
+    /** Does what is possible without waiting, with at most one read, so that no client holds up the others. */
+    Need turn(ByteBuffer scratch) throws IOException {
+        if (client.isGone) {
+            return Need.CLOSE;
+        }
+        if (isLingering) {
+            return ((SocketChannel) key.channel()).read(scratch.clear()) < 0 ? Need.CLOSE : Need.EVENT;
+        }
+        boolean owedNothing = account.held() == 0;
+        pipeline.answer();
+        if (output.writeTo(wire, scratch) || owedNothing) {
+            progressNanos = System.nanoTime();
+        }
+        receive(scratch);
+        boolean isStarved = !pipeline.advance() || unparsed.hasRemaining() && isAnswered();
+        boolean isFlushed = wire.flush();
+        if (client.isEnding && isAnswered() && isFlushed) {
+            linger();
+            return Need.EVENT;
+        }
+        boolean reads = wantsInput() && isFlushed;
+        key.interestOps(
+                (reads ? SelectionKey.OP_READ : 0) | (output.isEmpty() && isFlushed ? 0 : SelectionKey.OP_WRITE));
+        if (reads && wire.hasInput()) {
+            return Need.TURN;
+        }
+        return isStarved ? Need.MEMORY : Need.EVENT;
+    }
+
+    private void receive(ByteBuffer scratch) throws IOException {
+        parse(unparsed);
+        if (unparsed != NOTHING && (client.isEnding || !unparsed.hasRemaining())) {
+            account.adjust(-unparsed.capacity());
+            unparsed = NOTHING;
+        }
+        if (!wantsInput() || !isReadable && !wire.hasInput()) {
+            return;
+        }
+        isReadable = false;
+        int ahead = client.user.isPresent() && client.server.budget().isAmple() ? READ_BYTES : SCARCE_READ_BYTES;
+        scratch.clear().limit(Math.min(scratch.capacity(), parser.expectedBytes() + ahead));
+        client.isEnding = wire.read(scratch) < 0;
+        parse(scratch.flip());
+        if (scratch.hasRemaining()) {
+            unparsed = ByteBuffer.allocate(scratch.remaining()).put(scratch).flip();
+            account.adjust(unparsed.capacity());
+        }
+    }
+
+    private void parse(ByteBuffer in) {
+        try {
+            while (!client.isEnding && pipeline.takesMore()) {
+                Optional<Parser.Request> next = parser.next(
+                        in, client.user.isPresent() ? Parser.Limits.AUTHENTICATED : Parser.Limits.ANONYMOUS);
+                if (next.isEmpty()) {
+                    return;
+                }
+                if (next.get().words().isEmpty()) {
+                    account.adjust(-next.get().bytes());
+                } else {
+                    pipeline.add(next.get(), Commands.resolve(next.get().words(), client));
+                }
+            }
+        } catch (Refusal malformed) {
+            pipeline.add(new Parser.Request(List.of(), 0), Commands.refusing(malformed));
+            client.isEnding = true;
+        }
+    }
+
+    private boolean wantsInput() {
+        return !client.isEnding
+                && !unparsed.hasRemaining()
+                && pipeline.takesMore()
+                && (client.user.isPresent() || output.isEmpty());
+    }
+
+    private boolean isAnswered() {
+        return pipeline.isEmpty() && output.isEmpty();
+    }
+
+    /** Closing a socket with unread input resets it, and the client could lose its last replies. */
+    private void linger() throws IOException {
+        isLingering = true;
+        progressNanos = System.nanoTime();
+        wire.endOutput();
+        key.interestOps(SelectionKey.OP_READ);
+    }
+
+    boolean isLingering() {
+        return isLingering;
+    }
+
+    /** For how long it has held memory or lingered without delivering anything, unless it waits for the store. */
+    long stalledNanos(long nowNanos) {
+        if (pipeline.isRunning() && output.isEmpty()) {
+            progressNanos = nowNanos;
+        }
+        return client.isEnding || account.held() > 0 ? nowNanos - progressNanos : 0;
+    }
+
+    /** Commands that have not started never do. The memory is returned by the call that follows the last running one. */
+    void close() throws IOException {
+        client.isGone = true;
+        if (!pipeline.isRunning()) {
+            account.close();
+        }
+        key.channel().close();
+    }
+}

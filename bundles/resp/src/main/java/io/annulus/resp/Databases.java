@@ -1,0 +1,37 @@
+package io.annulus.resp;
+
+import io.annulus.api.Annulus;
+import io.annulus.api.Keyspace;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.function.Supplier;
+
+/** Finds the keyspaces, which may be created and dropped while the server runs. Owned by the listener's thread. */
+final class Databases {
+    private record Opened(Keyspace served, Database database) {}
+
+    private final Annulus annulus;
+    private final Map<String, Opened> opened = new HashMap<>();
+
+    Databases(Annulus annulus) {
+        this.annulus = annulus;
+    }
+
+    Database open(String name) {
+        Supplier<Refusal> missing = () -> new Refusal("NOTAPPLIED " + missing(name));
+        Keyspace served = annulus.keyspace(name).orElseThrow(missing);
+        Opened known = opened.get(name);
+        if (known == null || known.served() != served) {
+            Store store = new Store(annulus.keyspace(name, "resp").orElseThrow(missing));
+            known = new Opened(served, new Database(store, new Edits(store)));
+            opened.put(name, known);
+        }
+        return known.database();
+    }
+
+    static String missing(String name) {
+        return "This node does not serve keyspace '" + name
+                + "', which annulus.resp lists in databases. If it does not exist, run kv:keyspace-create " + name
+                + " mode=linearizable.";
+    }
+}

@@ -1,0 +1,103 @@
+package io.annulus.resp;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.OverloadedException;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Calls a keyspace, and waits while the node is overloaded, because Redis clients expect to be slowed down rather than refused. Any thread. */
+final class Store {
+    /** The node admits each scan as a megabyte, so many at once would crowd out other requests. */
+    private static final int MOST_SCANS = 4;
+
+    private final Keyspace keyspace;
+
+    /** The end of the last scan of each lane. */
+    private final Queue<CompletionStage<Boolean>> lanes =
+            new ArrayDeque<>(Collections.nCopies(MOST_SCANS, completedFuture(true)));
+
+    Store(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
+
+    KeyspaceSettings settings() {
+        return keyspace.settings();
+    }
+
+    long deadlineNanos() {
+        return System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(settings().timeoutMillis());
+    }
+
+    /** @param operation one call of the keyspace */
+    <T> CompletableFuture<T> call(Function<Keyspace, CompletionStage<T>> operation) {
+        CompletableFuture<T> result = new CompletableFuture<>();
+        attempt(operation, deadlineNanos(), result);
+        return result;
+    }
+
+    private <T> void attempt(
+            Function<Keyspace, CompletionStage<T>> operation, long deadlineNanos, CompletableFuture<T> result) {
+        try {
+            operation.apply(keyspace).whenComplete((value, failure) -> {
+                if (failure == null) {
+                    result.complete(value);
+                } else if (Refusal.causeOf(failure) instanceof OverloadedException notApplied
+                        && System.nanoTime() - deadlineNanos < 0) {
+                    long millis = Math.max(1, Math.min(notApplied.retryAfterMillis(), 100));
+                    CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run)
+                            .execute(() -> attempt(operation, deadlineNanos, result));
+                } else {
+                    result.completeExceptionally(failure);
+                }
+            });
+        } catch (IllegalArgumentException e) {
+            result.completeExceptionally(new Refusal("ERR " + e.getMessage()));
+        } catch (RuntimeException e) {
+            result.completeExceptionally(e);
+        }
+    }
+
+    /** As {@link #call}, for the read of a page. */
+    <T> CompletionStage<T> scan(Function<Keyspace, CompletionStage<T>> operation) {
+        long deadlineNanos = deadlineNanos();
+        synchronized (lanes) {
+            CompletionStage<T> result = lanes.remove()
+                    .thenCompose(free -> System.nanoTime() - deadlineNanos < 0
+                            ? call(operation)
+                            : failedFuture(new Refusal(
+                                    "NOTAPPLIED The command timed out behind other scans and reads of TTLs. Retry.")));
+            lanes.add(result.handle((value, failure) -> true));
+            return result;
+        }
+    }
+
+    /** The live values of a key with their expiry, which only whole records have. */
+    CompletionStage<List<StoredValue>> stored(byte[] key) {
+        return stored(key, Cursor.around(key));
+    }
+
+    private CompletionStage<List<StoredValue>> stored(byte[] key, Cursor cursor) {
+        return scan(keys -> keys.records().read(cursor)).thenCompose(page -> {
+            for (StoredRecord record : page.items()) {
+                if (Arrays.equals(record.key(), key)) {
+                    return completedFuture(record.values());
+                }
+            }
+            return page.next().map(next -> stored(key, next)).orElse(completedFuture(List.of()));
+        });
+    }
+}

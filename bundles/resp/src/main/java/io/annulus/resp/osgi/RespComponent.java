@@ -1,0 +1,71 @@
+package io.annulus.resp.osgi;
+
+import io.annulus.api.Annulus;
+import io.annulus.api.admin.Problem;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.runtime.Reporting;
+import io.annulus.resp.RespServer;
+import io.annulus.support.config.Setting;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.RespKeys;
+import io.annulus.support.config.system.KarafValues;
+import io.annulus.support.osgi.NodePart;
+import io.annulus.support.osgi.Resources;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.osgi.service.component.annotations.Component;
+import org.osgi.service.component.annotations.ConfigurationPolicy;
+import org.osgi.service.component.annotations.Reference;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Listens while the node runs, and reports problems and metrics to it. A port that cannot open leaves the node serving. */
+@Component(
+        immediate = true,
+        service = {},
+        configurationPid = "annulus.resp",
+        configurationPolicy = ConfigurationPolicy.OPTIONAL)
+public final class RespComponent extends NodePart {
+    private static final Logger LOG = LoggerFactory.getLogger(RespComponent.class);
+
+    @Reference
+    private NodeRuntime runtime;
+
+    @Reference
+    private Annulus annulus;
+
+    public RespComponent() {
+        super("resp", RespKeys.FILE);
+    }
+
+    @Override
+    protected void open(Resources resources, Map<String, Object> properties) {
+        try {
+            Values values = KarafValues.unchecked(RespKeys.FILE, properties).validated();
+            if (values.get(RespKeys.PORT) != 0) {
+                listen(resources, values);
+            }
+        } catch (IllegalArgumentException | UncheckedIOException e) {
+            String message =
+                    "The Redis port is closed until annulus.resp changes or the bundle io.annulus.resp restarts. "
+                            + e.getMessage();
+            LOG.error("{}", message);
+            resources.onClose(runtime.problems().add(() -> List.of(Problem.degraded("resp", message)))::cancel);
+        }
+    }
+
+    private void listen(Resources resources, Values values) {
+        values.requireNoDoubts("An ignored key could leave the port unprotected.");
+        RespServer server = resources.add(RespServer.start(
+                annulus, RespKeys.FILE.settings().stream().collect(Collectors.toMap(Setting::key, values::text))));
+        resources.onClose(runtime.problems().add(server::problems)::cancel);
+        resources.offer(Reporting.class, new Reporting() {
+            @Override
+            public Map<String, Long> reportedFigures() {
+                return server.metrics();
+            }
+        });
+    }
+}

@@ -1,0 +1,2 @@
+/** Runs the Redis port in an OSGi framework. */
+package io.annulus.resp.osgi;
