@@ -18,6 +18,7 @@ import java.util.Optional;
  * @param counters counts of its transport
  * @param peers what goes between it and others
  * @param links its links to other regions
+ * @param reported the metrics of optional features, by name
  */
 public record Figures(
         Optional<Annulus> annulus,
@@ -25,7 +26,8 @@ public record Figures(
         int quarantined,
         Map<String, Long> counters,
         List<PeerTraffic> peers,
-        List<LinkStatus> links) {
+        List<LinkStatus> links,
+        Map<String, Long> reported) {
 
     public Figures {
         Objects.requireNonNull(annulus, "annulus");
@@ -33,5 +35,6 @@ public record Figures(
         Objects.requireNonNull(counters, "counters");
         peers = List.copyOf(peers);
         links = List.copyOf(links);
+        reported = Map.copyOf(reported);
     }
 }

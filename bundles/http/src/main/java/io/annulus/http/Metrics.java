@@ -14,7 +14,8 @@ public final class Metrics {
                     OperationMetrics.ALL,
                     StorageMetrics.ALL,
                     TransportMetrics.ALL,
-                    RegionMetrics.ALL)
+                    RegionMetrics.ALL,
+                    RespMetrics.ALL)
             .flatMap(List::stream)
             .toList();
 

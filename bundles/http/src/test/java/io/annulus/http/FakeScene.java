@@ -56,7 +56,24 @@ final class FakeScene {
                         4_096,
                         1_700_000_000_000L,
                         77,
-                        "gateway does not reply")));
+                        "gateway does not reply")),
+                Map.of(
+                        "resp.connections",
+                        1L,
+                        "resp.connections.refused",
+                        2L,
+                        "resp.connections.evicted",
+                        3L,
+                        "resp.buffer.bytes",
+                        4L,
+                        "resp.commands",
+                        5L,
+                        "resp.errors",
+                        6L,
+                        "resp.logins.failed",
+                        7L,
+                        "resp.siblings.resolved",
+                        8L));
     }
 
     /** A node leaves, and the storage merges; the second node suspects the first. */

@@ -124,7 +124,9 @@ class MetricsTest {
                 # HELP annulus_serving 1 if the node is serving requests, otherwise 0.
                 # TYPE annulus_serving gauge
                 annulus_serving 0
-                """, Metrics.text(new Figures(Optional.empty(), Optional.empty(), 0, Map.of(), List.of(), List.of())));
+                """,
+                Metrics.text(
+                        new Figures(Optional.empty(), Optional.empty(), 0, Map.of(), List.of(), List.of(), Map.of())));
     }
 
     @Test

@@ -5,9 +5,11 @@ import io.annulus.api.net.Network;
 import io.annulus.api.region.Regions;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.runtime.Reporting;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.http.Figures;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -42,6 +44,9 @@ public final class LocalNode {
     @Reference(policyOption = ReferencePolicyOption.GREEDY)
     volatile Optional<Regions> regions = Optional.empty();
 
+    @Reference
+    volatile List<Reporting> reporting = List.of();
+
     Optional<Topology> topology() {
         return topology;
     }
@@ -58,13 +63,16 @@ public final class LocalNode {
     Figures figures() {
         Optional<StorageEngine> engine = storage;
         Optional<Network> transport = network;
+        Map<String, Long> reported = new HashMap<>();
+        reporting.forEach(part -> onLoop(part::reportedFigures).ifPresent(reported::putAll));
         return new Figures(
                 annulus(),
                 engine.map(StorageEngine::figures),
                 engine.map(present -> present.integrity().quarantined().size()).orElse(0),
                 transport.map(Network::counters).orElse(Map.of()),
                 transport.flatMap(present -> onLoop(present::peers)).orElse(List.of()),
-                regions.map(Regions::links).orElse(List.of()));
+                regions.map(Regions::links).orElse(List.of()),
+                reported);
     }
 
     /** Empty when there is no loop, or it does not come to the question in time. */
