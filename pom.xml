@@ -34,6 +34,7 @@
     <module>bundles/demo</module>
     <module>bundles/json</module>
     <module>bundles/jcache</module>
+    <module>bundles/resp</module>
     <module>isolation</module>
     <module>aeron-transport</module>
     <module>storage-engine</module>
@@ -50,6 +51,7 @@
     <module>itests/cluster</module>
     <module>itests/hosts</module>
     <module>itests/jcache</module>
+    <module>itests/resp</module>
     <module>features</module>
     <module>kar</module>
     <module>pax-exam</module>
@@ -206,6 +208,11 @@
       <dependency>
         <groupId>io.annulus</groupId>
         <artifactId>annulus-jcache</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-resp</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -619,6 +626,7 @@
                 <exclude>io/annulus/storage/disk/**</exclude>
                 <exclude>io/annulus/transport/aeron/**</exclude>
                 <exclude>io/annulus/regions/tls/**</exclude>
+                <exclude>io/annulus/resp/**</exclude>
                 <exclude>io/annulus/benchmarks/**</exclude>
                 <exclude>io/annulus/launcher/**</exclude>
                 <exclude>io/annulus/embedded/**</exclude>

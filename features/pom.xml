@@ -93,6 +93,10 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-resp</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-dump</artifactId>
     </dependency>
     <dependency>
@@ -164,6 +168,7 @@
                 <feature>annulus-demo</feature>
                 <feature>annulus-json</feature>
                 <feature>annulus-jcache</feature>
+                <feature>annulus-resp</feature>
                 <feature>annulus-regions</feature>
               </features>
             </configuration>

@@ -68,6 +68,7 @@
                 <feature>annulus-demo</feature>
                 <feature>annulus-json</feature>
                 <feature>annulus-jcache</feature>
+                <feature>annulus-resp</feature>
                 <feature>annulus-regions</feature>
               </features>
               <addTransitiveFeatures>false</addTransitiveFeatures>

@@ -83,6 +83,7 @@
             <feature>scr</feature>
             <feature>annulus</feature>
             <feature>annulus-regions</feature>
+            <feature>annulus-resp</feature>
           </bootFeatures>
           <libraries />
           <archiveTarGz>true</archiveTarGz>

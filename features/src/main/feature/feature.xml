@@ -173,6 +173,13 @@ mode = linearizable
     <bundle start-level="40">mvn:io.annulus/annulus-regions/${project.version}</bundle>
   </feature>
 
+  <feature name="annulus-resp" version="${project.version}" description="A port for Redis clients, with a subset of the commands for keys">
+    <details>The port stays closed until it is set in etc/annulus.resp.cfg.</details>
+    <feature version="${project.version}">annulus</feature>
+    <config name="annulus.resp"/>
+    <bundle>mvn:io.annulus/annulus-resp/${project.version}</bundle>
+  </feature>
+
   <feature name="annulus-demo" version="${project.version}" description="The command kv:demo: a trial Annulus cluster on this machine">
     <details>Each node runs in its own Karaf instance. The node of this Karaf does not take part. Commands:
   kv:demo 3

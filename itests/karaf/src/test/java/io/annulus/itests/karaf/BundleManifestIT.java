@@ -50,6 +50,7 @@ class BundleManifestIT {
                         "annulus-regions",
                         "annulus-repair",
                         "annulus-replication",
+                        "annulus-resp",
                         "annulus-ring",
                         "annulus-runtime",
                         "annulus-shell",

@@ -1,0 +1,123 @@
+package io.annulus.itests.resp;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.annulus.benchmarks.harness.ChildProcess;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** Sends the same random pipelines to Annulus and to Valkey. {@code docs/redis.md} lists the differences that they avoid. */
+class ValkeyProof extends OnOneNode {
+    private static final int COMMANDS = 100_000;
+    private static final int PIPELINE = 200;
+    private static final List<String> FORMS = List.of(
+            ("GET k,GET k,SET k v,SET k n,SET k v o,SET k n o o,SET k v o o o,SETEX k t v,PSETEX k t v,SETNX k v,GETSET k v,GETDEL k,DEL k,DEL k k k,"
+                            + "UNLINK k k,DELIFEQ k v,EXISTS k k k,MGET k k k,INCR k,DECR k,INCRBY k n,DECRBY k n,INCRBYFLOAT float f,EXPIRE k t,PEXPIRE k t,PERSIST k,"
+                            + "TTL k,PTTL k,TYPE k,STRLEN k,x")
+                    .split(","));
+    private static final Map<String, List<String>> CHOICES = Map.of(
+            "v", List.of("a", "b", "", "1", "\r\n\0\u00ff", "long".repeat(100)),
+            "n",
+                    List.of(
+                            "0",
+                            "1",
+                            "-1",
+                            "42",
+                            "-7",
+                            "007",
+                            "+1",
+                            "-0",
+                            "1.5",
+                            "9223372036854775807",
+                            "-9223372036854775808",
+                            "9223372036854775808"),
+            "f", List.of("0.5", "-1.25", "3", "-2e0", ".125", "abc", ""),
+            "t", List.of("10000000", "20000000", "30000000", "0", "-5", "soon"),
+            "o", List.of("NX", "xx", "GET", "GET", "EX t", "px t", "IFEQ v", "BAD", "EX"),
+            "x",
+                    List.of(
+                            "PING",
+                            "PING v",
+                            "PING v v",
+                            "ECHO v",
+                            "GET",
+                            "SET k",
+                            "INCR k k",
+                            "SELECT 0",
+                            "SELECT 1",
+                            "SELECT 99",
+                            "CLIENT SETNAME a",
+                            "CLIENT GETNAME",
+                            "HELLO 4",
+                            "SCAN bad"));
+
+    private final long seed = Long.getLong("annulus.seed", System.nanoTime());
+    private final Random random = new Random(seed);
+
+    @Test
+    void repliesAreEqual() throws Exception {
+        int port = Nodes.freePort();
+        ChildProcess process = closing(ChildProcess.start(
+                List.of(
+                        Nodes.tool("valkey-server"),
+                        "--bind",
+                        "127.0.0.1",
+                        "--port",
+                        Integer.toString(port),
+                        "--save",
+                        ""),
+                directory.resolve("valkey.log")));
+        process.awaitReady(() -> process.output().contains("Ready to accept"));
+        node.annulus()
+                .createKeyspace("second", Map.of("mode", "linearizable"))
+                .toCompletableFuture()
+                .join();
+        RawClient valkey = connect(port);
+        RawClient annulus = connect(serve(Map.of("databases", "redis,second")));
+        for (int sent = 0; sent < COMMANDS; sent += PIPELINE) {
+            String hello = "HELLO " + (2 + random.nextInt(2));
+            valkey.call(hello);
+            annulus.call(hello);
+            List<String> commands =
+                    Stream.generate(() -> any(FORMS)).limit(PIPELINE).toList();
+            List<String> expected = valkey.pipeline(commands);
+            List<String> actual = annulus.pipeline(commands);
+            for (int i = 0; i < PIPELINE; i++) {
+                compare(commands.get(i), expected.get(i), actual.get(i));
+            }
+            String pattern = any(List.of("*", "key?", "*[1-3]", "key[^12]*", "*e*5", "\\key1*"));
+            assertEquals(valkey.scan(pattern).stream().distinct().toList(), annulus.scan(pattern), "seed " + seed);
+        }
+        System.out.println(COMMANDS + " equal replies with seed " + seed + ": " + server.metrics());
+    }
+
+    private void compare(String command, String expected, String actual) {
+        String message = command + " with seed " + seed;
+        if (command.matches("P?TTL .*") && expected.matches(":\\d+") && actual.matches(":\\d+")) {
+            assertEquals(
+                    Double.parseDouble(expected.substring(1)),
+                    Double.parseDouble(actual.substring(1)),
+                    command.startsWith("P") ? 5000 : 5,
+                    message);
+        } else {
+            assertEquals(expected, actual, message);
+        }
+    }
+
+    private String any(List<String> forms) {
+        return Stream.of(forms.get(random.nextInt(forms.size())).split(" ", -1))
+                .map(this::expand)
+                .collect(Collectors.joining(" "));
+    }
+
+    private String expand(String word) {
+        if (word.equals("k")) {
+            return "key" + random.nextInt(100);
+        }
+        return CHOICES.containsKey(word) ? any(CHOICES.get(word)) : word;
+    }
+}
