@@ -158,6 +158,7 @@ final class Connection {
     /** Commands that have not started never do. The memory is returned by the call that follows the last running one. */
     void close() throws IOException {
         client.isGone = true;
+        pipeline.abandon();
         if (!pipeline.isRunning()) {
             account.close();
         }

@@ -29,6 +29,15 @@ final class Databases {
         return known.database();
     }
 
+    /** What a call may load for one key. Consensus fetches the value from a majority, also for a write. */
+    long mostBytesOfKey(String name) {
+        return annulus.keyspace(name)
+                .map(Keyspace::settings)
+                .map(settings ->
+                        (long) settings.maxValueBytes() * (settings.linearizable() ? settings.copies() / 2 + 1 : 1))
+                .orElse(0L);
+    }
+
     static String missing(String name) {
         return "This node does not serve keyspace '" + name
                 + "', which annulus.resp lists in databases. If it does not exist, run kv:keyspace-create " + name

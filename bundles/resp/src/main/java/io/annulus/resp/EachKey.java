@@ -11,7 +11,7 @@ import java.util.function.Function;
 
 /** Runs a step for each key of a command, a few at a time. */
 final class EachKey {
-    private static final int AT_ONCE = 16;
+    static final int AT_ONCE = 8;
 
     private EachKey() {}
 

@@ -105,6 +105,7 @@ final class Listener {
                 Set<Connection> now = due;
                 due = new LinkedHashSet<>();
                 now.forEach(this::turn);
+                server.window().resume();
             }
         } finally {
             List.copyOf(connections).forEach(this::close);

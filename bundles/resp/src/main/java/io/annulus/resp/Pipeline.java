@@ -32,6 +32,7 @@ final class Pipeline {
     private final Budget.Account account;
     private final Output output;
     private final Executor listener;
+    private final Runnable resume = this::resume;
     private Map<String, Slot> lastOfKey = new HashMap<>();
     private long estimatedBytes = 256 << 10;
     private int running;
@@ -49,6 +50,7 @@ final class Pipeline {
         final List<Slot> followers = new ArrayList<>();
         State state = State.WAITING;
         int blockers;
+        long windowBytes;
         long replyBytes = LEAST_BYTES;
         Reply reply;
         Optional<Receipt> receipt;
@@ -71,8 +73,9 @@ final class Pipeline {
         return slots.isEmpty();
     }
 
+    /** Whether it waits for the store. */
     boolean isRunning() {
-        return running > 0;
+        return running > 0 || client.server.window().isWaiting(resume);
     }
 
     /** Nothing is parsed behind a command that may change the user, the database or the protocol. */
@@ -123,6 +126,11 @@ final class Pipeline {
                 if (!account.take(bytes, isFirst)) {
                     return !isFirst;
                 }
+                slot.windowBytes = windowBytes(slot);
+                if (!client.server.window().enter(resume, slot.windowBytes)) {
+                    account.adjust(-bytes);
+                    return true;
+                }
                 start(
                         slot,
                         new Call(
@@ -136,6 +144,23 @@ final class Pipeline {
         return true;
     }
 
+    private long windowBytes(Slot slot) {
+        int keys = Math.max(1, Math.min(slot.keys.size(), EachKey.AT_ONCE));
+        return slot.command.usesKeyspace() ? keys * client.server.databases().mostBytesOfKey(client.keyspace()) : 0;
+    }
+
+    private void resume() {
+        if (!advance()) {
+            // The connection's next turn reports that it waits for memory.
+            listener.execute(() -> {});
+        }
+    }
+
+    /** Gives up its place in the queue of the window. */
+    void abandon() {
+        client.server.window().forget(resume);
+    }
+
     private void start(Slot slot, Call call) {
         slot.state = State.RUNNING;
         running++;
@@ -146,6 +171,7 @@ final class Pipeline {
 
     private void ended(Slot slot, Call call, Reply reply, Throwable failure) {
         running--;
+        client.server.window().leave(slot.windowBytes);
         long reserved = call.end();
         long needed = Math.min(Math.max(LEAST_BYTES, call.neededBytes()), Call.MOST_REPLY_BYTES);
         estimatedBytes = Math.max(needed, estimatedBytes / 2);

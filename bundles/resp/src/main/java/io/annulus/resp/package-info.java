@@ -8,6 +8,7 @@
  * <ul>
  *   <li>A write is repeated only after the store has reported it as not applied.
  *   <li>Arguments are charged to the {@code Budget} before they are allocated, and values before they are kept.
+ *   <li>A command passes the {@code Window} before it calls the store.
  *   <li>Keys and values are stored unchanged. This package has no stored format.
  * </ul>
  */

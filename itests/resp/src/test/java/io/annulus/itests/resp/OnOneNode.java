@@ -86,7 +86,7 @@ abstract class OnOneNode {
                 (method, real) -> method.getName().equals("keyspace") && method.getParameterCount() == 2
                         ? ((Optional<?>) real.get()).map(Keyspace.class::cast).map(wrap)
                         : real.get());
-        server = closing(Nodes.serve(annulus, Map.of()));
+        server = closing(Nodes.serve(annulus, Map.of("max.buffer.bytes", "16MiB")));
         return connect(server.port());
     }
 

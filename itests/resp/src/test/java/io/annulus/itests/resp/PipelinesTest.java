@@ -63,6 +63,23 @@ class PipelinesTest extends OnOneNode {
     }
 
     @Test
+    void onlyAsManyCallsRunAsTheirLargestValuesFit() throws IOException {
+        AtomicInteger running = new AtomicInteger();
+        AtomicInteger most = new AtomicInteger();
+        RawClient client = intercepted((method, real) -> {
+            most.accumulateAndGet(running.incrementAndGet(), Math::max);
+            return real.get().whenCompleteAsync((result, failure) -> running.decrementAndGet(), Nodes.after(10));
+        });
+        client.call("SELECT 1");
+        assertEquals(
+                Collections.nCopies(200, ":0"),
+                client.pipeline(IntStream.range(0, 200)
+                        .mapToObj(i -> "EXISTS x" + i + " y" + i)
+                        .toList()));
+        assertTrue(most.get() <= 16, most + " calls ran at once");
+    }
+
+    @Test
     void aLaterKeyRunsFirstButIsAnsweredSecond() throws IOException {
         CompletableFuture<Object> read = new CompletableFuture<>();
         intercepted((method, real) -> method.equals("put")

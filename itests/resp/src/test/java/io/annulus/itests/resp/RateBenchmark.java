@@ -36,7 +36,7 @@ class RateBenchmark {
     private static final int CONNECTIONS = 64;
     private static final int WARM_UP_ROUNDS = 2;
     private static final int ROUNDS = 3;
-    private static final int TURN_MILLIS = Integer.getInteger("annulus.turn.millis", 2000);
+    private static final int TURN_MILLIS = Integer.getInteger("annulus.turn.millis", 1500);
 
     private final byte[] value = new byte[1000];
     private final byte[][] keys = IntStream.range(0, KEYS)
@@ -55,8 +55,8 @@ class RateBenchmark {
     void measure() throws Exception {
         assertFalse(
                 ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-XX:TieredStopAtLevel=1"),
-                "Add -Dannulus.test.tuning=-XX:+UseParallelGC");
-        try (Processes others = new Processes(3, same -> same, "-Xmx1g", "-XX:+UseParallelGC")) {
+                "Add -Dannulus.test.tuning='-Xmx2g -XX:+UseParallelGC'");
+        try (Processes others = new Processes(3, same -> same, "-Xmx2g", "-XX:+UseParallelGC")) {
             others.start(1);
             others.start(2);
             try (AnnulusNode node = Nodes.member(others.arguments(0));

@@ -11,21 +11,23 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** One node with 256 MB, which exits if its heap is full, and clients that misbehave at the same time. */
+/** Nodes with 256 MB, which exit if their heap is full, and clients that misbehave at the same time. */
 class SmallHeapProof {
     private static final String LARGE = "v".repeat(1_000_000);
 
     private final List<RawClient> clients = new ArrayList<>();
+    private Processes nodes;
     private int port;
     private RawClient good;
 
     @AfterEach
-    void closeClients() throws IOException {
+    void close() throws IOException {
+        nodes.close();
         for (RawClient client : clients) {
             client.close();
         }
@@ -33,34 +35,62 @@ class SmallHeapProof {
 
     @Test
     void theNodeKeepsServing() throws Exception {
-        try (Processes nodes =
-                new Processes(1, same -> same, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1")) {
-            nodes.start(0);
-            nodes.awaitServing();
-            port = nodes.port(0);
-            good = connect();
-            for (int i = 0; i < 64; i++) {
-                assertEquals("+OK", good.call("SET big" + i + " " + LARGE));
+        start(1);
+        fill(0, 64);
+        for (int i = 0; i < 10_000; i++) {
+            connect().expect("PING -> +PONG");
+        }
+        try (Stream<Path> threads = Files.list(Path.of("/proc/" + nodes.pid(0) + "/task"))) {
+            assertTrue(threads.count() < 100);
+        }
+        serves("10,000 idle connections");
+        refused("*1\r\n$2147483648\r\n", "invalid bulk length");
+        refused("*1\r\n".repeat(100_000), "expected '$'");
+        slowReaders(1, 0, 64);
+        slowReaders(200, 0, 64);
+        for (RawClient idle : clients.subList(1, 5001)) {
+            idle.write("*2\r\n$4\r\nECHO\r\n$4000000\r\nv");
+        }
+        serves("5,000 unfinished arguments of 4 MB");
+        Nodes.await("stalled clients are gone", () -> good.metric("connections_evicted") > 4900);
+        assertTrue(LARGE.equals(good.call("GET big0")));
+        clients.get(9000).expect("PING -> +PONG");
+        serves("their eviction");
+    }
+
+    /** Quorum reads wait for other nodes, and so keep their values longer. */
+    @Test
+    void aClusterSurvivesSlowReadersOfMoreDataThanItsHeap() throws Exception {
+        start(3);
+        for (int database = 1; database >= 0; database--) {
+            fill(database, 300);
+            slowReaders(200, database, 300);
+            for (RawClient slow : clients.subList(1, clients.size())) {
+                slow.close();
             }
-            for (int i = 0; i < 10_000; i++) {
-                connect().expect("PING -> +PONG");
-            }
-            try (Stream<Path> threads = Files.list(Path.of("/proc/" + nodes.pid(0) + "/task"))) {
-                assertTrue(threads.count() < 100);
-            }
-            serves("10,000 idle connections");
-            refused("*1\r\n$2147483648\r\n", "invalid bulk length");
-            refused("*1\r\n".repeat(100_000), "expected '$'");
-            slowReaders(1);
-            slowReaders(200);
-            for (RawClient idle : clients.subList(1, 5001)) {
-                idle.write("*2\r\n$4\r\nECHO\r\n$4000000\r\nv");
-            }
-            serves("5,000 unfinished arguments of 4 MB");
-            Nodes.await("stalled clients are gone", () -> good.metric("connections_evicted") > 4900);
-            assertTrue(LARGE.equals(good.call("GET big0")));
-            clients.get(9000).expect("PING -> +PONG");
-            serves("their eviction");
+            Nodes.await("the memory is returned", () -> good.metric("buffer_bytes") < 10_000);
+        }
+        for (int node = 1; node < 3; node++) {
+            port = nodes.port(node);
+            connect().expect("GET small -> 1");
+        }
+    }
+
+    private void start(int count) throws Exception {
+        nodes = new Processes(
+                count, same -> same, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");
+        for (int node = 0; node < count; node++) {
+            nodes.start(node);
+        }
+        nodes.awaitServing();
+        port = nodes.port(0);
+        good = connect();
+    }
+
+    private void fill(int database, int keys) throws IOException {
+        good.call("SELECT " + database);
+        for (int i = 0; i < keys; i++) {
+            assertEquals("+OK", good.call("SET big" + i + " " + LARGE));
         }
     }
 
@@ -73,18 +103,24 @@ class SmallHeapProof {
     }
 
     /** Each first lowers the server's estimate of its replies, and then asks for a gigabyte. */
-    private void slowReaders(int count) throws Exception {
+    private void slowReaders(int count, int database, int keys) throws Exception {
+        long evicted = good.metric("connections_evicted");
         for (int i = 0; i < count; i++) {
-            connect().pipeline(Collections.nCopies(10, "GET none"));
+            RawClient slow = connect();
+            slow.call("SELECT " + database);
+            slow.pipeline(Collections.nCopies(10, "GET none"));
         }
         for (RawClient slow : clients.subList(clients.size() - count, clients.size())) {
-            slow.send(IntStream.range(0, 1000)
-                    .mapToObj(key -> "GET big" + key % 64)
+            slow.send(ThreadLocalRandom.current()
+                    .ints(1000, 0, keys)
+                    .mapToObj(key -> "GET big" + key)
                     .toList());
         }
         Nodes.await(
                 "replies wait",
-                () -> count == 1 ? good.metric("buffer_bytes") > 2_000_000 : good.metric("connections_evicted") > 0);
+                () -> count == 1
+                        ? good.metric("buffer_bytes") > 2_000_000
+                        : good.metric("connections_evicted") > evicted);
         serves(count + " slow readers");
     }
 

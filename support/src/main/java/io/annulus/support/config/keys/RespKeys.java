@@ -68,7 +68,7 @@ public final class RespKeys {
             "max.buffer.bytes",
             Types.autoOr(Types.longs(Unit.BYTES, 16L << 20, 64L << 30)),
             Types.AUTO,
-            "Maximum size of the commands and replies of all connections. At the limit, clients wait and stalled ones are disconnected. auto is an eighth of the heap.");
+            "Maximum size of the commands and replies of all connections. At the limit, clients wait and stalled ones are disconnected. It also limits the running commands, each counted with its keyspace's maxValueBytes. auto is an eighth of the heap.");
 
     private RespKeys() {}
 }
