@@ -67,7 +67,7 @@ record RespConfig(
         long connections = Math.min(values.get(RespKeys.MAX_CONNECTIONS), openFileLimit() / 3 * 2);
         return new RespConfig(
                 address,
-                List.of(values.get(RespKeys.DATABASES).split(" *, *")),
+                List.of(values.get(RespKeys.DATABASES).split("[,; ]+")),
                 values.get(RespKeys.SIBLINGS).equals("newest"),
                 users,
                 tls,

@@ -29,7 +29,7 @@ public final class RespKeys {
     public static final Setting<String> DATABASES = FILE.declare(
             "databases",
             Types.matching(
-                    "[A-Za-z][\\w-]{0,62}( *, *[A-Za-z][\\w-]{0,62}){0,63}",
+                    "[A-Za-z][\\w-]{0,62}([,; ]+[A-Za-z][\\w-]{0,62}){0,63}",
                     "1 to 64 keyspace names, separated by commas"),
             "redis",
             "The keyspaces of database 0, 1 and so on. Conditions and increments need a linearizable keyspace.");
