@@ -139,7 +139,10 @@ public final class Container {
             if (reference.hasAttribute("field")) {
                 Field field = type.getDeclaredField(reference.getAttribute("field"));
                 field.setAccessible(true);
-                field.set(component, field.getType() == Optional.class ? service : service.orElse(null));
+                Object single = field.getType() == Optional.class ? service : service.orElse(null);
+                field.set(
+                        component,
+                        field.getType() == List.class ? service.stream().toList() : single);
             } else if (reference.getAttribute("interface").equals(Keyspace.class.getName())) {
                 Map<String, Object> keyspace = Map.of("kv.keyspace", "default");
                 call(component, reference.getAttribute("bind"), keyspace);
