@@ -90,7 +90,10 @@ record RespConfig(
     }
 
     private static List<String> lines(Path file) throws IOException {
-        return Files.readAllLines(file, UTF_8);
+        return Files.readString(file, UTF_8)
+                .replaceFirst("^\\uFEFF", "")
+                .lines()
+                .toList();
     }
 
     private static long openFileLimit() {

@@ -30,6 +30,12 @@ class RespConfigTest {
     }
 
     @Test
+    void aUsersFileMayHaveAByteOrderMarkAndWindowsLineEnds() throws IOException {
+        String users = file((char) 0xFEFF + "ada read-only * 0123456789abcdef\r\n");
+        assertTrue(RespConfig.of(Map.of("users.file", users)).users().isPresent());
+    }
+
+    @Test
     void aMisspeltKeyIsRefused() {
         assertTrue(refusal(Map.of("user.file", "x")).contains("'user.file'"));
     }
