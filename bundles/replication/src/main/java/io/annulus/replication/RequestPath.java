@@ -55,6 +55,7 @@ import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.load.RecentReads;
+import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.operation.ArgumentChecks;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.operation.InForce;
@@ -141,7 +142,8 @@ final class RequestPath {
                 environment.messenger(),
                 environment.membership(),
                 environment.rings(),
-                storage.identity().node());
+                storage.identity().node(),
+                new ReplyMemory(load));
         routes = new Routes(node);
         used = new UsedDefinitions(node, storage.system());
         agreedRetention = new AgreedRetention(

@@ -9,6 +9,7 @@ import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.Client;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
@@ -17,13 +18,17 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.ReadReply;
 import io.annulus.api.message.ReadRequest;
 import io.annulus.replication.load.LoadConfig;
+import io.annulus.spi.consensus.BallotRequest;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** More work than a node can do, and work that comes too late. */
@@ -51,6 +56,48 @@ final class OverloadTest {
         puts.subList(0, 15).forEach(cluster::await);
         cluster.await(keyspace.put(KEY, new byte[1 << 20]));
         cluster.settle();
+    }
+
+    @Test
+    void largeRecordsThatWaitForSilentOwnersAreBounded() {
+        Cluster cluster = cluster(1_000);
+        Host host = cluster.owner(KEY, 0);
+        cluster.await(host.keyspace().put(KEY, new byte[1 << 20]));
+        cluster.settle();
+        cluster.world.network().isolate(host.node);
+
+        List<CompletionStage<ReadResult>> gets =
+                Stream.generate(() -> host.keyspace().get(KEY)).limit(60).toList();
+        cluster.runMillis(400);
+
+        List<CompletionStage<ReadResult>> refused =
+                gets.stream().filter(get -> get.toCompletableFuture().isDone()).toList();
+        assertEquals(60 - 32, refused.size());
+        refused.forEach(get -> cluster.failure(OverloadedException.class, get));
+        cluster.world.network().heal();
+        cluster.runMillis(10_000);
+        assertEquals(1, cluster.await(host.keyspace().get(KEY)).values().size());
+    }
+
+    @Test
+    void linearizableReadsBeyondTheMemoryForRepliesWaitForTheirTurn() {
+        ReplicationConfig config = Cluster.config(new LoadConfig(1_000, 8 << 20, 50, 5), 10 << 20, 0, 1 << 20, 1 << 20);
+        Cluster cluster = new Cluster(1, 3, KeyspaceSettings.ofLinearizable("ks", 3), config);
+        cluster.adopt(cluster.ringOf(0).next().atLevel(FeatureLevel.SECOND));
+        cluster.settle();
+        Host host = cluster.host(0);
+        List<byte[]> keys =
+                IntStream.range(0, 20).mapToObj(i -> bytes("key" + i)).toList();
+        keys.forEach(key -> cluster.await(host.keyspace().put(key, new byte[1 << 20])));
+        cluster.settle();
+        int sent = host.messenger.sent(BallotRequest.class).size();
+
+        keys.stream()
+                .map(host.keyspace()::get)
+                .toList()
+                .forEach(get -> assertEquals(1, cluster.await(get).values().size()));
+
+        assertTrue(host.messenger.sent(BallotRequest.class).size() - sent > 3 * keys.size(), "no read was repeated");
     }
 
     @Test

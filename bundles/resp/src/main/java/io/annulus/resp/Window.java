@@ -5,7 +5,7 @@ import java.util.Map;
 
 /**
  * Limits the running commands of all connections by the largest values that they could load. The store admits a read by the mean size of
- * recent values, so a burst of large reads after small ones would fill the heap. Pipelines take turns. Owned by the listener's thread.
+ * recent values, so it would reject or delay most of a burst of large reads after small ones. Pipelines take turns. Owned by the listener's thread.
  */
 final class Window {
     private static final Runnable NOBODY = () -> {};

@@ -11,6 +11,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
+import io.annulus.replication.context.Underway;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.support.peer.Majority;
@@ -33,6 +34,7 @@ final class Phase {
     private static final int PATIENCE_MILLIS = 10;
 
     private final NodeContext node;
+    private final Underway proposer;
     private final Placement placement;
     private final Consumer<Phase> ended;
     private final List<Long> requests = new ArrayList<>();
@@ -44,7 +46,8 @@ final class Phase {
     private Cancellable timer = () -> {};
 
     /** @param ended is called once and never before {@link #start} returns, unless the phase is closed */
-    Phase(NodeContext node, Placement placement, Consumer<Phase> ended) {
+    Phase(NodeContext node, Underway proposer, Placement placement, Consumer<Phase> ended) {
+        this.proposer = proposer;
         this.node = node;
         this.placement = placement;
         this.ended = ended;
@@ -116,7 +119,8 @@ final class Phase {
 
     private void onReply(RingMember owner, BallotReply reply) {
         // A late vote must not count even if the timer is later still: repair relies on the limit of a phase.
-        if (node.now() - deadlineNanos > 0) {
+        // Without memory for its record, the round is tried again after a pause.
+        if (node.now() - deadlineNanos > 0 || !node.mayKeep(proposer, reply.record().length)) {
             end();
             return;
         }

@@ -328,7 +328,7 @@ final class Proposer extends Underway {
 
     /** Promises say nothing about the owners of another ring, so a round does not outlast its ring. */
     private void ask(byte[] record, long timeoutMillis, Consumer<List<AcceptorState>> granted, Runnable failed) {
-        Phase next = new Phase(node, placement, ended -> {
+        Phase next = new Phase(node, this, placement, ended -> {
             ballots.saw(ended.highestRefusal());
             Optional<List<AcceptorState>> states =
                     ended.isGranted() && node.ring().epoch() == placement.epoch() ? statesOf(ended) : Optional.empty();
@@ -353,6 +353,7 @@ final class Proposer extends Underway {
         state = state.to(State.CHOOSING);
         Receipt receipt = node.sure(phase.orElseThrow().receipt(Guarantee.ATOMIC));
         pace.decided();
+        node.releaseReplies(this);
         decidedNanos = OptionalLong.of(node.now());
         batch.decided(receipt);
         nextRound();

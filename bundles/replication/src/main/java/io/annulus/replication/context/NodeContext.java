@@ -18,6 +18,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.replication.load.Pressure;
+import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.load.RequestAges;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.region.OtherRegions;
@@ -53,6 +54,7 @@ public final class NodeContext implements Peers {
     private final Membership membership;
     private final NodeId self;
     private final RingInUse ring;
+    private final ReplyMemory replies;
     private final Calls<Message> requests;
     private final ServedKeyspaces keyspaces = new ServedKeyspaces();
     private final RequestAges ages = new RequestAges();
@@ -64,7 +66,13 @@ public final class NodeContext implements Peers {
     private boolean closed;
 
     public NodeContext(
-            NodeRuntime runtime, Messenger messenger, Membership membership, RingService rings, NodeId self) {
+            NodeRuntime runtime,
+            Messenger messenger,
+            Membership membership,
+            RingService rings,
+            NodeId self,
+            ReplyMemory replies) {
+        this.replies = replies;
         this.runtime = runtime;
         this.messenger = messenger;
         this.membership = membership;
@@ -91,6 +99,20 @@ public final class NodeContext implements Peers {
     /** Runs a periodic check within a period, together with the node's other checks. */
     public Cancellable atNextTick(long periodMillis, Runnable task) {
         return runtime.loop().schedule(Ticks.untilNext(runtime.time(), periodMillis * 1_000_000L), task);
+    }
+
+    /** Whether an operation may keep a record of a reply. If so, it is charged until it ends or {@link #releaseReplies} is called. */
+    public boolean mayKeep(Underway operation, int recordBytes) {
+        if (!replies.hasRoom(operation.replyBytes, recordBytes)) {
+            return false;
+        }
+        operation.replyBytes = replies.take(operation.replyBytes, recordBytes);
+        return true;
+    }
+
+    public void releaseReplies(Underway operation) {
+        replies.release(operation.replyBytes);
+        operation.replyBytes = 0;
     }
 
     public RingInUse ring() {
@@ -283,6 +305,7 @@ public final class NodeContext implements Peers {
         boolean wasUnderway = operation.isUnderway();
         operation.timer.cancel();
         underway.remove(operation);
+        releaseReplies(operation);
         return wasUnderway;
     }
 

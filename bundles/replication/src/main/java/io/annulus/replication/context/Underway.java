@@ -14,6 +14,9 @@ public abstract class Underway {
     /** Cancelled when the operation is unregistered. */
     Cancellable timer = () -> {};
 
+    /** What it is charged for the records of replies; see {@link NodeContext#mayKeep}. */
+    int replyBytes;
+
     /** Ends the operation, completes its caller and cancels its requests and timers. Does nothing once it has ended. */
     public abstract void abandon();
 

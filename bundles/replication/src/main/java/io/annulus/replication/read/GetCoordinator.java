@@ -2,6 +2,7 @@ package io.annulus.replication.read;
 
 import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.GuaranteeNotMetException;
+import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.cluster.NodeId;
@@ -125,6 +126,22 @@ final class GetCoordinator extends Underway implements ReadAttempt.Listener {
         }
         attempt.close();
         ask(next.get());
+        return true;
+    }
+
+    @Override
+    public boolean refuseIfFull(int recordBytes) {
+        if (node.mayKeep(this, recordBytes)) {
+            return false;
+        }
+        attempt.close();
+        admission.answered(recordBytes);
+        onFailure(new OverloadedException(
+                "The node has no memory for a record of " + recordBytes
+                        + " bytes, because other reads of large values wait for replicas."
+                        + " Retry later, or raise max.in.flight.bytes in annulus.replication.cfg.",
+                Receipt.none(0),
+                admission.retryAfterMillis()));
         return true;
     }
 

@@ -40,6 +40,9 @@ final class ReadAttempt {
         /** Closes the attempt and starts another if a newer ring affects the read. Returns whether it did. */
         boolean restartIfOutdated();
 
+        /** Closes the attempt and fails the read if there is no memory for a record. Returns whether it did. */
+        boolean refuseIfFull(int recordBytes);
+
         /** All reachable owners replied, and together they hold less than the client's session has seen. */
         void onBehindSession(Throwable cause);
     }
@@ -211,7 +214,7 @@ final class ReadAttempt {
     }
 
     private void onAnswer(int replica, Answer answer) {
-        if (state != State.READING) {
+        if (state != State.READING || listener.refuseIfFull(answer.record().orElse(NOTHING).length)) {
             return;
         }
         fetching &= ~(1L << replica);
