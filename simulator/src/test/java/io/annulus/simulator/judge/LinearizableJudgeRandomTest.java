@@ -1,11 +1,9 @@
 package io.annulus.simulator.judge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.simulator.history.History;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -63,12 +61,10 @@ class LinearizableJudgeRandomTest {
     }
 
     @Test
-    void tenClientsAndManyUnknownWritesAreJudgedQuickly() {
-        assertTimeout(Duration.ofSeconds(10), () -> {
-            for (int seed = 0; seed < 5; seed++) {
-                judge.judge(RandomRegisterHistory.of(new Random(seed), 10, 1_000));
-            }
-        });
+    void tenClientsAndManyUnknownWritesAreJudgedWithinTheLimitOfSteps() {
+        for (int seed = 0; seed < 5; seed++) {
+            assertEquals(List.of(), judge.judge(RandomRegisterHistory.of(new Random(seed), 10, 1_000)), "seed " + seed);
+        }
     }
 
     /** Wing and Gong without any thought: any step that none other precedes may be the next; optional ones may be last. */
