@@ -149,6 +149,33 @@
     <field name="replaced" id="4" type="Flag" description="Whether a later write had replaced it by then"/>
   </sbe:message>
 
+  <sbe:message name="WriteBatch" id="75" description="Several records for one owner; from feature level 3 on">
+    <field name="ringEpoch" id="1" type="int64"/>
+    <field name="sentNanos" id="2" type="int64" description="Monotonic clock of the sender"/>
+    <field name="leftMillis" id="3" type="int32" description="Until the earliest deadline"/>
+    <group name="writes" id="4" dimensionType="groupSizeEncoding">
+      <field name="requestId" id="5" type="int64"/>
+      <data name="key" id="6" type="Blob"/>
+      <data name="record" id="7" type="Blob"/>
+    </group>
+    <data name="keyspace" id="8" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="WriteReplies" id="76" description="Several replies to writes; from feature level 3 on">
+    <group name="replies" id="1" dimensionType="groupSizeEncoding">
+      <field name="requestId" id="2" type="int64"/>
+      <field name="status" id="3" type="StatusCode"/>
+      <field name="durability" id="4" type="DurabilityCode"/>
+      <field name="replaced" id="5" type="Flag"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="WritesConfirmed" id="77" description="Writes that all owners have synced; from feature level 3 on">
+    <group name="hashes" id="1" dimensionType="groupSizeEncoding">
+      <field name="hash" id="2" type="int64"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="ReadRequest" id="6" description="A coordinator asks a replica for a record or its digest">
     <field name="requestId" id="1" type="int64"/>
     <field name="ringEpoch" id="2" type="int64"/>

@@ -98,8 +98,10 @@ public record Receipt(
     }
 
     private int count(Predicate<ReplicaAnswer> kind) {
-        return (int) replicas.stream()
-                .filter(answer -> answer.isDone() && kind.test(answer))
-                .count();
+        int count = 0;
+        for (int i = 0; i < replicas.size(); i++) {
+            count += replicas.get(i).isDone() && kind.test(replicas.get(i)) ? 1 : 0;
+        }
+        return count;
     }
 }

@@ -72,6 +72,9 @@ final class Codecs {
             case REGION_REPLY -> new RegionCodec.OfRegionReply();
             case PURGED_REQUEST -> new PurgedCodec.OfPurgedRequest();
             case PURGED_REPLY -> new PurgedCodec.OfPurgedReply();
+            case WRITE_BATCH -> new WriteBatchCodec.OfWriteBatch();
+            case WRITE_REPLIES -> new WriteBatchCodec.OfWriteReplies();
+            case WRITES_CONFIRMED -> new WriteBatchCodec.OfWritesConfirmed();
         };
     }
 }

@@ -118,6 +118,12 @@ public enum Verb {
     PURGED_REQUEST(TrafficKind.CONTROL),
     /** The node answers with the times that it knows. */
     PURGED_REPLY(TrafficKind.CONTROL),
+    /** A coordinator gives an owner several records. */
+    WRITE_BATCH(TrafficKind.REQUEST),
+    /** A replica replies to several writes. */
+    WRITE_REPLIES(TrafficKind.REQUEST),
+    /** A coordinator names writes that all their owners have synced. */
+    WRITES_CONFIRMED(TrafficKind.REQUEST),
     ;
 
     private final TrafficKind traffic;

@@ -15,6 +15,19 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface RecordFormat extends Versioning {
+    /**
+     * What a view shows of a record, without its values.
+     *
+     * @param context as a client gets it; empty for a last-write-wins record
+     */
+    record Head(long timestamp, int siblings, byte[] context) {}
+
+    /** Reads a record that was just verified or encoded, without a checksum or a copy of its values. */
+    Head head(byte[] record);
+
+    /** Tells records apart by their length, header and stored checksum, in constant time. It accepts any bytes. Nodes exchange it, so it must not change. */
+    long fingerprint(byte[] record);
+
     /** The record with every value empty. Outlines join with each other as their records do, and must never be stored. */
     byte[] outline(byte[] record);
 

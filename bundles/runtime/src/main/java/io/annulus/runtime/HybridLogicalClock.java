@@ -83,9 +83,11 @@ public final class HybridLogicalClock implements HybridClock {
 
     @Override
     public long millis() {
-        long steady = baseMillis + (time.nanos() - baseNanos) / NANOS_PER_MILLI;
-        if (isNear(wallMillis(), steady)) {
-            follow();
+        long nanos = time.nanos();
+        long wall = wallMillis();
+        long steady = baseMillis + (nanos - baseNanos) / NANOS_PER_MILLI;
+        if (isNear(wall, steady)) {
+            follow(wall, nanos);
             return baseMillis;
         }
         if (!isApart) {
@@ -167,9 +169,13 @@ public final class HybridLogicalClock implements HybridClock {
     }
 
     private void follow() {
+        follow(wallMillis(), time.nanos());
+    }
+
+    private void follow(long wall, long nanos) {
         isApart = false;
-        baseMillis = wallMillis();
-        baseNanos = time.nanos();
+        baseMillis = wall;
+        baseNanos = nanos;
     }
 
     private boolean isNear(long one, long other) {

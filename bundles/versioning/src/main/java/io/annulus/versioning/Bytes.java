@@ -54,8 +54,20 @@ final class Bytes {
         for (int i = bytes.length - 1; i >= offset; i--) {
             tail = tail << 8 | bytes[i] & 0xff;
         }
-        hash = mix(hash, tail);
-        hash = (hash ^ hash >>> 33) * 0xff51afd7ed558ccdL;
+        return finish(mix(hash, tail));
+    }
+
+    /** A hash of the length, the first 24 bytes and the last 8, which include the checksum of a sealed array. */
+    static long fingerprint(byte[] bytes) {
+        if (bytes.length < 4 * Long.BYTES) {
+            return digest(bytes);
+        }
+        long head = mix(mix(mix(bytes.length, getLong(bytes, 0)), getLong(bytes, 8)), getLong(bytes, 16));
+        return finish(mix(head, getLong(bytes, bytes.length - Long.BYTES)));
+    }
+
+    private static long finish(long mixed) {
+        long hash = (mixed ^ mixed >>> 33) * 0xff51afd7ed558ccdL;
         hash = (hash ^ hash >>> 33) * 0xc4ceb9fe1a85ec53L;
         return hash ^ hash >>> 33;
     }

@@ -198,8 +198,8 @@ final class RecordCodec {
         return Bytes.getLong(record, at + EXPIRY_IN_SIBLING);
     }
 
-    /** Opens a last-write-wins record whose {@link #kindOf} was checked. */
-    static Register decodeRegister(byte[] record) {
+    /** Checks the layout of a last-write-wins record whose {@link #kindOf} was checked. */
+    static void checkRegister(byte[] record) {
         Function<String, RuntimeException> error = error(record);
         if (record.length < REGISTER_HEADER_BYTES + Bytes.CRC_BYTES) {
             throw error.apply("it is too short");
@@ -218,14 +218,19 @@ final class RecordCodec {
             throw error.apply(
                     "its value length " + length + " or sequence " + Bytes.getLong(record, 19) + " is invalid");
         }
+    }
+
+    /** Opens a last-write-wins record whose {@link #kindOf} was checked. */
+    static Register decodeRegister(byte[] record) {
+        checkRegister(record);
         Cell cell = new Cell(
                 DotTable.dotAt(record, 11),
                 Bytes.getLong(record, REGISTER_TIMESTAMP_AT),
                 Bytes.getLong(record, REGISTER_EXPIRY_AT),
                 record,
                 REGISTER_HEADER_BYTES,
-                length);
-        return new Register(cell, tombstone);
+                Bytes.getInt(record, 35));
+        return new Register(cell, record[2] == 1);
     }
 
     private static Function<String, RuntimeException> error(byte[] record) {

@@ -47,7 +47,7 @@ public final class RecordVersioning implements RecordFormat {
     public void verify(byte[] record) {
         switch (RecordCodec.kindOf(record)) {
             case CAUSAL -> RecordCodec.decodeCausal(record);
-            case LAST_WRITE_WINS -> RecordCodec.decodeRegister(record);
+            case LAST_WRITE_WINS -> RecordCodec.checkRegister(record);
         }
     }
 
@@ -163,6 +163,23 @@ public final class RecordVersioning implements RecordFormat {
             case CAUSAL -> viewCausal(RecordCodec.decodeCausal(record));
             case LAST_WRITE_WINS -> viewRegister(RecordCodec.decodeRegister(record));
         };
+    }
+
+    @Override
+    public Head head(byte[] record) {
+        if (!RecordCodec.isCausal(record)) {
+            return new Head(RecordCodec.timestampOfRegister(record), RecordCodec.values(record), NOTHING);
+        }
+        CausalRecord opened = RecordCodec.decodeCausal(record);
+        return new Head(
+                opened.timestamp(),
+                opened.siblings().size(),
+                ContextCodec.encode(ContextMarks.visible(opened.context())));
+    }
+
+    @Override
+    public long fingerprint(byte[] record) {
+        return Bytes.fingerprint(record);
     }
 
     @Override

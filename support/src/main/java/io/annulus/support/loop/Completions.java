@@ -9,7 +9,17 @@ public final class Completions {
 
     /** Gives a result to the next step, and a failure to the caller. */
     public static <T> Completion<T> then(Completion<?> caller, Consumer<? super T> next) {
-        return Completion.of(next, caller::onFailure);
+        return new Completion<>() {
+            @Override
+            public void onResult(T result) {
+                next.accept(result);
+            }
+
+            @Override
+            public void onFailure(Throwable cause) {
+                caller.onFailure(cause);
+            }
+        };
     }
 
     /** Runs a task before the caller gets its result or failure. */

@@ -139,9 +139,11 @@ public final class Calls<R> {
 
     /** Passes a reply to its receiver. Returns false if no call waits for it. */
     public boolean answer(Object from, long id, R reply) {
-        Call<R> call = open.get(id);
+        Long key = id;
+        Call<R> call = open.get(key);
         if (call != null && call.peer().equals(from)) {
-            forget(id);
+            open.remove(key);
+            call.timeout().cancel();
         } else if (call != null
                 && call.peer() instanceof Group group
                 && group.awaited().remove(from)) {

@@ -146,7 +146,7 @@ final class JournalSender {
         if (isOpen && !isPassing) {
             checkpoint();
         }
-        log.close();
+        journal.close();
     }
 
     private long settled() {

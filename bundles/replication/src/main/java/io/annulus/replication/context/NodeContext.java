@@ -25,12 +25,14 @@ import io.annulus.spi.region.OtherRegions;
 import io.annulus.support.peer.Calls;
 import io.annulus.support.peer.Majority;
 import io.annulus.support.peer.Peers;
+import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -43,6 +45,7 @@ public final class NodeContext implements Peers {
     private static final int HELD_MILLIS = 20;
     private static final Set<Verb> ANSWERS = EnumSet.of(
             Verb.WRITE_REPLY,
+            Verb.WRITE_REPLIES,
             Verb.READ_REPLY,
             Verb.COORDINATE_REPLY,
             Verb.FENCE_REPLY,
@@ -60,6 +63,7 @@ public final class NodeContext implements Peers {
     private final RequestAges ages = new RequestAges();
     private final Pressure pressure = new Pressure();
     private final UnderwayList underway = new UnderwayList();
+    private final List<Outbox<?, ?>> outboxes = new ArrayList<>();
     private Optional<OtherRegions> otherRegions = Optional.empty();
     private long answersSent;
     private boolean wasCutOff;
@@ -223,6 +227,17 @@ public final class NodeContext implements Peers {
         return messenger.send(to, message);
     }
 
+    /**
+     * An outbox that lasts as long as the node.
+     *
+     * @param delayMillis with 0, items leave after the tasks of the current turn and before the transport is polled
+     */
+    public <R, T> Outbox<R, T> newOutbox(long delayMillis, BiConsumer<R, List<T>> sender) {
+        Outbox<R, T> outbox = new Outbox<>(this, delayMillis, sender);
+        outboxes.add(outbox);
+        return outbox;
+    }
+
     /** The number of replies that this node has sent to the coordinators of operations. */
     public long answersSent() {
         return answersSent;
@@ -261,9 +276,16 @@ public final class NodeContext implements Peers {
 
     /** The time left for a received request. At 0 or less its sender has given up, and it must be dropped. */
     public long leftMillis(Sender from, long requestId, TimeLeft left) {
+        return leftMillis(from, requestId, left, 1);
+    }
+
+    /** The same for several requests in one message. */
+    public long leftMillis(Sender from, long requestId, TimeLeft left, int count) {
         long now = now();
         long leftMillis = ages.leftMillis(from.node(), requestId, left, now);
-        pressure.note(now, (left.millis() - leftMillis) * 1_000_000L, left.millis() * 1_000_000L);
+        for (int i = 0; i < count; i++) {
+            pressure.note(now, (left.millis() - leftMillis) * 1_000_000L, left.millis() * 1_000_000L);
+        }
         return leftMillis;
     }
 
@@ -342,6 +364,7 @@ public final class NodeContext implements Peers {
     /** Abandons all operations. Their callers get an error, and unacknowledged writes leave hints. */
     public void close() {
         closed = true;
+        outboxes.forEach(Outbox::flush);
         underway.snapshot().forEach(Underway::abandon);
     }
 }

@@ -76,7 +76,8 @@ public final class RingInUse {
 
     /** The feature level of the ring, or the first level if there is no ring. Any thread. */
     public int featureLevel() {
-        return rings.state().ring().map(Ring::featureLevel).orElse(FeatureLevel.FIRST);
+        Optional<Ring> ring = current();
+        return ring.isPresent() ? ring.get().featureLevel() : FeatureLevel.FIRST;
     }
 
     /**

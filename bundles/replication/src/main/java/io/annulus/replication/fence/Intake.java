@@ -3,9 +3,11 @@ package io.annulus.replication.fence;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.api.storage.Table;
+import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Completions;
@@ -72,6 +74,13 @@ public final class Intake {
             Table table, Token token, byte[] key, byte[] record, boolean waits, Completion<Durability> completion) {
         if (bars.isEmpty()) {
             appendCounted(table, token, key, record, completion);
+            return;
+        }
+        try {
+            versioning.verify(record);
+        } catch (CorruptRecordException e) {
+            completion.onFailure(new CorruptDataException(
+                    "The record for table " + table.name() + " is corrupt: " + e.getMessage(), e));
             return;
         }
         RecordKey id = new RecordKey(table.name(), key);
@@ -264,19 +273,18 @@ public final class Intake {
             forgetting.computeIfPresent(new RecordKey(table.name(), key), (id, before) -> true);
         }
         Runnable ended = appends.begin();
-        retirements.append(
-                table,
-                token,
-                key,
-                record,
-                Completion.of(
-                        durability -> {
-                            completion.onResult(durability);
-                            ended.run();
-                        },
-                        cause -> {
-                            completion.onFailure(cause);
-                            ended.run();
-                        }));
+        retirements.append(table, token, key, record, new Completion<>() {
+            @Override
+            public void onResult(Durability durability) {
+                completion.onResult(durability);
+                ended.run();
+            }
+
+            @Override
+            public void onFailure(Throwable cause) {
+                completion.onFailure(cause);
+                ended.run();
+            }
+        });
     }
 }

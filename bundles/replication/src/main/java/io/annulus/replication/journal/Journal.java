@@ -1,40 +1,85 @@
 package io.annulus.replication.journal;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageEngine;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Outbox;
+import io.annulus.replication.context.Routes;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.spi.write.WritesConfirmed;
 import io.annulus.support.loop.Completions;
+import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
  * The journal of changed keys: the writes that this node takes as an owner, in order. It has no entries for streaming, anti-entropy or
- * its own repairs, and none while there is no other owner that could use them. Owned by the event loop.
+ * its own repairs, and none while there is no other owner that could use them. A busy node leaves out the writes that all owners have
+ * synced. Owned by the event loop.
  */
 public final class Journal {
     private static final String TABLE = "_journal";
 
     private final NodeContext node;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final KeyLog log;
     private final ChangeLog changes;
     private final RecentHashes recent;
+    private final Unconfirmed unconfirmed;
+    private final Outbox<NodeId, Long> confirmations;
     private final long maxBytes;
 
     /** @param maxBytes how much is kept for owners that are behind; 0 turns the journal off */
-    public Journal(NodeContext node, StorageEngine storage, Versioning versioning, long maxBytes, ChangeLog changes) {
+    public Journal(NodeContext node, StorageEngine storage, RecordFormat versioning, long maxBytes, ChangeLog changes) {
         this.changes = changes;
         this.node = node;
         this.versioning = versioning;
         this.log = new KeyLog(node.loop(), storage, TABLE);
         this.recent = new RecentHashes(node.runtime().time());
+        this.unconfirmed = new Unconfirmed(node, log::add);
+        this.confirmations = node.newOutbox(Unconfirmed.PERIOD_MILLIS, (to, hashes) -> {
+            if (hashes.size() >= Unconfirmed.FEW) {
+                node.membership()
+                        .member(to)
+                        .ifPresent(view -> node.send(view.member().endpoint(), new WritesConfirmed(hashes)));
+            }
+        });
         this.maxBytes = maxBytes;
+    }
+
+    public void register(Routes routes) {
+        routes.on(Verb.WRITES_CONFIRMED, WritesConfirmed.class, (from, confirmed) -> confirmed
+                .hashes()
+                .forEach(unconfirmed::confirm));
+    }
+
+    /** Writes the entries that wait in memory, and nothing after them. */
+    public void close() {
+        unconfirmed.logAll();
+        log.close();
+    }
+
+    /** Tells the owners of a write that all of them have synced it. If that is lost, they log and offer the write. */
+    public void confirm(KeyspaceState keyspace, Token token, byte[] record, List<RingMember> owners) {
+        if (!isConfirmable(keyspace)) {
+            return;
+        }
+        Long hash = hashOf(keyspace, token, record);
+        for (RingMember owner : owners) {
+            if (node.isSelf(owner)) {
+                unconfirmed.confirm(hash);
+            } else {
+                confirmations.add(owner.node(), hash);
+            }
+        }
     }
 
     /** Notes a write in the journal and the change log, and starts its append with the completion to use. */
@@ -54,8 +99,10 @@ public final class Journal {
         if (!isShared(keyspace)) {
             return done;
         }
-        long hash = versioning.digest(record) ^ token.low();
-        if (maxBytes > 0) {
+        long hash = hashOf(keyspace, token, record);
+        if (maxBytes > 0 && isConfirmable(keyspace)) {
+            unconfirmed.add(new LoggedKey(keyspace.name(), key, hash));
+        } else if (maxBytes > 0) {
             log.add(new LoggedKey(keyspace.name(), key, hash));
         }
         return Completions.then(done, durability -> {
@@ -75,6 +122,21 @@ public final class Journal {
 
     public long maxBytes() {
         return maxBytes;
+    }
+
+    /** Owners that adopt level 3 at different times disagree on a few hashes, and compare those keys instead. */
+    private long hashOf(KeyspaceState keyspace, Token token, byte[] record) {
+        return token.low()
+                ^ (node.ring().featureLevel() >= FeatureLevel.THIRD
+                        ? versioning.fingerprint(record) + keyspace.wireName().hashCode()
+                        : versioning.digest(record));
+    }
+
+    private boolean isConfirmable(KeyspaceState keyspace) {
+        return keyspace.isSynced()
+                && !keyspace.hasAcceptors()
+                && keyspace.settings().copies() > 1
+                && node.ring().featureLevel() >= FeatureLevel.THIRD;
     }
 
     private boolean isShared(KeyspaceState keyspace) {

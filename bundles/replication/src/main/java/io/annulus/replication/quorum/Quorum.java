@@ -5,7 +5,6 @@ import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.ReplicaAnswer.Outcome;
 import io.annulus.api.ReplicaAnswer.Role;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -241,15 +240,20 @@ abstract class Quorum {
     /** The receipt as of now, of the set that is worst off. */
     public final Receipt receipt(long ringEpoch) {
         Need need = worst();
-        List<ReplicaAnswer> answers = new ArrayList<>(replicas.size());
+        int count = 0;
+        for (int i = 0; i < replicas.size(); i++) {
+            count += need.counts(i) ? 1 : 0;
+        }
+        ReplicaAnswer[] answers = new ReplicaAnswer[count];
+        int next = 0;
         for (int i = 0; i < replicas.size(); i++) {
             if (need.counts(i)) {
                 Participant replica = replicas.get(i);
-                answers.add(new ReplicaAnswer(
-                        replica.node(), replica.role(), outcomes[i], durabilities[i], replica.rack(), admitted[i]));
+                answers[next++] = new ReplicaAnswer(
+                        replica.node(), replica.role(), outcomes[i], durabilities[i], replica.rack(), admitted[i]);
             }
         }
-        return new Receipt(guarantee(), ringEpoch, need.copies(), need.required(), received(need), answers);
+        return new Receipt(guarantee(), ringEpoch, need.copies(), need.required(), received(need), List.of(answers));
     }
 
     private Need worst() {

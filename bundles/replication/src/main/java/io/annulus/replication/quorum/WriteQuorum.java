@@ -54,6 +54,16 @@ public final class WriteQuorum extends Quorum {
         return false;
     }
 
+    /** Whether every replica has acknowledged a synced copy. There is no stand-in then, because its owner would not have been asked. */
+    public boolean isSyncedByAll() {
+        for (int i = 0; i < size(); i++) {
+            if (!durability(i).equals(Durability.SYNCED.name())) {
+                return false;
+            }
+        }
+        return true;
+    }
+
     /** Whether as many owners of each set have acknowledged as are needed, so that no stand-in counts. */
     public boolean isHeldByOwners() {
         return isTrueOfAll(need -> count(need, Role.OWNER, Outcome.ACKNOWLEDGED) >= need.required());

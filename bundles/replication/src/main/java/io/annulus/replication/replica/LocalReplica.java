@@ -5,7 +5,6 @@ import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.ReadRequest;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.Verb;
-import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
@@ -20,7 +19,6 @@ import io.annulus.api.storage.StorageFencedException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
@@ -28,6 +26,7 @@ import io.annulus.replication.fence.BarredException;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.journal.Journal;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -42,7 +41,7 @@ public final class LocalReplica {
     private final NodeContext node;
     private final RingService rings;
     private final StorageEngine storage;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final Intake intake;
     private final Journal journal;
     private final DirectoryAge age;
@@ -55,7 +54,7 @@ public final class LocalReplica {
             NodeContext node,
             RingService rings,
             StorageEngine storage,
-            Versioning versioning,
+            RecordFormat versioning,
             Intake intake,
             Journal journal,
             DirectoryAge age) {
@@ -73,7 +72,12 @@ public final class LocalReplica {
     /** Serves the reads and writes of other coordinators. Stand-in writes go to {@code hints}. */
     public void register(Routes routes, HintKeeper hints) {
         routes.on(Verb.READ_REQUEST, ReadRequest.class, new ReplicaReadHandler(node, this)::onRequest);
-        routes.on(Verb.WRITE_REQUEST, WriteRequest.class, new ReplicaWriteHandler(node, this, hints)::onRequest);
+        new ReplicaWriteHandler(node, this, hints).register(routes);
+        journal.register(routes);
+    }
+
+    public Journal journal() {
+        return journal;
     }
 
     /**
@@ -181,10 +185,10 @@ public final class LocalReplica {
         return keyspace.generation().hasEnded();
     }
 
-    /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. */
+    /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. The record must be sound. */
     void observe(KeyspaceState keyspace, byte[] record) {
         if (keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS) {
-            node.clock().observe(versioning.floor(record).timestamp());
+            node.clock().observe(versioning.head(record).timestamp());
         }
     }
 

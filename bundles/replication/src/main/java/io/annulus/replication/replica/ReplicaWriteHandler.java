@@ -1,6 +1,9 @@
 package io.annulus.replication.replica;
 
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.Token;
@@ -10,7 +13,12 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageFencedException;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Outbox;
+import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintKeeper;
+import io.annulus.spi.write.WriteBatch;
+import io.annulus.spi.write.WriteReplies;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -23,12 +31,51 @@ import java.util.Optional;
  * because hints go to whoever owns the key at delivery. It makes an exception for old siblings, which a coordinator
  * that has missed a change may have from before its removal.
  */
-record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hints) {
+final class ReplicaWriteHandler {
 
-    void onRequest(Sender from, WriteRequest request) {
-        if (node.leftMillis(from, request.requestId(), request.left()) <= 0) {
+    private final NodeContext node;
+    private final LocalReplica local;
+    private final HintKeeper hints;
+    private final Outbox<Endpoint, WriteReply> replies;
+
+    ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hints) {
+        this.node = node;
+        this.local = local;
+        this.hints = hints;
+        this.replies = node.newOutbox(0, this::sendReplies);
+    }
+
+    void register(Routes routes) {
+        routes.on(Verb.WRITE_REQUEST, WriteRequest.class, this::onRequest);
+        routes.on(Verb.WRITE_BATCH, WriteBatch.class, this::onBatch);
+    }
+
+    private void onRequest(Sender from, WriteRequest request) {
+        if (node.leftMillis(from, request.requestId(), request.left()) > 0) {
+            store(from, request);
+        }
+    }
+
+    private void onBatch(Sender from, WriteBatch batch) {
+        List<WriteBatch.Write> writes = batch.writes();
+        if (writes.isEmpty() || node.leftMillis(from, writes.get(0).requestId(), batch.left(), writes.size()) <= 0) {
             return;
         }
+        for (WriteBatch.Write write : writes) {
+            store(
+                    from,
+                    new WriteRequest(
+                            write.requestId(),
+                            batch.ringEpoch(),
+                            batch.left(),
+                            batch.keyspace(),
+                            Optional.empty(),
+                            write.key(),
+                            write.record()));
+        }
+    }
+
+    private void store(Sender from, WriteRequest request) {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         Token token = Token.of(request.key());
         long epoch = node.ring().epoch();
@@ -38,12 +85,15 @@ record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hint
             reply(from, request, refusal.get(), Durability.MEMORY, false);
             return;
         }
-        local.observe(keyspace.get(), request.record());
         Append append = new Append(from, request, keyspace.get(), token, epoch);
         if (request.hintFor().isPresent()) {
             hints.standInFor(request.hintFor().get(), request.keyspace(), request.key(), request.record(), append);
         } else {
             local.appendInTime(keyspace.get(), token, request.key(), request.record(), append);
+        }
+        // An append verifies the record before it returns, so only a refused one needs a check of its own.
+        if (!append.hasFailed || local.isSound(request.record())) {
+            local.observe(keyspace.get(), request.record());
         }
     }
 
@@ -55,6 +105,7 @@ record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hint
         private final KeyspaceState keyspace;
         private final Token token;
         private final long acceptedEpoch;
+        private boolean hasFailed;
 
         Append(Sender from, WriteRequest request, KeyspaceState keyspace, Token token, long acceptedEpoch) {
             this.from = from;
@@ -80,6 +131,7 @@ record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hint
 
         @Override
         public void onFailure(Throwable cause) {
+            hasFailed = true;
             local.appendFailed(cause);
             reply(from, request, statusOf(cause), Durability.MEMORY, false);
         }
@@ -113,7 +165,9 @@ record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hint
         if (!taken) {
             return Optional.of(ReplicaStatus.WRONG_EPOCH);
         }
-        return local.isSound(request.record()) ? Optional.empty() : Optional.of(ReplicaStatus.CORRUPT);
+        return request.hintFor().isEmpty() || local.isSound(request.record())
+                ? Optional.empty()
+                : Optional.of(ReplicaStatus.CORRUPT);
     }
 
     /** Whether the coordinator would still be accepted after a ring change during the append. */
@@ -133,6 +187,17 @@ record ReplicaWriteHandler(NodeContext node, LocalReplica local, HintKeeper hint
     }
 
     private void reply(Sender to, WriteRequest request, ReplicaStatus status, Durability durability, boolean replaced) {
-        node.send(to.endpoint(), new WriteReply(request.requestId(), status, durability, replaced));
+        WriteReply reply = new WriteReply(request.requestId(), status, durability, replaced);
+        if (node.ring().featureLevel() >= FeatureLevel.THIRD) {
+            replies.add(to.endpoint(), reply);
+        } else {
+            node.send(to.endpoint(), reply);
+        }
+    }
+
+    private void sendReplies(Endpoint to, List<WriteReply> due) {
+        if (due.size() == 1 || !node.send(to, new WriteReplies(due))) {
+            due.forEach(reply -> node.send(to, reply));
+        }
     }
 }

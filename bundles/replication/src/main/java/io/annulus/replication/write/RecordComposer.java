@@ -8,7 +8,6 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.DotSupply;
-import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.crdt.DeltaBudget;
@@ -193,16 +192,16 @@ public final class RecordComposer {
         } catch (IllegalArgumentException | CorruptRecordException e) {
             throw Failures.notApplied(e, Acks.nobodyAsked(command.acks()));
         }
-        RecordView view = versioning.view(record);
-        if (isFull(keyspace, view, record) && view.siblings().size() > siblingsOf(latest)) {
+        RecordFormat.Head head = versioning.head(record);
+        if (isFull(keyspace, head, record) && head.siblings() > siblingsOf(latest)) {
             // Expired values can stay in a record for a long time and must not count toward the limit.
             record = versioning.withoutExpired(record, node.clock().millis());
-            view = versioning.view(record);
-            if (isFull(keyspace, view, record)) {
-                throw tooMany(keyspace, command, view.siblings().size(), record.length);
+            head = versioning.head(record);
+            if (isFull(keyspace, head, record)) {
+                throw tooMany(keyspace, command, head.siblings(), record.length);
             }
         }
-        return new Composed(stamp, record, view.timestamp(), view.siblings().size(), view.context());
+        return new Composed(stamp, record, head.timestamp(), head.siblings(), head.context());
     }
 
     /** The dot under a derived origin. A write id is used unchanged. */
@@ -238,16 +237,16 @@ public final class RecordComposer {
     }
 
     private int siblingsOf(Optional<byte[]> latest) {
-        return latest.map(record -> versioning.view(record).siblings().size()).orElse(0);
+        return latest.map(record -> versioning.head(record).siblings()).orElse(0);
     }
 
-    private static boolean isFull(KeyspaceState keyspace, RecordView view, byte[] record) {
-        int siblings = view.siblings().size();
+    private boolean isFull(KeyspaceState keyspace, RecordFormat.Head head, byte[] record) {
+        int siblings = head.siblings();
         int most = keyspace.settings().maxSiblings();
         return siblings > most
                         && siblings
                                 > most
-                                        + DeltaBudget.deltasAmong(view.siblings().stream()
+                                        + DeltaBudget.deltasAmong(versioning.view(record).siblings().stream()
                                                 .map(Versioned::value)
                                                 .toList())
                 || siblings > 1 && record.length > MAX_SIBLING_RECORD_BYTES;

@@ -6,9 +6,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer.Outcome;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ReplicaStatus;
-import io.annulus.api.message.TimeLeft;
 import io.annulus.api.message.WriteReply;
-import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -20,6 +18,8 @@ import io.annulus.replication.context.Underway;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.replication.write.WriteSender.Request;
+import io.annulus.spi.write.WriteBatch;
 import io.annulus.support.loop.MachineState;
 import java.util.ArrayList;
 import java.util.List;
@@ -58,18 +58,19 @@ final class WriteOperation extends Underway {
         }
     }
 
-    private record Sent(long requestId, long epoch, Target target) {}
+    /** What all writes of a node share. */
+    record Parts(
+            NodeContext node, LocalReplica local, HintKeeper hints, LingeringWrites lingering, WriteSender sender) {}
 
     /** How long a quorum that depends on stand-ins waits for owners; longer than a healthy owner takes. */
     private static final int PATIENCE_MILLIS = 5;
 
     private final NodeContext node;
     private final LocalReplica local;
-    private final HintKeeper hints;
-    private final LingeringWrites lingering;
+    private final Parts parts;
     private final KeyspaceState keyspace;
     private final PutCommand command;
-    private final List<Sent> sent = new ArrayList<>(2);
+    private final List<Request> sent = new ArrayList<>(2);
     private final WriteEffects effects = new WriteEffects();
     private final OverlapWait overlap = new OverlapWait();
     private State state = State.PLANNED;
@@ -81,18 +82,10 @@ final class WriteOperation extends Underway {
     private long deadlineNanos;
     private Optional<Cancellable> patience = Optional.empty();
 
-    WriteOperation(
-            NodeContext node,
-            LocalReplica local,
-            HintKeeper hints,
-            LingeringWrites lingering,
-            KeyspaceState keyspace,
-            Placement placement,
-            PutCommand command) {
-        this.node = node;
-        this.local = local;
-        this.hints = hints;
-        this.lingering = lingering;
+    WriteOperation(Parts parts, KeyspaceState keyspace, Placement placement, PutCommand command) {
+        this.node = parts.node();
+        this.local = parts.local();
+        this.parts = parts;
         this.keyspace = keyspace;
         this.command = command;
         this.epochSeen = placement.epoch();
@@ -163,11 +156,17 @@ final class WriteOperation extends Underway {
         node.ended(this);
         forgetRequests();
         if (before == State.LINGERING) {
-            lingering.remove(this);
+            parts.lingering().remove(this);
         } else {
             completion.onFailure(failure());
         }
-        leaveHints();
+        if (round.isSyncedByAllOwners()) {
+            local.journal()
+                    .confirm(
+                            keyspace, command.token(), record, round.placement().writers());
+        } else {
+            leaveHints();
+        }
     }
 
     @Override
@@ -184,11 +183,11 @@ final class WriteOperation extends Underway {
 
     @Override
     public void resendTo(NodeId restarted) {
-        for (Sent request : sent) {
+        for (Request request : sent) {
             if (state == State.AWAITING_QUORUM
                     && request.target().member().node().equals(restarted)
-                    && node.requests().isAwaited(request.requestId())) {
-                transmit(request);
+                    && node.requests().isAwaited(request.id())) {
+                parts.sender().sendNow(request);
             }
         }
     }
@@ -218,7 +217,7 @@ final class WriteOperation extends Underway {
         if (!round.quorum().awaitsAny()) {
             finish();
         } else if (state == State.LINGERING) {
-            lingering.add(this);
+            parts.lingering().add(this);
         }
     }
 
@@ -312,8 +311,13 @@ final class WriteOperation extends Underway {
         effects.asked(target);
         long requestId =
                 node.requests().register(target.member().node(), reply -> onReply(asked, replica, (WriteReply) reply));
-        Sent request = new Sent(requestId, asked.placement().epoch(), target);
-        if (transmit(request)) {
+        WriteBatch.Write write = new WriteBatch.Write(requestId, command.key(), record);
+        Request request = new Request(target, asked.placement().epoch(), keyspace.wireName(), deadlineNanos, write);
+        WriteSender sender = parts.sender();
+        // While the write can still fail as not applied, a refusal must be known at once.
+        if (effects.hasBegun()
+                ? sender.send(request, () -> notSent(asked, replica, requestId))
+                : sender.sendNow(request)) {
             sent.add(request);
             effects.began();
         } else {
@@ -322,24 +326,17 @@ final class WriteOperation extends Underway {
         }
     }
 
-    private boolean transmit(Sent request) {
-        Target target = request.target();
-        TimeLeft left = TimeLeft.until(deadlineNanos, node.now());
-        return node.send(
-                target.member(),
-                new WriteRequest(
-                        request.requestId(),
-                        request.epoch(),
-                        left,
-                        keyspace.wireName(),
-                        target.hintFor(),
-                        command.key(),
-                        record));
+    private void notSent(WriteRound asked, int replica, long requestId) {
+        int now = round.whose(asked, replica);
+        if (node.requests().forget(requestId) && now >= 0) {
+            round.quorum().notAsked(now);
+            decide();
+        }
     }
 
     private void forgetRequests() {
-        for (Sent request : sent) {
-            node.requests().forget(request.requestId());
+        for (Request request : sent) {
+            node.requests().forget(request.id());
         }
         sent.clear();
     }
@@ -393,7 +390,7 @@ final class WriteOperation extends Underway {
             asked.quorum().asked(replica);
             effects.asked(target);
             if (target.hintFor().isPresent()) {
-                hints.standInFor(target.hintFor().get(), keyspace.wireName(), command.key(), record, this);
+                parts.hints().standInFor(target.hintFor().get(), keyspace.wireName(), command.key(), record, this);
             } else {
                 append.append(record, this);
             }
@@ -474,7 +471,7 @@ final class WriteOperation extends Underway {
     }
 
     private void hint(NodeId owner) {
-        hints.leave(owner, keyspace.wireName(), command.key(), record, round.holders());
+        parts.hints().leave(owner, keyspace.wireName(), command.key(), record, round.holders());
     }
 
     /** Once a message has left, even rejections prove nothing, because a duplicate may still be accepted. */

@@ -22,6 +22,7 @@ final class WriteRound {
     private final int lineage;
     private long refusedForEpoch;
     private boolean sent;
+    private boolean hasUnreachable;
     private boolean uncoveredTaken;
 
     /**
@@ -81,6 +82,11 @@ final class WriteRound {
         return quorum.isHeldByOwners() || isKeptForAll();
     }
 
+    /** Whether no owner of the key can lack the record, even after a power cut. */
+    boolean isSyncedByAllOwners() {
+        return !placement.isNarrowed() && quorum.isSyncedByAll();
+    }
+
     /** The stand-ins of a round all have the same kind of custody. */
     private boolean isKeptForAll() {
         for (Target target : targets) {
@@ -94,6 +100,7 @@ final class WriteRound {
     /** Marks the unreachable targets as not asked. */
     void skipUnreachable() {
         for (int i = 0; i < targets.size(); i++) {
+            hasUnreachable |= !targets.get(i).reachable();
             if (!targets.get(i).reachable() && quorum.isIdle(i)) {
                 quorum.notAsked(i);
             }
@@ -111,7 +118,7 @@ final class WriteRound {
 
     /** The unreachable owners that have no stand-in. Only the first call returns them, so that each gets one hint. */
     List<NodeId> takeUncovered() {
-        if (uncoveredTaken) {
+        if (uncoveredTaken || !hasUnreachable) {
             return List.of();
         }
         uncoveredTaken = true;

@@ -18,6 +18,7 @@ import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.write.WriteReplies;
 
 /**
  * Starts the writes of this node and decides who coordinates each: this node, an owner, or this node as a stand-in if
@@ -29,7 +30,7 @@ public final class Writes {
 
     private final NodeContext node;
     private final LocalReplica local;
-    private final HintKeeper hints;
+    private final WriteOperation.Parts parts;
     private final RecordComposer composer;
     private final Reads reads;
     private final LingeringWrites lingering;
@@ -48,10 +49,10 @@ public final class Writes {
             LoadConfig config) {
         this.node = node;
         this.local = local;
-        this.hints = hints;
         this.composer = composer;
         this.reads = reads;
         this.lingering = new LingeringWrites(config.maxInFlight(), config.maxInFlightBytes());
+        this.parts = new WriteOperation.Parts(node, local, hints, lingering, new WriteSender(node));
         this.floors = new TimestampFloors(node, reads, composer.versioning()::floor, this::startCoordinator);
         this.handler = new CoordinateHandler(
                 node, local, composer, this::coordinate, admission.newShare(), config.maxInFlight());
@@ -61,6 +62,11 @@ public final class Writes {
         routes.on(Verb.COORDINATE_REQUEST, CoordinateRequest.class, handler::onRequest);
         routes.replies(Verb.COORDINATE_REPLY, CoordinateReply.class, CoordinateReply::requestId);
         routes.replies(Verb.WRITE_REPLY, WriteReply.class, WriteReply::requestId);
+        routes.on(Verb.WRITE_REPLIES, WriteReplies.class, (from, batch) -> {
+            for (WriteReply reply : batch.replies()) {
+                node.requests().answer(from.node(), reply.requestId(), reply);
+            }
+        });
     }
 
     /** Starts a client's put or delete. The completion fails with an {@link AnnulusException}. */
@@ -141,7 +147,7 @@ public final class Writes {
     }
 
     private WriteOperation newOperation(KeyspaceState keyspace, Placement placement, PutCommand command) {
-        return new WriteOperation(node, local, hints, lingering, keyspace, placement, command);
+        return new WriteOperation(parts, keyspace, placement, command);
     }
 
     private void withoutOwner(Put put, Placement placement) {

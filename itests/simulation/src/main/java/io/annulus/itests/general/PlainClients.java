@@ -13,6 +13,8 @@ final class PlainClients implements Workload {
     private static final int MOST_FRESH_KEYS = 40;
     private static final int BATCH_KEYS = 12;
     private static final int BURST_KEYS = 12;
+    private static final int PIPELINE_ODDS = 24;
+    private static final int PIPELINE_PUTS = 8;
 
     private final Stage stage;
     private final Writes writes;
@@ -35,6 +37,9 @@ final class PlainClients implements Workload {
                 .flatMap(space -> Call.at(stage, stage.anyOf(stage.regions), space))
                 .ifPresent(call -> {
                     Key key = stage.oneIn(3) ? writes.hotKey(call.space()) : writes.coldKey(call.space());
+                    if (stage.oneIn(PIPELINE_ODDS)) {
+                        pipeline(call);
+                    }
                     switch (stage.random.nextInt(8)) {
                         case 0 -> putBlindly(call, key);
                         case 1 ->
@@ -87,6 +92,13 @@ final class PlainClients implements Workload {
                             Set.of(),
                             options,
                             waits::afterWrite));
+        }
+    }
+
+    /** Puts that do not wait for each other share messages, and keep the owners busy enough to hold back their journal entries. */
+    private void pipeline(Call call) {
+        for (int i = 0; i < PIPELINE_PUTS; i++) {
+            putBlindly(call, writes.coldKey(call.space()));
         }
     }
 

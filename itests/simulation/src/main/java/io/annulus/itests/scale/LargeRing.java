@@ -45,6 +45,9 @@ public record LargeRing(int size) implements Measurement {
     private static final Set<Verb> FOREGROUND = EnumSet.of(
             Verb.WRITE_REQUEST,
             Verb.WRITE_REPLY,
+            Verb.WRITE_BATCH,
+            Verb.WRITE_REPLIES,
+            Verb.WRITES_CONFIRMED,
             Verb.READ_REQUEST,
             Verb.READ_REPLY,
             Verb.COORDINATE_REQUEST,

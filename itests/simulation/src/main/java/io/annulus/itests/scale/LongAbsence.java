@@ -34,6 +34,9 @@ public record LongAbsence(int scale, long journalBytes) implements Measurement {
     private static final Set<Verb> REPAIR = EnumSet.of(
             Verb.WRITE_REQUEST,
             Verb.WRITE_REPLY,
+            Verb.WRITE_BATCH,
+            Verb.WRITE_REPLIES,
+            Verb.WRITES_CONFIRMED,
             Verb.HINT_OFFER,
             Verb.HINT_GRANT,
             Verb.JOURNAL_OFFER,

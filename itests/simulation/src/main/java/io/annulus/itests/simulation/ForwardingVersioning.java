@@ -172,6 +172,16 @@ public abstract class ForwardingVersioning implements RecordFormat {
     }
 
     @Override
+    public Head head(byte[] record) {
+        return real.head(record);
+    }
+
+    @Override
+    public final long fingerprint(byte[] record) {
+        return real.fingerprint(record);
+    }
+
+    @Override
     public final byte[] outline(byte[] record) {
         return real.outline(record);
     }

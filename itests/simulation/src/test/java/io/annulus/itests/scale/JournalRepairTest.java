@@ -53,16 +53,19 @@ class JournalRepairTest {
     }
 
     @Test
-    void writesThatAllOwnersTookCostOnlyTheirHashes() {
+    void writesWhoseConfirmationsAreLostCostOnlyTheirHashes() {
         ScaleWorld store = cluster(StoreKind.MAP);
         WireBytes wire = new WireBytes();
-        store.world.network().deliverOnly((from, message) -> wire.count(message));
+        store.world
+                .network()
+                .deliverOnly((from, message) -> message.verb() != Verb.WRITES_CONFIRMED && wire.count(message));
 
         store.each(2_000, i -> store.keyspace((int) (i % 3)).put(ScaleWorld.key(i % 500), new byte[1_000]));
         store.world.runFor(Duration.ofMinutes(1));
 
         long bytesPerWrite = wire.of(Verb.JOURNAL_OFFER::equals) / 2_000;
-        assertTrue(bytesPerWrite >= 6 * 16 && bytesPerWrite < 6 * 18, wire::toString);
+        // The coordinator needs no message to drop its own entry.
+        assertTrue(bytesPerWrite >= 4 * 16 && bytesPerWrite < 4 * 18, wire::toString);
     }
 
     @Test
@@ -86,11 +89,12 @@ class JournalRepairTest {
     @Test
     void theJournalGivesItsDiskSpaceBack() {
         ScaleWorld store = cluster(StoreKind.LSM);
+        store.world.network().deliverOnly((from, message) -> message.verb() != Verb.WRITES_CONFIRMED);
         store.each(5_000, i -> store.keyspace(0).put(ScaleWorld.key(i), new byte[8]));
 
         store.world.runFor(Duration.ofMinutes(2));
 
-        TableFigures journal = store.node(0).storage().figures().tables().stream()
+        TableFigures journal = store.node(1).storage().figures().tables().stream()
                 .filter(table -> table.name().equals("_journal"))
                 .findFirst()
                 .orElseThrow();

@@ -44,7 +44,11 @@ class SetDeltaTest {
             store.await(set(node).add(ScaleWorld.key(20_000 + node)));
 
             long sent = wire.of(EnumSet.of(
-                    Verb.WRITE_REQUEST, Verb.READ_REPLY, Verb.COORDINATE_REQUEST, Verb.COORDINATE_REPLY)::contains);
+                    Verb.WRITE_REQUEST,
+                    Verb.WRITE_BATCH,
+                    Verb.READ_REPLY,
+                    Verb.COORDINATE_REQUEST,
+                    Verb.COORDINATE_REPLY)::contains);
             assertTrue(sent < 2_000, "node " + node + ": " + wire);
         }
         assertEquals(3_000 + 2 * NODES, elements().size());
@@ -60,7 +64,7 @@ class SetDeltaTest {
             store.await(store.keyspace(i % NODES).counter(KEY).increment(1));
         }
 
-        assertTrue(wire.of(Verb.WRITE_REQUEST::equals) < 200 * 2_000, wire.toString());
+        assertTrue(wire.of(EnumSet.of(Verb.WRITE_REQUEST, Verb.WRITE_BATCH)::contains) < 200 * 2_000, wire.toString());
         assertEquals(1_200, store.await(store.keyspace(1).counter(KEY).get()));
     }
 

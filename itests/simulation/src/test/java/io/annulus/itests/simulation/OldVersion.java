@@ -12,6 +12,9 @@ import java.util.Set;
 final class OldVersion implements Seams {
 
     private static final Set<Verb> NEW = Set.of(
+            Verb.WRITE_BATCH,
+            Verb.WRITE_REPLIES,
+            Verb.WRITES_CONFIRMED,
             Verb.DOUBT_REQUEST,
             Verb.HANDOVER_REQUEST,
             Verb.JOURNAL_OFFER,

@@ -1,0 +1,22 @@
+package io.annulus.spi.write;
+
+import io.annulus.api.message.ExtensionMessage;
+import io.annulus.api.message.Verb;
+import java.util.List;
+
+/**
+ * Names writes that all their owners have synced, and that therefore need no journal entry. It has no reply. From feature level 3 on.
+ *
+ * @param hashes as in the journal
+ */
+public record WritesConfirmed(List<Long> hashes) implements ExtensionMessage {
+
+    public WritesConfirmed {
+        hashes = List.copyOf(hashes);
+    }
+
+    @Override
+    public Verb verb() {
+        return Verb.WRITES_CONFIRMED;
+    }
+}

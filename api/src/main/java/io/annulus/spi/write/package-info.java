@@ -1,0 +1,5 @@
+/** The messages that carry several writes at once; not for consumers. */
+@Version("0.2.0")
+package io.annulus.spi.write;
+
+import org.osgi.annotation.versioning.Version;
