@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import io.annulus.storage.memtable.Memtable;
 import java.util.Objects;
 
 /**
@@ -61,7 +62,7 @@ public record EngineConfig(
 
     /** Whether memtables of so many bytes, beside a log segment of so many, are to be written out. */
     boolean isFull(long heldBytes, long segmentBytes) {
-        return heldBytes >= memtableBytes || segmentBytes >= 2 * memtableBytes;
+        return heldBytes >= memtableBytes || segmentBytes >= Memtable.MAX_TURNOVER * memtableBytes;
     }
 
     private static void atLeast(String what, long value, long least) {

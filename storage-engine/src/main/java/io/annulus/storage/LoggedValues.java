@@ -1,8 +1,10 @@
 package io.annulus.storage;
 
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.storage.log.CommitLog;
 import io.annulus.storage.log.Frame;
 import io.annulus.storage.log.FrameKind;
+import io.annulus.storage.log.SegmentReader;
 import io.annulus.storage.log.SegmentSummary;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
@@ -47,6 +49,14 @@ final class LoggedValues {
         } finally {
             files.releaseOf(segment);
         }
+    }
+
+    /** Reads entries of a log again, after recovery has ended. */
+    ReplayedTable.Log entriesOf(CommitLog log, long logId) {
+        return (segment, locations, sink) -> read(
+                segment,
+                whole -> SegmentReader.reread(
+                        log, logId, segment, locations, whole, (frame, location) -> sink.accept(entry(frame))));
     }
 
     /** The entry of a frame that was just asked for. */

@@ -10,6 +10,7 @@ import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.api.storage.SystemStore;
@@ -352,6 +353,11 @@ public final class LsmEngine implements StorageEngine {
     private static Memtable joined(TableSpec spec, ReplayedTable records) {
         try {
             return records.joined(spec.join());
+        } catch (IOException e) {
+            throw new StorageFullException(
+                    "table " + spec.name() + " cannot be opened, because its commit log cannot be read ("
+                            + e.getMessage() + "); check the disk and the open file limit, and restart the node",
+                    e);
         } catch (CorruptRecordException e) {
             throw new CorruptDataException(
                     "records of table " + spec.name() + " in the commit log, sequences " + records.firstSequence()

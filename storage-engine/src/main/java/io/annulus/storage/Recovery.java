@@ -24,10 +24,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 
 /** Reads a data directory and changes nothing in it, so that a refusal leaves it as it was; one thread, once. */
-public final class Recovery implements Consumer<Frame> {
+public final class Recovery implements ObjLongConsumer<Frame> {
 
     /** Sequences begin above. */
     private static final long NOTHING_FLUSHED = 0;
@@ -44,6 +44,7 @@ public final class Recovery implements Consumer<Frame> {
     private Optional<ReplayedTable> current = Optional.empty();
 
     private int currentNumber;
+    private long currentSegment;
 
     /** Of the segment that is being read. */
     private long segmentBytes;
@@ -165,8 +166,9 @@ public final class Recovery implements Consumer<Frame> {
 
     private void readSegment(long segment) throws IOException {
         segmentBytes = 0;
-        SegmentSummary summary =
-                values.read(segment, whole -> SegmentReader.read(log, logId, segment, endBefore(segment), whole, this));
+        currentSegment = segment;
+        SegmentSummary summary = values.read(
+                segment, whole -> SegmentReader.locate(log, logId, segment, endBefore(segment), whole, this));
         summaries.add(summary);
         Map<Integer, Long> used = new TreeMap<>();
         for (Map.Entry<Integer, ReplayedTable> table : tails.entrySet()) {
@@ -180,7 +182,7 @@ public final class Recovery implements Consumer<Frame> {
 
     /** Takes the next frame of the log in; called while a segment is read. */
     @Override
-    public void accept(Frame frame) {
+    public void accept(Frame frame, long location) {
         segmentBytes += SegmentWriter.frameBytes(frame.key(), frame.record());
         if (frame.kind() == FrameKind.TABLE) {
             names.put(frame.table(), new String(frame.key().key(), StandardCharsets.UTF_8));
@@ -195,13 +197,14 @@ public final class Recovery implements Consumer<Frame> {
         }
         ReplayedTable table = current.get();
         if (!table.isFlushed(frame.sequence())) {
-            table.add(values.entry(frame), frame.sequence());
+            table.add(values.entry(frame), frame.sequence(), currentSegment, location);
         }
     }
 
     private ReplayedTable newTable(int number) {
         TableManifest table = manifest.tables().get(number);
-        return new ReplayedTable(table == null ? NOTHING_FLUSHED : table.flushedSequence());
+        return new ReplayedTable(
+                table == null ? NOTHING_FLUSHED : table.flushedSequence(), values.entriesOf(log, logId));
     }
 
     /**

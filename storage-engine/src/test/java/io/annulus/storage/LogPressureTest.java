@@ -30,14 +30,14 @@ class LogPressureTest {
         byte[] key = new byte[1000];
         random.nextBytes(key);
 
-        for (int version = 1; version <= 400; version++) {
+        for (int version = 1; version <= 800; version++) {
             table.append(
                     Token.of(key), key, VersionedRecords.of(version, 20), Completion.of(done -> {}, Assertions::fail));
             world.settle();
 
             StorageStatus status = engine.status();
             assertTrue(status.memtableBytes() < MEMTABLE_BYTES / 2, status::toString);
-            assertTrue(status.diskBytes() < 3 * MEMTABLE_BYTES, status::toString);
+            assertTrue(status.diskBytes() < 5 * MEMTABLE_BYTES, status::toString);
         }
     }
 }

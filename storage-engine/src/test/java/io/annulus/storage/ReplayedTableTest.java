@@ -6,21 +6,31 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Table;
+import io.annulus.api.storage.TableSpec;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.proof.VersionedRecords;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
+import io.annulus.storage.testkit.SimulatedEngine;
+import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
 import java.util.Random;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 class ReplayedTableTest {
 
-    private static final int ENTRIES = 5000;
+    private static final int ENTRIES = 12_000;
 
     /** So few that most entries meet an older one. */
     private static final int KEYS = 700;
@@ -28,13 +38,47 @@ class ReplayedTableTest {
     private final SetRecords join = new SetRecords();
     private final Random random = Seed.random("ReplayedTableTest");
 
+    private final List<StoredEntry> logged = new ArrayList<>();
+    private final ReplayedTable.Log log = (segment, locations, sink) ->
+            Arrays.stream(locations).forEach(at -> sink.accept(logged.get((int) (1000 * segment + at))));
+
+    @Test
+    void overwritesBeyondTheSizeOfAMemtableAreReadBackFromTheLog() throws IOException {
+        StepWorld world = new StepWorld(random);
+        var disk = Seed.disk(random);
+        TableSpec spec = new TableSpec("data", new VersionedRecords());
+        LsmEngine engine = SimulatedEngine.open(disk, world, 1 << 20).engine();
+        Table table = engine.openTable(spec);
+        byte[][] latest = new byte[40][];
+        for (int version = 0; version < 1000; version++) {
+            byte[] key = {(byte) (version % latest.length)};
+            latest[key[0]] = VersionedRecords.of(version, random.nextBoolean() ? 100 : 5000);
+            table.append(Token.of(key), key, latest[key[0]], Completion.of(done -> {}, Assertions::fail));
+            world.settle();
+        }
+        assertEquals(0, engine.status().sstables());
+
+        table = SimulatedEngine.openAfterPowerCut(disk, world).engine().openTable(spec);
+        byte[][] found = new byte[latest.length][];
+        for (int i = 0; i < latest.length; i++) {
+            byte[] key = {(byte) i};
+            table.read(
+                    Token.of(key),
+                    key,
+                    Completion.of(record -> found[key[0]] = record.orElseThrow(), Assertions::fail));
+        }
+        world.settle();
+        assertArrayEquals(latest, found);
+    }
+
     @Test
     void holdsWhatAMemtableHoldsThatKnewTheJoinAllAlong() throws IOException {
-        ReplayedTable replayed = new ReplayedTable(10);
+        ReplayedTable replayed = new ReplayedTable(10, log);
         Memtable expected = new Memtable();
         for (int i = 1; i <= ENTRIES; i++) {
             StoredEntry entry = entry(i);
-            replayed.add(entry, 10 + i);
+            replayed.add(entry, 10 + i, logged.size() / 1000, logged.size() % 1000);
+            logged.add(entry);
             expected.put(entry, join);
         }
         assertTrue(replayed.isFlushed(10));
@@ -56,8 +100,8 @@ class ReplayedTableTest {
     }
 
     @Test
-    void anEmptyOneHasNoSequences() {
-        ReplayedTable replayed = new ReplayedTable(10);
+    void anEmptyOneHasNoSequences() throws IOException {
+        ReplayedTable replayed = new ReplayedTable(10, log);
         assertEquals(0, replayed.count());
         assertEquals(0, replayed.firstSequence());
         assertEquals(0, replayed.lastSequence());

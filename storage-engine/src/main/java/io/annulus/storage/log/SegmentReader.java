@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.ObjLongConsumer;
 import java.util.function.Predicate;
 
 /** Reads a segment of a former life, frame by frame, and changes nothing; one thread, once. */
@@ -14,11 +15,14 @@ public final class SegmentReader {
     /** What went before a segment is not known: it is the oldest, or the one before was no longer needed. */
     public static final long UNKNOWN = -1;
 
+    /** The location of a frame is the index of its file in the segment, above this many bits of its offset. */
+    private static final int OFFSET_BITS = 48;
+
     private final CommitLog log;
     private final long segment;
     private final FrameFormat format;
     private final Predicate<Frame> whole;
-    private final Consumer<Frame> sink;
+    private final ObjLongConsumer<Frame> sink;
     private long frames;
     private long first;
 
@@ -32,7 +36,7 @@ public final class SegmentReader {
     private long unreadEnd;
 
     private SegmentReader(
-            CommitLog log, long logId, long segment, long before, Predicate<Frame> whole, Consumer<Frame> sink) {
+            CommitLog log, long logId, long segment, long before, Predicate<Frame> whole, ObjLongConsumer<Frame> sink) {
         this.log = log;
         this.segment = segment;
         this.format = new FrameFormat(logId, segment);
@@ -52,25 +56,77 @@ public final class SegmentReader {
     public static SegmentSummary read(
             CommitLog log, long logId, long segment, long before, Predicate<Frame> whole, Consumer<Frame> sink)
             throws IOException {
+        return locate(log, logId, segment, before, whole, (frame, location) -> sink.accept(frame));
+    }
+
+    /** As {@link #read}; the sink also gets the location of each frame, for {@link #reread}. */
+    public static SegmentSummary locate(
+            CommitLog log, long logId, long segment, long before, Predicate<Frame> whole, ObjLongConsumer<Frame> sink)
+            throws IOException {
         SegmentReader reader = new SegmentReader(log, logId, segment, before, whole, sink);
+        reader.forEachFile(reader::readFile);
+        return reader.summary();
+    }
+
+    /**
+     * Reads frames again that {@link #locate} has found, by ascending location.
+     *
+     * @throws CorruptDataException if one is no longer intact
+     */
+    public static SegmentSummary reread(
+            CommitLog log,
+            long logId,
+            long segment,
+            long[] locations,
+            Predicate<Frame> whole,
+            ObjLongConsumer<Frame> sink)
+            throws IOException {
+        SegmentReader reader = new SegmentReader(log, logId, segment, UNKNOWN, whole, sink);
+        reader.forEachFile((file, start) -> reader.rereadFile(file, start, locations));
+        if (reader.frames != locations.length) {
+            throw new CorruptDataException("commit log segment " + segment + " (" + log.path(segment) + ") has lost "
+                    + (locations.length - reader.frames)
+                    + " records since the node started; restore the data directory, or start with an empty one");
+        }
+        return reader.summary();
+    }
+
+    private interface FileStep {
+        void read(InputFile file, long startLocation) throws IOException;
+    }
+
+    private void forEachFile(FileStep step) throws IOException {
         List<InputFile> files = log.open(segment);
         try {
-            for (InputFile file : files) {
-                reader.readFile(file);
+            for (int i = 0; i < files.size(); i++) {
+                step.read(files.get(i), (long) i << OFFSET_BITS);
             }
         } finally {
             for (InputFile file : files) {
                 file.close();
             }
         }
-        return reader.summary();
+    }
+
+    private void rereadFile(InputFile file, long start, long[] locations) throws IOException {
+        ScanWindow window = new ScanWindow(file);
+        for (long location : locations) {
+            long position = location - start;
+            Optional<FrameHead> head =
+                    position >= 0 && position < window.size() ? headAt(window, position) : Optional.empty();
+            Optional<Frame> frame = head.isPresent() ? frameAt(head.get(), window, position) : Optional.empty();
+            if (frame.isPresent()) {
+                frames++;
+                sink.accept(frame.get(), location);
+            }
+        }
     }
 
     private SegmentSummary summary() {
         return new SegmentSummary(segment, frames, first, frames == 0 ? 0 : last, torn, ended, endOffset);
     }
 
-    private void readFile(InputFile file) throws IOException {
+    private void readFile(InputFile file, long start) throws IOException {
         ScanWindow window = new ScanWindow(file);
         long position = window.findMagic(0, FrameFormat.MAGIC);
         while (position < window.size()) {
@@ -79,7 +135,7 @@ public final class SegmentReader {
             if (frame.isPresent()) {
                 // The sink is called here and not further down: a compiler that has little time gets its code but once.
                 if (isNext(frame.get(), file, position)) {
-                    sink.accept(frame.get());
+                    sink.accept(frame.get(), start + position);
                 }
                 position += head.get().length();
                 endOffset = position;

@@ -6,6 +6,7 @@ import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
+import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
 
@@ -15,6 +16,12 @@ import java.util.concurrent.atomic.AtomicReferenceArray;
  * entry or the new one; who saw an entry finds all that were put before it.
  */
 public final class Memtable {
+
+    /**
+     * A memtable counts as at least the bytes of all records put into it, divided by this. The limits on memory thereby also limit
+     * the commit log, however few keys are written.
+     */
+    public static final int MAX_TURNOVER = 4;
 
     /** A node owns some arcs of the circle only; each arc has shortcuts for the entries that are in it. */
     private static final int ARC_BITS = 10;
@@ -31,6 +38,7 @@ public final class Memtable {
     // Owned by the writer; read by others once it is frozen.
     private long bytes;
     private long indexBytes;
+    private long putBytes;
     private int count;
 
     /** One of a few entries. */
@@ -45,7 +53,7 @@ public final class Memtable {
         this.shortcuts = 2 * Integer.highestOneBit(each - 1);
     }
 
-    /** Lays an entry over what is there; returns by how many bytes the memtable grew, superseded records included. */
+    /** Lays an entry over what is there; returns by how much {@link #bytes} grew. */
     public long put(StoredEntry entry, RecordJoin join) {
         EntryKey place = entry.place();
         TokenArc arc = arcForWrite(place.token());
@@ -53,11 +61,14 @@ public final class Memtable {
         boolean outranksAll = entry.kind().hasRecord() && arc.admitRank(entry.rank(join));
         long index = 0;
         if (arc.isAt(floor, place)) {
+            long old = nodes.record(floor);
             nodes.setRecord(floor, records.add(over(floor, entry, outranksAll, join)));
+            records.release(old);
         } else {
             index = arc.insert(floor, place, records.add(entry));
             count++;
         }
+        putBytes += entry.record().length;
         return grown(index);
     }
 
@@ -96,7 +107,7 @@ public final class Memtable {
         return count == 0;
     }
 
-    /** Bytes that it takes; for the writing thread, and for others once it is frozen. */
+    /** The most bytes that it has taken or {@linkplain #MAX_TURNOVER counted as}; for the writing thread, and for others once it is frozen. */
     public long bytes() {
         return bytes;
     }
@@ -142,12 +153,21 @@ public final class Memtable {
     private long grown(long index) {
         indexBytes += index;
         long before = bytes;
-        bytes = nodes.bytes() + records.bytes() + indexBytes;
+        long held = nodes.bytes() + records.bytes() + indexBytes;
+        bytes = Math.max(before, Math.max(held, putBytes / MAX_TURNOVER));
         return bytes - before;
     }
 
+    /** Copies again if the record was replaced meanwhile, because its slot may have been reused. Never waits for the writer. */
     private StoredEntry entry(int node, EntryKey place) {
-        return records.entry(place, nodes.record(node));
+        while (true) {
+            long version = nodes.version(node);
+            StoredEntry entry = records.entry(place, nodes.record(node));
+            VarHandle.acquireFence();
+            if (nodes.version(node) == version) {
+                return entry;
+            }
+        }
     }
 
     /** Walks the lists of all arcs, one after the other; one thread. */

@@ -24,7 +24,10 @@ final class NodeArena {
     private static final int RECORD = 1;
     private static final int HIGH = 2;
     private static final int LOW = 3;
+
+    /** The low half is the length of the key, and the high half counts the replacements of the record. */
     private static final int LENGTH = 4;
+
     private static final int KEY = 5;
 
     private static final VarHandle WORD = MethodHandles.arrayElementVarHandle(long[].class);
@@ -76,8 +79,17 @@ final class NodeArena {
         return (long) WORD.getAcquire(slabs[slab(node)], offset(node) + RECORD);
     }
 
+    /** Replaces the record. A reader that sees any later write of this thread also sees another {@link #version}. */
     void setRecord(int node, long record) {
-        WORD.setRelease(slabs[slab(node)], offset(node) + RECORD, record);
+        long[] array = slabs[slab(node)];
+        int at = offset(node);
+        WORD.setRelease(array, at + RECORD, record);
+        WORD.setRelease(array, at + LENGTH, array[at + LENGTH] + (1L << Integer.SIZE));
+        VarHandle.storeStoreFence();
+    }
+
+    long version(int node) {
+        return (long) WORD.getAcquire(slabs[slab(node)], offset(node) + LENGTH);
     }
 
     long tokenHigh(int node) {

@@ -4,7 +4,10 @@ import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.merge.ValuePointer;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.VarHandle;
 import java.nio.ByteBuffer;
+import java.nio.ByteOrder;
 import java.util.Arrays;
 import java.util.Optional;
 
@@ -13,6 +16,9 @@ import java.util.Optional;
  * stays in the array that it came in. A record is known by one word, from its lowest bit on: 2 bits kind, 1 bit whether a pointer
  * follows, 18 bits length, offset divided by 8, and above that the number of its array; length 2^18 - 1 means a whole array. One thread
  * writes, any thread reads what it got the word of.
+ *
+ * <p>The slot of a released record goes to the next record of its size class. Reading a released word gives arbitrary bytes, but
+ * does not fail.
  *
  * <p>Arrays on the heap: they cost little more than direct buffers, and no reader has to be counted before they go
  * (docs/design/sstables.md).
@@ -38,6 +44,13 @@ final class RecordArena {
     /** From here on a record would leave too much of a slab empty; the collector moves it instead, in its pauses. */
     private static final int WHOLE = (1 << LENGTH_BITS) - 1;
 
+    /** There are 32 size classes for each power of two, so rounding wastes at most 3 %. */
+    private static final int CLASS_BITS = 5;
+
+    private static final long NO_SLOT = -1;
+    private static final byte[] RELEASED = {};
+    private static final VarHandle LINK = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.nativeOrder());
+
     /** Replaced by the writer when it grows; whoever acquired a word finds its array here. */
     private volatile byte[][] slabs = {new byte[FIRST_SLAB_BYTES]};
 
@@ -51,6 +64,9 @@ final class RecordArena {
 
     private int used;
     private long bytes;
+
+    /** The first free slot of each size class. A free slot begins with the address of the next one. */
+    private long[] free = {};
 
     /** Takes the record of an entry in; a very large one is handed over, not copied. */
     long add(StoredEntry entry) {
@@ -68,22 +84,82 @@ final class RecordArena {
     private long copy(StoredEntry entry) {
         byte[] record = entry.record();
         Optional<ValuePointer> pointer = entry.pointer();
-        int size = record.length + (pointer.isPresent() ? ValuePointer.BYTES : 0) + 7 & -8;
+        long word = allocate(slotBytes(record.length, pointer.isPresent())) | (long) record.length << LENGTH_SHIFT;
+        byte[] array = slabs[number(word)];
+        System.arraycopy(record, 0, array, offset(word), record.length);
+        if (pointer.isPresent()) {
+            pointer.get().write(ByteBuffer.wrap(array, offset(word) + record.length, ValuePointer.BYTES));
+            word |= WITH_POINTER;
+        }
+        return word;
+    }
+
+    /** Returns the address of a slot: a word with only the array and the offset. */
+    private long allocate(int size) {
+        int sizeClass = sizeClass(size);
+        if (sizeClass < free.length && free[sizeClass] != NO_SLOT) {
+            long slot = free[sizeClass];
+            free[sizeClass] = (long) LINK.get(slabs[number(slot)], offset(slot));
+            return slot;
+        }
         if (used + size > slabs[slab].length) {
             bytes += slabs[slab].length - used;
             slab = addSlab(new byte[Math.max(Math.min(2 * slabs[slab].length, SLAB_BYTES), size)]);
             used = 0;
         }
-        System.arraycopy(record, 0, slabs[slab], used, record.length);
-        long word =
-                (long) slab << SLAB_SHIFT | (long) (used >>> 3) << OFFSET_SHIFT | (long) record.length << LENGTH_SHIFT;
-        if (pointer.isPresent()) {
-            pointer.get().write(ByteBuffer.wrap(slabs[slab], used + record.length, ValuePointer.BYTES));
-            word |= WITH_POINTER;
-        }
+        long slot = (long) slab << SLAB_SHIFT | (long) (used >>> 3) << OFFSET_SHIFT;
         used += size;
         bytes += size;
-        return word;
+        return slot;
+    }
+
+    /** Frees the space of a record that no node refers to any more. */
+    void release(long word) {
+        byte[] array = slabs[number(word)];
+        if (length(word) == WHOLE) {
+            bytes -= array.length;
+            slabs[number(word)] = RELEASED;
+            return;
+        }
+        int sizeClass = sizeClass(slotBytes(length(word), (word & WITH_POINTER) != 0));
+        if (sizeClass == 0) {
+            return;
+        }
+        int known = free.length;
+        if (sizeClass >= known) {
+            free = Arrays.copyOf(free, sizeClass + 1);
+            Arrays.fill(free, known, free.length, NO_SLOT);
+        }
+        LINK.set(array, offset(word), free[sizeClass]);
+        free[sizeClass] = word >>> OFFSET_SHIFT << OFFSET_SHIFT;
+    }
+
+    private static int slotBytes(int length, boolean hasPointer) {
+        int size = length + (hasPointer ? ValuePointer.BYTES : 0);
+        int step = 1 << stepBits(size);
+        return size + step - 1 & -step;
+    }
+
+    private static int sizeClass(int slotBytes) {
+        int bits = stepBits(slotBytes);
+        return (bits - 3 << CLASS_BITS) + (slotBytes >>> bits);
+    }
+
+    /** The logarithm of the distance between the size classes around a size. */
+    private static int stepBits(int size) {
+        return Math.max(3, Integer.SIZE - 1 - Integer.numberOfLeadingZeros(size) - CLASS_BITS);
+    }
+
+    private static int number(long word) {
+        return (int) (word >>> SLAB_SHIFT);
+    }
+
+    private static int offset(long word) {
+        return ((int) (word >>> OFFSET_SHIFT) & (1 << OFFSET_BITS) - 1) << 3;
+    }
+
+    private static int length(long word) {
+        return (int) (word >>> LENGTH_SHIFT) & WHOLE;
     }
 
     static EntryKind kind(long word) {
@@ -92,22 +168,22 @@ final class RecordArena {
 
     /** The entry of a record; a very large one is the array itself. */
     StoredEntry entry(EntryKey place, long word) {
-        int number = (int) (word >>> SLAB_SHIFT);
+        int number = number(word);
         byte[] array = slabs[number];
-        int length = (int) (word >>> LENGTH_SHIFT) & WHOLE;
+        int length = length(word);
         if (length == WHOLE) {
             StoredEntry entry = new StoredEntry(place, kind(word), array);
             ValuePointer[] known = pointers;
             return number < known.length && known[number] != null ? entry.storedAt(known[number]) : entry;
         }
-        int from = ((int) (word >>> OFFSET_SHIFT) & (1 << OFFSET_BITS) - 1) << 3;
+        int from = offset(word);
         StoredEntry entry = new StoredEntry(place, kind(word), Arrays.copyOfRange(array, from, from + length));
         return (word & WITH_POINTER) == 0
                 ? entry
                 : entry.storedAt(ValuePointer.read(ByteBuffer.wrap(array, from + length, ValuePointer.BYTES)));
     }
 
-    /** Bytes that were given out, to records that were superseded since too; for the writer. */
+    /** Bytes in use, including free slots; for the writer. */
     long bytes() {
         return bytes;
     }

@@ -1,8 +1,9 @@
 /**
  * The newest entries of a table in memory: a sorted list of nodes with shortcuts by token prefix, over arrays of primitives.
  *
- * <p>One thread at a time writes, any thread reads without a lock. Nothing is ever taken out or moved, so a reader that holds a
- * node or a record holds it for as long as it likes; the arrays go when nothing refers to the memtable. What is written to
+ * <p>One thread at a time writes, any thread reads without a lock. Nodes are never removed or moved. The space of a replaced
+ * record is reused, so a reader copies a record and then checks that its node still has the same version. Nobody frees memory:
+ * the arrays go when nothing refers to the memtable. What is written to
  * them is published by the release of one word (a link, a shortcut, the reference to a record) and read after its acquire.
  *
  * <p>The tokens of keys are uniform, so that cutting the circle by the top bits of tokens keeps the order and gives buckets

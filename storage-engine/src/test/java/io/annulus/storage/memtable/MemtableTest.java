@@ -122,12 +122,34 @@ class MemtableTest {
     }
 
     @Test
-    void whatWasSupersededIsCountedUntilTheFlush() {
-        EntryKey place = uniform(1);
-        for (int i = 0; i < 1000; i++) {
-            memtable.put(new StoredEntry(place, EntryKind.REPLACEMENT, filled(100)), join);
+    void overwritesCountAsAQuarterOfTheirBytes() {
+        for (int size : new int[] {100, 1043, 100_000, 300_000}) {
+            Memtable hot = new Memtable();
+            byte[] record = filled(size);
+            for (int i = 0; i < 100; i++) {
+                hot.put(new StoredEntry(uniform(i % 3), EntryKind.REPLACEMENT, record), join);
+            }
+            assertEquals(25L * size, hot.bytes());
         }
-        assertTrue(memtable.bytes() >= 100_000, () -> memtable.bytes() + " bytes");
+    }
+
+    @Test
+    void reusedSlotsOfAnySizeNeverOverlap() throws IOException {
+        for (int i = 0; i < 6000; i++) {
+            int power = 1 << random.nextInt(19);
+            int spread = random.nextBoolean() ? 32 : 1 + power / 8;
+            byte[] record = new byte[Math.max(0, power + random.nextInt(-spread, spread))];
+            Arrays.fill(record, (byte) i);
+            EntryKey place = uniform(random.nextInt(200));
+            StoredEntry old = model.get(place);
+            if (old != null) {
+                assertSame(old, memtable.get(place).orElseThrow());
+                assertEquals(old.pointer(), memtable.get(place).orElseThrow().pointer());
+            }
+            StoredEntry entry = new StoredEntry(place, EntryKind.REPLACEMENT, record);
+            put(random.nextBoolean() ? entry : entry.storedAt(new ValuePointer(i, i, i, i)));
+        }
+        scan(memtable.cursor(), model.values().iterator());
     }
 
     @Test

@@ -8,11 +8,13 @@ import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.merge.ValuePointer;
 import io.annulus.storage.testkit.SetRecords;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
@@ -50,6 +52,44 @@ class MemtableThreadsTest {
     @Test
     void readersSeeWholeRecordsWhereTokensCrowd() throws Exception {
         run(key -> new Token(Token.of(key).high() & 3L << 40, 0));
+    }
+
+    /** Three keys pass four slots around, so nearly every put overwrites bytes that a reader may be copying. */
+    @Test
+    void readersNeverSeeASlotThatWasReused() throws Exception {
+        StoredEntry[] entries = new StoredEntry[15];
+        SetRecords join = new SetRecords();
+        for (int i = 0; i < entries.length; i++) {
+            byte[] record = new byte[i == 0 ? 1 << 18 : 20_000 + i];
+            Arrays.fill(record, (byte) i);
+            entries[i] = new StoredEntry(place(i % 3, Token::of), EntryKind.REPLACEMENT, record)
+                    .storedAt(new ValuePointer(i, i, i, i));
+            memtable.put(entries[i], join);
+        }
+        Callable<Void> reader = () -> {
+            while (done.get() == 0) {
+                for (EntryCursor cursor = memtable.cursor(); cursor.next(); ) {
+                    assertIsOneOf(entries, cursor.entry());
+                    assertIsOneOf(entries, memtable.get(cursor.entry().place()).orElseThrow());
+                }
+            }
+            return null;
+        };
+        List<Future<Void>> readers = List.of(threads.submit(reader), threads.submit(reader));
+        for (int put = 0; put < 300_000; put++) {
+            memtable.put(entries[put % entries.length], join);
+        }
+        done.set(1);
+        for (Future<Void> running : readers) {
+            running.get(1, TimeUnit.MINUTES);
+        }
+    }
+
+    private static void assertIsOneOf(StoredEntry[] entries, StoredEntry found) {
+        StoredEntry written = entries[found.record()[0]];
+        assertEquals(written.place(), found.place());
+        assertEquals(written.pointer(), found.pointer());
+        assertEquals(-1, Arrays.mismatch(written.record(), found.record()));
     }
 
     private interface Tokens {
