@@ -159,8 +159,13 @@ final class LogTail {
      * @throws ScarceException when there is no room or descriptor for that: then nothing counts
      */
     PendingWrite placed(PendingWrite write, boolean syncedFirst) throws IOException {
-        Compression compression = write.table().options().compression();
+        if (ValueLog.bytesOf(write.entry(), parts.config().directBytes()) == 0) {
+            return write;
+        }
+        Compression compression =
+                write.table().valueCompression().next(write.table().options().compression());
         StoredEntry placed = large.orElseThrow().placed(write.entry(), compression, write.ahead(), syncedFirst);
+        write.table().valueCompression().written(placed);
         placed.pointer().ifPresent(pointer -> write.table().counts().placed(pointer.length()));
         return write.with(placed);
     }

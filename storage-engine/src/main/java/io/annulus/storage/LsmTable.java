@@ -28,6 +28,7 @@ import io.annulus.storage.quarantine.TokenRanges;
 import io.annulus.storage.sstable.Damage;
 import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.sstable.Summary;
+import io.annulus.storage.value.ValueCompression;
 import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
@@ -59,6 +60,7 @@ final class LsmTable implements Table, MemoryReads {
     private final Quarantine quarantine;
     private final AtomicReference<TableView> view;
     private final TableCounts counts = new TableCounts();
+    private final ValueCompression valueCompression = new ValueCompression();
 
     /** What the log alone held; written out soon. */
     private final WeakReference<Memtable> replayed;
@@ -262,9 +264,9 @@ final class LsmTable implements Table, MemoryReads {
     }
 
     /** Replaces the oldest frozen memtable with the SSTable that was written from it; store thread. */
-    void flushed(Memtable memtable, SSTable sstable) throws IOException {
+    void flushed(Memtable memtable, SSTable sstable) {
         if (leaves.isPresent()) {
-            leaves.get().flushed(memtable);
+            leaves.get().flushed(memtable, sstable);
         }
         change(now -> now.withFlushed(memtable, sstable));
     }
@@ -297,6 +299,11 @@ final class LsmTable implements Table, MemoryReads {
     /** What was written to it; any thread. */
     TableCounts counts() {
         return counts;
+    }
+
+    /** For the large records that are written beside the log. */
+    ValueCompression valueCompression() {
+        return valueCompression;
     }
 
     int number() {

@@ -40,6 +40,7 @@ final class Placing {
     PendingWrite packedAhead(PendingWrite write) {
         Compression compression = write.table().options().compression();
         if (compression == Compression.NONE
+                || write.table().valueCompression().isSkipping()
                 || ValueLog.bytesOf(write.entry(), parts.config().directBytes()) == 0) {
             return write;
         }

@@ -1,6 +1,7 @@
 package io.annulus.storage;
 
 import io.annulus.api.storage.Entry;
+import io.annulus.api.version.RecordJoin;
 import io.annulus.api.version.Versioning;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.TokenPrefix;
@@ -14,22 +15,29 @@ import io.annulus.storage.quarantine.Healed;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.sstable.Answer;
 import io.annulus.storage.sstable.BlockRef;
+import io.annulus.storage.sstable.HashReader;
+import io.annulus.storage.sstable.RankedHash;
 import io.annulus.storage.sstable.SSTable;
 import java.io.IOException;
+import java.util.IdentityHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 
 /**
  * Computes record hashes over the SSTables of one view, and counts what it reads. Used once, on the store thread, which keeps the
- * view's files open because only that thread replaces them.
+ * view's files open because only that thread replaces them. Changes must be asked for in the order of their keys.
  *
  * <p>Methods throw {@link CorruptDataException} or {@link CorruptRecordException} if a record cannot be read.
  */
 final class RecordHashing {
+    private static final RankedHash ABSENT = new RankedHash(RecordJoin.NO_RANK, 0);
+
     private final Versioning versioning;
     private final TableView flushed;
     private final Healed healed;
+    private final Map<SSTable, HashReader> readers = new IdentityHashMap<>();
     private long bytesRead;
 
     RecordHashing(Versioning versioning, TableView view, Healed healed) {
@@ -54,6 +62,74 @@ final class RecordHashing {
 
     /** By how much an entry of a memtable changes the hash of its leaf; empty if that needs a block that must not be read. */
     OptionalLong change(StoredEntry entry, Loading loading) {
+        Optional<RankedHash> ranked = rankedHash(entry);
+        OptionalLong change =
+                ranked.isPresent() ? changeByRank(entry.place(), ranked.get(), loading) : OptionalLong.empty();
+        return change.isPresent() ? change : changeByJoin(entry, loading);
+    }
+
+    /** As {@link #change}, from stored hashes where there are any; also empty if ranks do not decide the join. */
+    OptionalLong changeByRank(EntryKey place, RankedHash added, Loading loading) {
+        RankedHash before = ABSENT;
+        for (int run : flushed.byToken().near(place.token())) {
+            SSTable table = flushed.sstables().get(run);
+            if (table.summary().mostRank() >= before.rank() && Versions.isCandidate(table, healed, place)) {
+                Optional<RankedHash> held = held(table, place, loading);
+                if (held.isEmpty() || isTie(held.get(), before)) {
+                    return OptionalLong.empty();
+                }
+                before = later(before, held.get());
+            }
+        }
+        return isTie(added, before)
+                ? OptionalLong.empty()
+                : OptionalLong.of(later(before, added).hash() - before.hash());
+    }
+
+    private static boolean isTie(RankedHash left, RankedHash right) {
+        return left.rank() == right.rank() && left.hash() != right.hash();
+    }
+
+    private static RankedHash later(RankedHash left, RankedHash right) {
+        return left.rank() >= right.rank() ? left : right;
+    }
+
+    /** What an SSTable holds of a key; empty if that is unknown or has no rank. */
+    private Optional<RankedHash> held(SSTable table, EntryKey place, Loading loading) {
+        Optional<RankedHash> stored = loading == Loading.NEVER ? Optional.empty() : stored(table, place);
+        if (stored.isPresent()) {
+            return stored;
+        }
+        Answer answer = find(table, place, loading);
+        if (answer.entry().isEmpty()) {
+            return answer.isMissing() ? Optional.empty() : Optional.of(ABSENT);
+        }
+        return rankedHash(answer.entry().get());
+    }
+
+    private Optional<RankedHash> stored(SSTable table, EntryKey place) {
+        if (!readers.containsKey(table)) {
+            // Keeps one page for each run, however many SSTables a run has.
+            readers.keySet().removeIf(passed -> !passed.info().covers(place.token()));
+            readers.put(table, table.hashes());
+        }
+        HashReader reader = readers.get(table);
+        long before = reader.bytesRead();
+        Optional<RankedHash> stored = reader.find(place);
+        bytesRead += reader.bytesRead() - before;
+        return stored;
+    }
+
+    private Optional<RankedHash> rankedHash(StoredEntry entry) {
+        long rank = entry.rank(versioning);
+        if (entry.kind().hidesOlder() || !entry.isInMemory() || rank == RecordJoin.NO_RANK) {
+            return Optional.empty();
+        }
+        versioning.verify(entry.record());
+        return Optional.of(new RankedHash(rank, hash(entry.place(), entry.live())));
+    }
+
+    private OptionalLong changeByJoin(StoredEntry entry, Loading loading) {
         EntryKey place = entry.place();
         Versions versions =
                 Versions.of(flushed, healed, place, versioning, (run, table, at) -> find(table, at, loading));

@@ -176,7 +176,7 @@ final class SSTableFiles {
         try (ValueSink values = values(spec, Set.of());
                 OutputFile file = new TrickleSyncedFile(directory.create(name))) {
             SSTableWriter writer = new SSTableWriter(spec, file, blocks.codec());
-            EntryCursor entries = unit.memtable().cursor();
+            EntryCursor entries = unit.memtable().flushCursor();
             Summarizer summary = new Summarizer(table.join(), Summary.UNKNOWN);
             while (entries.next()) {
                 StoredEntry entry = entries.entry();

@@ -9,13 +9,14 @@ import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.storage.file.CheckedFile;
 import io.annulus.storage.memtable.Memtable;
-import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.MergeCursor;
-import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.merge.ValueGoneException;
 import io.annulus.storage.merkle.Leaves;
 import io.annulus.storage.quarantine.TokenRange;
+import io.annulus.storage.sstable.HashReader;
+import io.annulus.storage.sstable.RankedHash;
+import io.annulus.storage.sstable.SSTable;
 import java.io.IOException;
 import java.util.Arrays;
 import java.util.List;
@@ -112,32 +113,39 @@ final class TableLeaves implements MerkleLeaves {
     }
 
     /** Adds a memtable that the manifest has just taken in, before the table's view shows its SSTable. Store thread. */
-    void flushed(Memtable memtable) throws IOException {
+    void flushed(Memtable memtable, SSTable written) {
         if (leaves.isEmpty()) {
             return;
         }
         Leaves kept = leaves.get();
         RecordHashing hashing = hashing(table.view());
         long maxBytes = FLUSH_BYTES + (long) memtable.count() * FLUSH_BYTES_PER_KEY;
-        for (EntryCursor entries = memtable.cursor(); entries.next(); ) {
-            long leaf = kept.leafOf(entries.entry().place().token());
+        HashReader hashes = written.hashes();
+        memtable.forEachPlace(place -> {
+            long leaf = kept.leafOf(place.token());
             if (!kept.isStale(leaf)) {
-                OptionalLong change = changeAtFlush(hashing, entries.entry(), maxBytes);
+                OptionalLong change = changeAtFlush(hashing, memtable, place, hashes.find(place), maxBytes);
                 if (change.isPresent()) {
                     kept.set(leaf, kept.sum(leaf) + change.getAsLong());
                 } else {
                     kept.invalidate(leaf);
                 }
             }
-        }
+        });
         save(kept);
     }
 
     /** Empty leaves the leaf to a rebuild, which reports an unreadable record. Writes must not wait for lookups on a slow disk. */
-    private OptionalLong changeAtFlush(RecordHashing hashing, StoredEntry entry, long maxBytes) {
+    private OptionalLong changeAtFlush(
+            RecordHashing hashing, Memtable memtable, EntryKey place, Optional<RankedHash> known, long maxBytes) {
         boolean isBehind = table.view().frozen().size() > 1 || hashing.bytesRead() > maxBytes;
+        RecordHashing.Loading loading = isBehind ? RecordHashing.Loading.NEVER : RecordHashing.Loading.ONCE;
         try {
-            return hashing.change(entry, isBehind ? RecordHashing.Loading.NEVER : RecordHashing.Loading.ONCE);
+            OptionalLong change =
+                    known.isPresent() ? hashing.changeByRank(place, known.get(), loading) : OptionalLong.empty();
+            return change.isPresent()
+                    ? change
+                    : hashing.change(memtable.get(place).orElseThrow(), loading);
         } catch (CorruptDataException | CorruptRecordException | StorageFullException | ValueGoneException e) {
             return OptionalLong.empty();
         }

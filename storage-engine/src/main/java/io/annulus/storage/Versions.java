@@ -83,7 +83,7 @@ final class Versions {
         versions.add(view.active().get(place), Summary.ANY_RANK);
         List<Memtable> frozen = view.frozen();
         for (int i = 0; i < frozen.size() && !versions.isEnded; i++) {
-            versions.add(frozen.get(i).get(place), Summary.ANY_RANK);
+            versions.add(frozen.get(i).getUnlessOutranked(place, versions.rank), Summary.ANY_RANK);
         }
         List<SSTable> tables = view.sstables();
         int[] near = view.byToken().near(place.token());
@@ -210,7 +210,7 @@ final class Versions {
         return newest.isPresent() && older.isEmpty() && !newest.get().isInMemory();
     }
 
-    private static boolean isCandidate(SSTable table, Healed healed, EntryKey place) {
+    static boolean isCandidate(SSTable table, Healed healed, EntryKey place) {
         return table.mayContain(place.token())
                 && !healed.hides(place.token(), table.info().lastSequence());
     }

@@ -19,6 +19,7 @@ public interface Retention {
     /**
      * What to keep.
      *
+     * @param record valid only during the call, because compaction reuses the array
      * @param nowMillis the node's wall clock, milliseconds since 1970
      * @return the same array to keep the record, another record of no greater rank to keep that instead, empty to drop the key
      */

@@ -97,7 +97,12 @@ public final class Compaction implements Closeable {
                 endShard();
                 return true;
             }
-            taken += take(entries.entry());
+            StoredEntry entry = entries.entry();
+            // The inputs have verified their own records, but not the result of a join.
+            if (!entries.isUnchanged() && entry.kind().hasRecord() && entry.isInMemory()) {
+                join.verify(entry.record());
+            }
+            taken += take(entry);
         }
         return false;
     }
@@ -121,10 +126,6 @@ public final class Compaction implements Closeable {
 
     /** Returns how many bytes were read for it. */
     private long take(StoredEntry entry) throws IOException {
-        // A pointer moves on without its record, which is checked whenever it is read.
-        if (entry.kind().hasRecord() && entry.isInMemory()) {
-            join.verify(entry.record());
-        }
         Optional<StoredEntry> kept = purge.kept(entry);
         boolean isRead = kept.isEmpty() || kept.get().isInMemory();
         if (kept.isPresent()) {

@@ -5,10 +5,12 @@ import io.annulus.api.version.RecordJoin;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
+import io.annulus.storage.merge.RecordCopier;
 import io.annulus.storage.merge.StoredEntry;
 import java.lang.invoke.VarHandle;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.Consumer;
 
 /**
  * The newest entries of a table, in memory. One thread at a time writes it (the log thread; for replayed records the thread
@@ -25,6 +27,8 @@ public final class Memtable {
 
     /** A node owns some arcs of the circle only; each arc has shortcuts for the entries that are in it. */
     private static final int ARC_BITS = 10;
+
+    private static final EntryKey FIRST = EntryKey.first(new Token(0, 0));
 
     private final NodeArena nodes = new NodeArena();
     private final RecordArena records = new RecordArena();
@@ -93,7 +97,20 @@ public final class Memtable {
             return Optional.empty();
         }
         int floor = arc.floor(place);
-        return arc.isAt(floor, place) ? Optional.of(entry(floor, place)) : Optional.empty();
+        return arc.isAt(floor, place) ? Optional.of(entry(floor, place, RecordCopier.FRESH)) : Optional.empty();
+    }
+
+    /** As {@link #get} of a frozen memtable, but may leave out a record that adds nothing to a newer one of the given rank. */
+    public Optional<StoredEntry> getUnlessOutranked(EntryKey place, long rank) {
+        TokenArc arc = arcs.getAcquire(place.token().arc(ARC_BITS));
+        if (arc != null && arc.mostRank() < rank) {
+            int floor = arc.floor(place);
+            if (!arc.isAt(floor, place)
+                    || !RecordArena.kind(nodes.record(floor)).hidesOlder()) {
+                return Optional.empty();
+            }
+        }
+        return get(place);
     }
 
     /** Whether a place has an entry, which is not copied for that; any thread. */
@@ -119,12 +136,27 @@ public final class Memtable {
 
     /** All entries, in order; any thread. */
     public EntryCursor cursor() {
-        return cursor(EntryKey.first(new Token(0, 0)));
+        return cursor(FIRST);
     }
 
     /** Entries from a place on, in order; any thread. What is put meanwhile behind the cursor's entry is met. */
     public EntryCursor cursor(EntryKey from) {
-        return new Cursor(from);
+        return new Cursor(from, RecordCopier.FRESH);
+    }
+
+    /** All entries, in order. Each record is valid only until the cursor moves on. */
+    public EntryCursor flushCursor() {
+        return new Cursor(FIRST, RecordCopier.reusing());
+    }
+
+    /** Visits all places in order, without copying their records. */
+    public void forEachPlace(Consumer<EntryKey> action) {
+        for (int number = 0; number < arcs.length(); number++) {
+            TokenArc arc = arcs.getAcquire(number);
+            for (int node = arc == null ? 0 : nodes.next(arc.head()); node != 0; node = nodes.next(node)) {
+                action.accept(nodes.place(node));
+            }
+        }
     }
 
     /** A record that outranks all others of its arc wins the join, so the old record is not copied or read. */
@@ -137,7 +169,7 @@ public final class Memtable {
             join.verify(entry.record());
             return entry.with(older);
         }
-        return entry.over(entry(node, entry.place()), join);
+        return entry.over(entry(node, entry.place(), RecordCopier.FRESH), join);
     }
 
     private TokenArc arcForWrite(Token token) {
@@ -159,10 +191,10 @@ public final class Memtable {
     }
 
     /** Copies again if the record was replaced meanwhile, because its slot may have been reused. Never waits for the writer. */
-    private StoredEntry entry(int node, EntryKey place) {
+    private StoredEntry entry(int node, EntryKey place, RecordCopier copier) {
         while (true) {
             long version = nodes.version(node);
-            StoredEntry entry = records.entry(place, nodes.record(node));
+            StoredEntry entry = records.entry(place, nodes.record(node), copier);
             VarHandle.acquireFence();
             if (nodes.version(node) == version) {
                 return entry;
@@ -173,6 +205,7 @@ public final class Memtable {
     /** Walks the lists of all arcs, one after the other; one thread. */
     private final class Cursor implements EntryCursor {
 
+        private final RecordCopier copier;
         private int number;
         private TokenArc arc;
 
@@ -182,7 +215,8 @@ public final class Memtable {
         private boolean isAtFirst;
         private StoredEntry entry;
 
-        Cursor(EntryKey from) {
+        Cursor(EntryKey from, RecordCopier copier) {
+            this.copier = copier;
             number = from.token().arc(ARC_BITS);
             arc = arcs.getAcquire(number);
             if (arc != null) {
@@ -197,7 +231,7 @@ public final class Memtable {
                 return false;
             }
             isAtFirst = false;
-            entry = Memtable.this.entry(node, nodes.place(node));
+            entry = Memtable.this.entry(node, nodes.place(node), copier);
             return true;
         }
 

@@ -2,6 +2,7 @@ package io.annulus.storage.memtable;
 
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
+import io.annulus.storage.merge.RecordCopier;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.merge.ValuePointer;
 import java.lang.invoke.MethodHandles;
@@ -167,7 +168,7 @@ final class RecordArena {
     }
 
     /** The entry of a record; a very large one is the array itself. */
-    StoredEntry entry(EntryKey place, long word) {
+    StoredEntry entry(EntryKey place, long word, RecordCopier copier) {
         int number = number(word);
         byte[] array = slabs[number];
         int length = length(word);
@@ -177,7 +178,7 @@ final class RecordArena {
             return number < known.length && known[number] != null ? entry.storedAt(known[number]) : entry;
         }
         int from = offset(word);
-        StoredEntry entry = new StoredEntry(place, kind(word), Arrays.copyOfRange(array, from, from + length));
+        StoredEntry entry = new StoredEntry(place, kind(word), copier.copy(array, from, length));
         return (word & WITH_POINTER) == 0
                 ? entry
                 : entry.storedAt(ValuePointer.read(ByteBuffer.wrap(array, from + length, ValuePointer.BYTES)));

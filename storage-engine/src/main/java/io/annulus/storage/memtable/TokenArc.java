@@ -58,6 +58,11 @@ final class TokenArc {
         return isGreatest;
     }
 
+    /** No record in the arc has a greater rank; for the writer, and for others once the memtable is frozen. */
+    long mostRank() {
+        return mostRank;
+    }
+
     /** The head of the list, which is before all places. */
     int head() {
         return head;

@@ -88,6 +88,11 @@ public final class MergeCursor implements EntryCursor {
         return entry;
     }
 
+    /** Whether the current entry is that of the newest run, unchanged. */
+    public boolean isUnchanged() {
+        return entry == moved.get(0).cursor.entry();
+    }
+
     /** The place that it has come to, also when its entries could not be joined. */
     public EntryKey place() {
         return place;

@@ -1,6 +1,9 @@
 package io.annulus.storage.merge;
 
+import io.annulus.api.storage.Entry;
 import io.annulus.api.version.RecordJoin;
+import io.annulus.api.version.Versioning;
+import io.annulus.spi.repair.RecordHash;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -12,6 +15,12 @@ public final class StoredEntry {
 
     /** What a sorted table keeps of a record in a value file: the pointer to it, and its rank. */
     public static final int SEPARATE_BYTES = ValuePointer.BYTES + Long.BYTES;
+
+    /** In place of a hash that is not known. */
+    public static final long NO_HASH = 0;
+
+    /** The hash of a smaller record is not stored, because that would add more than a twentieth to its size. */
+    private static final int LEAST_HASHED_BYTES = 560;
 
     private static final byte[] NONE = new byte[0];
 
@@ -27,15 +36,23 @@ public final class StoredEntry {
     /** Of a record in a value file, as far as it is known. */
     private final long rank;
 
+    private final long hash;
     private final ValueSource source;
 
     private StoredEntry(
-            EntryKey place, EntryKind kind, byte[] record, ValuePointer pointer, long rank, ValueSource source) {
+            EntryKey place,
+            EntryKind kind,
+            byte[] record,
+            ValuePointer pointer,
+            long rank,
+            long hash,
+            ValueSource source) {
         this.place = Objects.requireNonNull(place, "place");
         this.kind = Objects.requireNonNull(kind, "kind");
         this.record = record;
         this.pointer = pointer;
         this.rank = rank;
+        this.hash = hash;
         this.source = source;
     }
 
@@ -47,7 +64,14 @@ public final class StoredEntry {
      * @param record the record, empty for a removal; handed over, not copied
      */
     public StoredEntry(EntryKey place, EntryKind kind, byte[] record) {
-        this(place, kind, Objects.requireNonNull(record, "record"), null, RecordJoin.NO_RANK, ValueSource.NONE);
+        this(
+                place,
+                kind,
+                Objects.requireNonNull(record, "record"),
+                null,
+                RecordJoin.NO_RANK,
+                NO_HASH,
+                ValueSource.NONE);
     }
 
     /** The entry of a key that was removed. */
@@ -62,7 +86,7 @@ public final class StoredEntry {
      */
     public static StoredEntry separate(
             EntryKey place, EntryKind kind, ValuePointer pointer, long rank, ValueSource source) {
-        return new StoredEntry(place, kind, null, Objects.requireNonNull(pointer, "pointer"), rank, source);
+        return new StoredEntry(place, kind, null, Objects.requireNonNull(pointer, "pointer"), rank, NO_HASH, source);
     }
 
     /** Where it is sorted. */
@@ -115,7 +139,7 @@ public final class StoredEntry {
 
     /** The same entry, whose record is in a value file now; it stays in memory when it is there. */
     public StoredEntry storedAt(ValuePointer now) {
-        return new StoredEntry(place, kind, record, Objects.requireNonNull(now, "now"), rank, source);
+        return new StoredEntry(place, kind, record, Objects.requireNonNull(now, "now"), rank, hash, source);
     }
 
     /** The rank of its record; {@link RecordJoin#NO_RANK} where there is none, or it cannot be told without reading a file. */
@@ -131,11 +155,32 @@ public final class StoredEntry {
         return rank;
     }
 
-    /** The same entry as a sorted table is to keep it: one whose record is in a value file knows its rank. */
+    /** The Merkle hash of its record, or {@link #NO_HASH}. */
+    public long knownHash() {
+        return hash;
+    }
+
+    /** The same entry, whose record is known to have that Merkle hash. */
+    public StoredEntry withHash(long known) {
+        return new StoredEntry(place, kind, record, pointer, rank, known, source);
+    }
+
+    /** Whether its record is large enough for an SSTable to store its rank and hash. */
+    public boolean isLarge() {
+        return pointer != null || record.length >= LEAST_HASHED_BYTES;
+    }
+
+    /** The same entry as an SSTable is to keep it: a large one knows its rank, and its hash if it has a rank and is versioned. */
     public StoredEntry ranked(RecordJoin join) {
-        return pointer == null || record == null
-                ? this
-                : new StoredEntry(place, kind, record, pointer, join.rank(record), source);
+        if (record == null || !isLarge()) {
+            return this;
+        }
+        long ownRank = join.rank(record);
+        Optional<Versioning> versioning = join.versioning();
+        long ownHash = hash == NO_HASH && ownRank != RecordJoin.NO_RANK && versioning.isPresent()
+                ? RecordHash.of(versioning.get(), new Entry(place.token(), place.key(), record))
+                : hash;
+        return new StoredEntry(place, kind, record, pointer, ownRank, ownHash, source);
     }
 
     /** The same entry, whose record was read. */
@@ -149,7 +194,7 @@ public final class StoredEntry {
     }
 
     private StoredEntry with(EntryKind other, byte[] same) {
-        return new StoredEntry(place, other, same, pointer, rank, source);
+        return new StoredEntry(place, other, same, pointer, rank, hash, source);
     }
 
     /**

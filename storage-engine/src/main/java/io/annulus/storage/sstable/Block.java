@@ -5,6 +5,7 @@ import io.annulus.storage.cache.Content;
 import io.annulus.storage.file.Varint;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
+import io.annulus.storage.merge.RecordCopier;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.merge.ValuePointer;
 import io.annulus.storage.merge.ValueSource;
@@ -83,7 +84,7 @@ public final class Block implements Content<Block> {
             }
             int at = offset(entry);
             if (isOf(at, place)) {
-                return Optional.of(entry(place, at));
+                return Optional.of(entry(place, at, RecordCopier.FRESH));
             }
             bucket = BlockTable.next(bucket, buckets);
         }
@@ -100,8 +101,12 @@ public final class Block implements Content<Block> {
     }
 
     StoredEntry entry(int number) {
+        return entry(number, RecordCopier.FRESH);
+    }
+
+    StoredEntry entry(int number, RecordCopier copier) {
         int at = offset(number);
-        return entry(place(at), at);
+        return entry(place(at), at, copier);
     }
 
     /** The first entry at a place or after it; the number of entries when there is none. */
@@ -142,7 +147,7 @@ public final class Block implements Content<Block> {
         long keyBytes = Varint.at(bytes, at + 1);
         int tokenAt = Varint.end(Varint.at(bytes, Varint.end(keyBytes)));
         int keyAt = tokenAt + EntryFormat.tokenBytes(bytes[at]);
-        byte[] key = copy(keyAt, Varint.value(keyBytes));
+        byte[] key = copy(keyAt, Varint.value(keyBytes), RecordCopier.FRESH);
         return new EntryKey(keyAt > tokenAt ? token(tokenAt) : Token.of(key), key);
     }
 
@@ -150,7 +155,7 @@ public final class Block implements Content<Block> {
         return new Token((long) LONGS.get(bytes, at), (long) LONGS.get(bytes, at + Long.BYTES));
     }
 
-    private StoredEntry entry(EntryKey place, int at) {
+    private StoredEntry entry(EntryKey place, int at, RecordCopier copier) {
         EntryKind kind = EntryFormat.kind(bytes[at]);
         long keyBytes = Varint.at(bytes, at + 1);
         long recordBytes = Varint.at(bytes, Varint.end(keyBytes));
@@ -159,13 +164,13 @@ public final class Block implements Content<Block> {
             ByteBuffer separate = ByteBuffer.wrap(bytes, from, StoredEntry.SEPARATE_BYTES);
             return StoredEntry.separate(place, kind, ValuePointer.read(separate), separate.getLong(), values);
         }
-        return new StoredEntry(place, kind, copy(from, Varint.value(recordBytes)));
+        return new StoredEntry(place, kind, copy(from, Varint.value(recordBytes), copier));
     }
 
     /** Bytes that change meanwhile may give any length. */
-    private byte[] copy(int from, int length) {
+    private byte[] copy(int from, int length, RecordCopier copier) {
         Objects.checkFromIndexSize(from, length, offsetsAt);
-        return Arrays.copyOfRange(bytes, from, from + length);
+        return copier.copy(bytes, from, length);
     }
 
     private int offset(int entry) {

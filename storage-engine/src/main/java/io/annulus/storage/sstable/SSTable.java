@@ -8,6 +8,7 @@ import io.annulus.storage.file.InputFile;
 import io.annulus.storage.file.ScarceException;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
+import io.annulus.storage.merge.RecordCopier;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.merge.ValuePointer;
 import io.annulus.storage.merge.ValueSource;
@@ -45,6 +46,7 @@ public final class SSTable {
     private final PagedIndex index;
     private final TokenFilter filter;
     private final Summary summary;
+    private final HashIndex hashes;
     private final Slots<Block> cached;
     private final ValueFiles values;
     private final DamageSink sink;
@@ -73,6 +75,7 @@ public final class SSTable {
         this.cached = blocks.cache().slots(info.number(), Block.class, blocks());
         this.filter = parts == null ? null : parts.filter();
         this.summary = parts == null ? Summary.UNKNOWN : parts.summary();
+        this.hashes = parts == null ? HashIndex.NONE : parts.hashes();
         this.values = blocks.values();
         this.sink = blocks.damages();
     }
@@ -262,23 +265,33 @@ public final class SSTable {
      * begins behind the last token.
      */
     public EntryCursor cursor(EntryKey from, Token to, TokenRanges passedOver) {
+        return cursor(from, to, passedOver, RecordCopier.FRESH);
+    }
+
+    private EntryCursor cursor(EntryKey from, Token to, TokenRanges passedOver, RecordCopier copier) {
         if (index == null && passedOver.contains(range())) {
             return EntryCursor.EMPTY;
         }
-        return new SSTableCursor(this, indexOrDamage(), from, to, passedOver);
+        return new SSTableCursor(this, indexOrDamage(), from, to, passedOver, copier);
     }
 
-    /** Walks all entries for a merge: those that a healed range hides are left out. */
+    /** Walks all entries for a merge: those that a healed range hides are left out. A record is valid until the next one. */
     public EntryCursor mergeCursor() {
         return cursor(
                 EntryKey.first(TokenRange.LEAST),
                 TokenRange.GREATEST,
-                sink.kept(info.table()).hiddenIn(info.lastSequence()));
+                sink.kept(info.table()).hiddenIn(info.lastSequence()),
+                RecordCopier.reusing());
+    }
+
+    /** A new reader of the stored hashes. The caller holds the table. */
+    public HashReader hashes() {
+        return new HashReader(file, info.number(), hashes);
     }
 
     /** The heap that its index, its filter and its list of value files use outside the block cache. */
     public long indexBytes() {
-        return (index == null ? 0 : index.bytes() + filter.bytes())
+        return (index == null ? 0 : index.bytes() + filter.bytes() + hashes.heapBytes())
                 + VALUE_USE_BYTES * info.values().size();
     }
 
@@ -411,7 +424,7 @@ public final class SSTable {
         return lent(ref).kept();
     }
 
-    private Block lent(BlockRef ref) {
+    Block lent(BlockRef ref) {
         Footer.Part part = ref.part();
         try {
             ByteBuffer packed = TableParts.readPart(file, info, part, codec.buffer(part.length()));

@@ -3,6 +3,7 @@ package io.annulus.storage.sstable;
 import io.annulus.api.ring.Token;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
+import io.annulus.storage.merge.RecordCopier;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.quarantine.TokenRanges;
@@ -15,6 +16,8 @@ final class SSTableCursor implements EntryCursor {
     private final Token to;
     private final TokenRanges passedOver;
     private final PagedIndex index;
+    private final RecordCopier copier;
+    private byte[] blockBytes = {};
     private IndexPage page;
     private int nextPage;
     private int nextBlock;
@@ -22,7 +25,9 @@ final class SSTableCursor implements EntryCursor {
     private int nextEntry;
     private StoredEntry entry;
 
-    SSTableCursor(SSTable table, PagedIndex index, EntryKey from, Token to, TokenRanges passedOver) {
+    SSTableCursor(
+            SSTable table, PagedIndex index, EntryKey from, Token to, TokenRanges passedOver, RecordCopier copier) {
+        this.copier = copier;
         this.table = table;
         this.from = from;
         this.to = to;
@@ -39,7 +44,7 @@ final class SSTableCursor implements EntryCursor {
                     return false;
                 }
             }
-            entry = block.entry(nextEntry++);
+            entry = block.entry(nextEntry++, copier);
         } while (!passedOver.isEmpty() && passedOver.contains(entry.place().token()));
         return true;
     }
@@ -59,7 +64,9 @@ final class SSTableCursor implements EntryCursor {
             }
             nextBlock++;
             if (!isPassedOver(next.range())) {
-                block = table.block(next);
+                Block lent = table.lent(next);
+                blockBytes = blockBytes.length < lent.size() ? new byte[lent.size()] : blockBytes;
+                block = lent.copiedTo(blockBytes, 0);
                 nextEntry = isFirst ? block.lowerBound(from) : 0;
                 return true;
             }

@@ -34,6 +34,7 @@ public final class SSTableWriter {
     private final BlockCodec codec;
     private final IndexBuilder index = new IndexBuilder();
     private final TokenFilter filter;
+    private final HashPages hashes = new HashPages();
     private final ValueUses values = new ValueUses();
     private final ByteBuffer piece = ByteBuffer.allocate(PIECE_BYTES);
     private final CompressionBackoff backoff = new CompressionBackoff(FAILURES_BEFORE_SAMPLING, SKIPS_PER_SAMPLE);
@@ -79,6 +80,7 @@ public final class SSTableWriter {
         filled = end;
         entriesOfBlock++;
         filter.add(place.token());
+        hashes.add(entry);
         entry.pointer().ifPresent(values::add);
         first = first == null ? place : first;
         last = place;
@@ -104,6 +106,9 @@ public final class SSTableWriter {
         closeBlock();
         Footer.Part indexPart = write(index.write());
         Footer.Part filterPart = write(filter.write());
+        for (ByteBuffer page : hashes.finish(spec.number(), offset)) {
+            append(page);
+        }
         Footer.Part metadataPart = write(metadata(summary));
         write(new Footer(indexPart, filterPart, metadataPart).write(spec.number(), offset));
         writePiece();
@@ -140,6 +145,11 @@ public final class SSTableWriter {
 
     private Footer.Part write(ByteBuffer bytes) throws IOException {
         Footer.Part part = new Footer.Part(offset, bytes.remaining(), Checksum.of(spec.number(), offset, bytes));
+        append(bytes);
+        return part;
+    }
+
+    private void append(ByteBuffer bytes) throws IOException {
         offset += bytes.remaining();
         if (bytes.remaining() > piece.remaining()) {
             writePiece();
@@ -149,7 +159,6 @@ public final class SSTableWriter {
         } else {
             piece.put(bytes);
         }
-        return part;
     }
 
     private void writePiece() throws IOException {
@@ -160,12 +169,14 @@ public final class SSTableWriter {
     private ByteBuffer metadata(Summary summary) {
         byte[] name = spec.tableName().getBytes(StandardCharsets.UTF_8);
         List<ValueUse> uses = values.toList();
-        ByteBuffer bytes = ByteBuffer.allocate(48 + name.length + Summary.BYTES + ValueUse.sizeBytes(uses));
+        ByteBuffer hashIndex = hashes.index();
+        ByteBuffer bytes = ByteBuffer.allocate(
+                48 + name.length + Summary.BYTES + ValueUse.sizeBytes(uses) + hashIndex.remaining());
         bytes.putLong(spec.number()).putInt(spec.table()).putInt(name.length).put(name);
         bytes.putLong(entries).putLong(removals);
         bytes.putLong(spec.firstSequence()).putLong(spec.lastSequence());
         summary.write(bytes);
         ValueUse.write(uses, bytes);
-        return bytes.flip();
+        return bytes.put(hashIndex).flip();
     }
 }

@@ -11,7 +11,7 @@ import java.util.Optional;
  *
  * @param onlyPage the page of a one-page index
  */
-record TableParts(TopIndex index, Optional<IndexPage> onlyPage, TokenFilter filter, Summary summary) {
+record TableParts(TopIndex index, Optional<IndexPage> onlyPage, TokenFilter filter, Summary summary, HashIndex hashes) {
 
     /** Reads and verifies them. Any exception means that the file is corrupt. */
     static TableParts read(InputFile file, SSTableInfo info) throws IOException {
@@ -22,14 +22,17 @@ record TableParts(TopIndex index, Optional<IndexPage> onlyPage, TokenFilter filt
         ByteBuffer end = ByteBuffer.allocate(Footer.BYTES);
         file.read(footerAt, end);
         Footer footer = Footer.read(end.flip(), info.number(), footerAt);
-        Summary summary = checkedSummary(readPart(file, info, footer.metadata()), info);
+        ByteBuffer metadata = readPart(file, info, footer.metadata());
+        Summary summary = checkedSummary(metadata, info);
+        HashIndex hashes = HashIndex.read(metadata, footer);
         TopIndex index = readIndex(file, info, footer);
         if (!index.firstToken(0).equals(info.first())) {
             throw new IOException("the index does not match the token range in the manifest");
         }
         Optional<IndexPage> onlyPage =
                 index.pages() == 1 ? Optional.of(readPage(file, info, index, 0)) : Optional.empty();
-        return new TableParts(index, onlyPage, TokenFilter.read(readPart(file, info, footer.filter())), summary);
+        return new TableParts(
+                index, onlyPage, TokenFilter.read(readPart(file, info, footer.filter())), summary, hashes);
     }
 
     /** Reads and verifies an index page. */

@@ -9,9 +9,12 @@
  * data      blocks behind each other; the index keeps the CRC of each
  * index     4 number of blocks; for each: 4 length, 4 CRC, 16 first token, 4 length of a key, the key
  * filter    4 number of 64-byte lines; the lines
+ * hashes    optional: pages of 256 entries (fewer in the last), each followed by 4 its CRC. An entry is 8 the high half of the
+ *           token, 4 the plain CRC32C of the key, 8 rank, 8 Merkle hash, in the order of the data; only for some records of kind 0
  * metadata  8 file number, 4 table number, 4 + n table name, 8 entries, 8 removals, 8 first and 8 last log sequence,
  *           8 least and 8 greatest rank, 8 tombstones, 8 records that expire, 8 first and 8 last expiry,
- *           4 number of value files it points to; for each: 8 number, 8 bytes pointed to, 8 end of the last of them
+ *           4 number of value files it points to; for each: 8 number, 8 bytes pointed to, 8 end of the last of them;
+ *           only if there are hashes: 4 their number, and the first 8 bytes of each of their pages
  * footer    4 magic "ANS1", 4 version 5; for index, filter and metadata each: 8 offset, 4 length, 4 CRC; 4 CRC of the footer
  *
  * block     1 codec (0 plain, 1 one LZ4 block, 2 one Zstandard frame, RFC 8878), 4 length of the plain bytes, the bytes

@@ -22,6 +22,7 @@ public final class ValueSink implements Closeable {
     private final long number;
     private final int separateBytes;
     private final Set<Long> relocated;
+    private final ValueCompression attempts = new ValueCompression();
     private Optional<ValueFileWriter> writer = Optional.empty();
     private boolean begun;
     private boolean finished;
@@ -55,12 +56,27 @@ public final class ValueSink implements Closeable {
             begun = true;
             writer = Optional.of(new ValueFileWriter(directory, number, packing));
         }
-        Optional<ValuePointer> copy = entry.pointer().isEmpty()
-                ? Optional.empty()
-                : files.copy(entry.place(), entry.pointer().get(), compression, writer.get());
+        Compression next = attempts.next(compression);
+        Optional<ValuePointer> copy = copy(entry, next);
+        if (copy.isEmpty() && next != compression && entry.pointer().isPresent()) {
+            // It is stored compressed, and must not expand because its neighbours do not compress.
+            next = compression;
+            copy = copy(entry, next);
+        }
+        if (copy.isPresent()) {
+            return entry.storedAt(copy.get());
+        }
         // Read, a damaged one is told as one of its table.
-        return entry.storedAt(
-                copy.isPresent() ? copy.get() : writer.get().add(compression, entry.place(), entry.record()));
+        byte[] record = entry.record();
+        StoredEntry placed = entry.storedAt(writer.get().add(next, entry.place(), record));
+        attempts.written(placed.holding(record));
+        return placed;
+    }
+
+    private Optional<ValuePointer> copy(StoredEntry entry, Compression storedAs) throws IOException {
+        return entry.pointer().isEmpty()
+                ? Optional.empty()
+                : files.copy(entry.place(), entry.pointer().get(), storedAs, writer.orElseThrow());
     }
 
     /** Makes all that was written durable, and the file findable. */

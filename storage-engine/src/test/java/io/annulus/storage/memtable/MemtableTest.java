@@ -11,6 +11,7 @@ import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.merge.ValuePointer;
+import io.annulus.storage.proof.VersionedRecords;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import java.io.IOException;
@@ -160,6 +161,17 @@ class MemtableTest {
         assertEquals(0, memtable.bytes());
     }
 
+    @Test
+    void anOutrankedEntryIsLeftOutUnlessItHidesOlderOnes() {
+        for (EntryKind kind : EntryKind.values()) {
+            EntryKey place = uniform(kind.code());
+            memtable.put(new StoredEntry(place, kind, VersionedRecords.of(5, 20)), new VersionedRecords());
+            assertTrue(memtable.getUnlessOutranked(place, 5).isPresent());
+            assertEquals(
+                    kind.hidesOlder(), memtable.getUnlessOutranked(place, 6).isPresent());
+        }
+    }
+
     private void compare(IntFunction<EntryKey> places) throws IOException {
         for (int i = 0; i < 12_000; i++) {
             EntryKey place = places.apply(random.nextInt(PLACES));
@@ -175,6 +187,7 @@ class MemtableTest {
                 scan(memtable.cursor(from), model.tailMap(from, true).values().iterator());
             }
         }
+        scan(memtable.flushCursor(), model.values().iterator());
         scan(memtable.cursor(), model.values().iterator());
         assertEquals(model.size(), memtable.count());
     }

@@ -19,10 +19,12 @@ import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.proof.VersionedRecords;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedDirectory;
 import io.annulus.storage.value.ValueFiles;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -259,6 +261,68 @@ class SSTableTest {
         table.release();
         assertFalse(disk.contents().containsKey(info.fileName()));
         assertFalse(table.retain());
+    }
+
+    @Test
+    void theFrozenHashesOfFormat9AreRead() throws IOException {
+        TreeMap<EntryKey, StoredEntry> model = hashed();
+        byte[] frozen;
+        try (InputStream in = getClass().getResourceAsStream("/format-9-hashes.sst");
+                OutputFile file = directory.create(SSTableInfo.fileName(1))) {
+            frozen = in.readAllBytes();
+            file.write(ByteBuffer.wrap(frozen));
+        }
+        SSTableInfo info = new SSTableInfo(
+                1,
+                3,
+                frozen.length,
+                300,
+                0,
+                model.firstKey().token(),
+                model.lastKey().token(),
+                1,
+                9,
+                List.of());
+
+        assertEquals(300, storedHashes(SSTable.open(directory, info, blocks)));
+    }
+
+    @Test
+    void aCorruptPageOfHashesCountsAsEmpty() throws IOException {
+        SSTableInfo info = write(1, hashed());
+        disk.flip(info.fileName(), (int) info.sizeBytes() - 2000 - random.nextInt(6000), random.nextInt(8));
+        SSTable table = SSTable.open(directory, info, blocks);
+
+        assertEquals(300 - HashIndex.PAGE_ENTRIES, storedHashes(table));
+        assertEquals(300, walk(table));
+        assertEquals(Optional.empty(), table.damage());
+    }
+
+    private static int storedHashes(SSTable table) {
+        HashReader reader = table.hashes();
+        int found = 0;
+        for (StoredEntry entry : hashed().values()) {
+            Optional<RankedHash> stored = reader.find(entry.place());
+            stored.ifPresent(hash -> assertEquals(new RankedHash(entry.knownRank(), entry.knownHash()), hash));
+            assertEquals(
+                    Optional.empty(), reader.find(new EntryKey(entry.place().token(), new byte[1])));
+            found += stored.isPresent() ? 1 : 0;
+        }
+        assertEquals(300 * HashIndex.ENTRY_BYTES, reader.bytesRead());
+        return found;
+    }
+
+    private static TreeMap<EntryKey, StoredEntry> hashed() {
+        TreeMap<EntryKey, StoredEntry> entries = new TreeMap<>();
+        for (int i = 1; i <= 300; i++) {
+            byte[] record = ByteBuffer.allocate(600).putLong(4, i).array();
+            entries.put(
+                    place(i),
+                    new StoredEntry(place(i), EntryKind.RECORD, record)
+                            .withHash(-i)
+                            .ranked(new VersionedRecords()));
+        }
+        return entries;
     }
 
     private static int walk(SSTable table) throws IOException {
