@@ -9,6 +9,8 @@ import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Annulus through its public API, with the default limits and a cluster key, which a cluster on a real network needs. */
 public final class AnnulusBackend implements Backend {
@@ -16,6 +18,11 @@ public final class AnnulusBackend implements Backend {
     /** The name of the keyspace. */
     public static final String KEYSPACE = "bench";
 
+    /** The keyspace of {@link Task#YCSB}. */
+    public static final String YCSB_KEYSPACE = "ycsb";
+
+    static final String CAUSAL_KEYSPACE = "causal";
+    static final String LARGE_KEYSPACE = "large";
     static final int PORT = 7800;
 
     private static final int REPLICAS = 3;
@@ -62,12 +69,19 @@ public final class AnnulusBackend implements Backend {
                     case ANNULUS_CAS -> KeyspaceSettings.ofLinearizable(KEYSPACE, REPLICAS);
                     default -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS);
                 };
+        List<KeyspaceSettings> keyspaces = new ArrayList<>(List.of(keyspace));
+        if (cluster.contender() == Contender.ANNULUS_TASKS) {
+            keyspaces.add(KeyspaceSettings.of(YCSB_KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS));
+            keyspaces.add(KeyspaceSettings.of(CAUSAL_KEYSPACE, KeyspaceMode.CAUSAL, REPLICAS));
+            keyspaces.add(KeyspaceSettings.of(LARGE_KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS));
+        }
+        keyspaces.replaceAll(settings -> settings.with(Durability.SYNCED));
         return AnnulusConfig.in(cluster.directory(number).resolve("data"))
                 .withAddress(cluster.host(number), PORT)
                 .withRack(cluster.rack(number))
                 .withSeeds(cluster.endpoints(PORT).toArray(String[]::new))
                 .withClusterKey(clusterKey(cluster))
-                .withKeyspaces(keyspace.with(Durability.SYNCED))
+                .withKeyspaces(keyspaces.toArray(KeyspaceSettings[]::new))
                 .start();
     }
 }

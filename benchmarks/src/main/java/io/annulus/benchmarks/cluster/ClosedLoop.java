@@ -27,9 +27,11 @@ final class ClosedLoop implements Load {
 
     static ClosedLoop start(Workload workload, int inFlight, Listener listener) {
         ClosedLoop loop = new ClosedLoop(workload, inFlight, listener);
+        // With fixed seeds, every short turn would repeat the keys of the one before.
+        SplittableRandom seeds = new SplittableRandom();
         for (int slot = 1; slot <= inFlight; slot++) {
             // A thread per slot, because a slot keeps its thread for as long as the store replies synchronously.
-            Thread starter = new Thread(loop.new Slot(slot), "bench-slot-" + slot);
+            Thread starter = new Thread(loop.new Slot(seeds.nextLong()), "bench-slot-" + slot);
             starter.setDaemon(true);
             starter.start();
         }

@@ -48,6 +48,8 @@ record ClusterOptions(
               --network NAME     loopback, or ethernet for datagrams of 1,408 bytes; ethernet needs the commands
                                  unshare and ip (default: loopback)
               --checkout DIR     measure the Annulus jars of another built checkout
+              --against DIR      compare with the built checkout in DIR and with Hazelcast, in turns; this has
+                                 its own options, which --against --help lists
               --warm-up SECONDS  length of each warm-up step (default: 20; 10 with --short)
               --seconds SECONDS  length of each measurement window (default: 5; 4 with --short)
               --windows N        windows per step; the report shows their median (default: 3)

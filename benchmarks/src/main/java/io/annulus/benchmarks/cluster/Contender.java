@@ -12,6 +12,8 @@ public enum Contender {
     ANNULUS_OVERWRITE(Product.ANNULUS),
     /** Annulus with a linearizable keyspace, where every write is a compare-and-set by version. */
     ANNULUS_CAS(Product.ANNULUS),
+    /** As {@link #ANNULUS}, with further keyspaces for the {@link Task tasks} that need other data. */
+    ANNULUS_TASKS(Product.ANNULUS),
     /** Hazelcast with one synchronous and one asynchronous backup. */
     HAZELCAST(Product.HAZELCAST),
     /** Cassandra at QUORUM with a commit log that syncs before each acknowledgment. */

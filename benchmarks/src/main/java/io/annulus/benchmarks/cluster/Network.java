@@ -22,12 +22,14 @@ public enum Network {
 
     /** Wraps a command so that it, and every process it starts, runs in this network. */
     List<String> enter(List<String> command) {
-        if (this == LOOPBACK) {
-            return command;
-        }
+        return this == LOOPBACK ? command : isolate(command);
+    }
+
+    /** As {@link #enter}, but always in a private namespace, so that several clusters can use the same addresses. */
+    public List<String> isolate(List<String> command) {
         // On a loopback device, every address of the subnet is local.
-        String setup =
-                "ip link set lo up mtu 1500 && ip address add " + DOCUMENTATION_SUBNET + "1/24 dev lo && exec \"$@\"";
+        String ethernet = " mtu 1500 && ip address add " + DOCUMENTATION_SUBNET + "1/24 dev lo";
+        String setup = "ip link set lo up" + (this == ETHERNET ? ethernet : "") + " && exec \"$@\"";
         return Stream.concat(
                         Stream.of("unshare", "--map-root-user", "--net", "sh", "-c", setup, "sh"), command.stream())
                 .toList();

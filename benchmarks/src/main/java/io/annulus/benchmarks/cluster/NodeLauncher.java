@@ -20,7 +20,7 @@ public final class NodeLauncher {
                     .newBackend()
                     .startNode(cluster, Integer.parseInt(arguments[ClusterSpec.WORDS]));
             System.out.println(READY);
-            Program.awaitKill();
+            Program.serve(new HeapMeter());
             return 0;
         });
     }

@@ -2,6 +2,7 @@ package io.annulus.benchmarks.cluster;
 
 import io.annulus.benchmarks.harness.ChildProcess;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -36,6 +37,18 @@ public final class NodeProcesses implements AutoCloseable {
 
     List<Long> pids() {
         return processes.stream().map(ChildProcess::pid).toList();
+    }
+
+    /** The sum of the nodes' replies to a request of {@link HeapMeter}. */
+    double sum(String request) throws IOException, InterruptedException {
+        for (ChildProcess process : processes) {
+            process.request(request);
+        }
+        double sum = 0;
+        for (ChildProcess process : processes) {
+            sum += process.awaitReply(Duration.ofMinutes(1)).number(request);
+        }
+        return sum;
     }
 
     void killLast() {

@@ -45,7 +45,7 @@ final class OpenLoop implements Load {
     }
 
     private void pace() {
-        SplittableRandom random = new SplittableRandom(1000);
+        SplittableRandom random = new SplittableRandom();
         long firstNanos = System.nanoTime();
         long sent = 0;
         while (!isStopped) {

@@ -47,7 +47,7 @@ record Run(
                     case ANNULUS_ONE -> options.chosenOf(Step.READS);
                     case ANNULUS_CAUSAL, ANNULUS_OVERWRITE -> options.chosenOf(Step.WRITES);
                     case ANNULUS_CAS, CASSANDRA_LWT -> options.chosenOf(Step.UNCONTENDED);
-                    case ANNULUS -> options.chosenOf(Step.values());
+                    case ANNULUS, ANNULUS_TASKS -> options.chosenOf(Step.values());
                     case HAZELCAST, CASSANDRA, IGNITE ->
                         options.chosenOf(Step.MIX, Step.WRITES, Step.READS, Step.MIX_SERIAL, Step.MIX_1000);
                 };
@@ -78,7 +78,7 @@ record Run(
             // The JIT compiler needs twice as long for Cassandra.
             case CASSANDRA_LWT -> Collections.nCopies(2 * WARM_UP.size(), Step.UNCONTENDED);
             case CASSANDRA -> Stream.concat(WARM_UP.stream(), WARM_UP.stream()).toList();
-            case ANNULUS, ANNULUS_CAUSAL, ANNULUS_OVERWRITE, HAZELCAST, IGNITE -> WARM_UP;
+            case ANNULUS, ANNULUS_TASKS, ANNULUS_CAUSAL, ANNULUS_OVERWRITE, HAZELCAST, IGNITE -> WARM_UP;
         };
     }
 

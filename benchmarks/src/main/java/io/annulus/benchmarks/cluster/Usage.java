@@ -50,6 +50,11 @@ record Usage(
                 memoryMib / nodePids.size());
     }
 
+    long microsWithoutJitSince(Usage earlier) {
+        long all = nodesMicros + generatorMicros - earlier.nodesMicros - earlier.generatorMicros;
+        return Math.max(0, all - Math.max(0, compilerMicros - earlier.compilerMicros));
+    }
+
     /** Reports the cost of the operations that ended after an earlier snapshot. */
     void reportSince(Usage earlier, double operations, Result result) {
         double micros = (nanos - earlier.nanos) / 1e3;

@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Semaphore;
@@ -36,10 +37,21 @@ public final class WarmUp {
 
     /** Writes every key once. Failed writes are retried, because a store that has just started may time out. */
     static void writeAllKeys(Store store, Dataset dataset) throws InterruptedException {
-        List<Long> remaining = LongStream.range(0, dataset.keys()).boxed().toList();
+        // Ignite syncs its own copy on the calling thread, so one thread would wait for the disk once per key.
+        ExecutorService callers = Executors.newFixedThreadPool(inFlight(dataset));
+        try {
+            writeKeys(store, dataset, 0, callers);
+        } finally {
+            callers.shutdownNow();
+        }
+    }
+
+    /** As {@link #writeAllKeys}, from the key with the number {@code first} on. */
+    static void writeKeys(Store store, Dataset dataset, int first, Executor callers) throws InterruptedException {
+        List<Long> remaining = LongStream.range(first, dataset.keys()).boxed().toList();
         AtomicReference<Throwable> lastFailure = new AtomicReference<>();
         for (int attempt = 0; attempt < LOAD_ATTEMPTS && !remaining.isEmpty(); attempt++) {
-            remaining = write(store, dataset, remaining, lastFailure);
+            remaining = write(store, dataset, remaining, callers, lastFailure);
         }
         if (!remaining.isEmpty()) {
             throw new IllegalStateException(
@@ -49,32 +61,28 @@ public final class WarmUp {
     }
 
     private static List<Long> write(
-            Store store, Dataset dataset, List<Long> numbers, AtomicReference<Throwable> lastFailure)
+            Store store, Dataset dataset, List<Long> numbers, Executor callers, AtomicReference<Throwable> lastFailure)
             throws InterruptedException {
-        int inFlight = dataset.valueBytes() > LARGE_VALUE_BYTES ? 8 : 64;
+        int inFlight = inFlight(dataset);
         Semaphore permits = new Semaphore(inFlight);
         Queue<Long> failed = new ConcurrentLinkedQueue<>();
-        // Ignite syncs its own copy on the calling thread, so one thread would wait for the disk once per key.
-        ExecutorService callers = Executors.newFixedThreadPool(inFlight);
-        try {
-            for (long number : numbers) {
-                acquire(permits, 1);
-                callers.execute(() -> store.put(
-                        dataset.key(number),
-                        dataset.newValue(number, new SplittableRandom(number)),
-                        (value, failure) -> {
-                            if (failure != null) {
-                                lastFailure.set(failure);
-                                failed.add(number);
-                            }
-                            permits.release();
-                        }));
-            }
-            acquire(permits, inFlight);
-        } finally {
-            callers.shutdownNow();
+        for (long number : numbers) {
+            acquire(permits, 1);
+            callers.execute(() -> store.put(
+                    dataset.key(number), dataset.newValue(number, new SplittableRandom(number)), (value, failure) -> {
+                        if (failure != null) {
+                            lastFailure.set(failure);
+                            failed.add(number);
+                        }
+                        permits.release();
+                    }));
         }
+        acquire(permits, inFlight);
         return List.copyOf(failed);
+    }
+
+    private static int inFlight(Dataset dataset) {
+        return dataset.valueBytes() > LARGE_VALUE_BYTES ? 8 : 64;
     }
 
     private static void acquire(Semaphore permits, int count) throws InterruptedException {

@@ -7,6 +7,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** A process that this one started, with its output in a log file. Closing kills it. One thread. */
 public final class ChildProcess implements AutoCloseable {
@@ -16,6 +19,7 @@ public final class ChildProcess implements AutoCloseable {
 
     private final Process process;
     private final Path log;
+    private int requests;
 
     /** A condition that is polled. */
     public interface Probe {
@@ -60,13 +64,41 @@ public final class ChildProcess implements AutoCloseable {
 
     /** Waits up to five minutes for the probe to hold. Fails at once if the process exits. */
     public void awaitReady(Probe probe) throws IOException, InterruptedException {
-        long deadline = System.nanoTime() + START_LIMIT.toNanos();
+        await(probe, START_LIMIT);
+    }
+
+    /** Sends one line to a process that calls {@link Program#serve}. */
+    public void request(String line) throws IOException {
+        if (!process.isAlive()) {
+            throw failure("exited with status " + process.exitValue());
+        }
+        requests++;
+        process.getOutputStream().write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        process.getOutputStream().flush();
+    }
+
+    /** Waits for the reply to the last request. Fails at once if the process exits. */
+    public Result awaitReply(Duration limit) throws IOException, InterruptedException {
+        Matcher reply = Pattern.compile(Program.REPLY + requests + " (.*)\n").matcher("");
+        AtomicLong seenBytes = new AtomicLong();
+        await(
+                () -> {
+                    long bytes = Files.size(log);
+                    return seenBytes.getAndSet(bytes) != bytes
+                            && reply.reset(output()).find();
+                },
+                limit);
+        return Result.parse(reply.group(1));
+    }
+
+    private void await(Probe probe, Duration limit) throws IOException, InterruptedException {
+        long deadline = System.nanoTime() + limit.toNanos();
         while (!probe.holds()) {
             if (process.waitFor(POLL_MILLIS, TimeUnit.MILLISECONDS)) {
                 throw failure("exited with status " + process.exitValue() + " before it was ready");
             }
             if (System.nanoTime() - deadline > 0) {
-                throw failure("was not ready after " + START_LIMIT.toSeconds() + " s");
+                throw failure("was not ready after " + limit.toSeconds() + " s");
             }
         }
     }

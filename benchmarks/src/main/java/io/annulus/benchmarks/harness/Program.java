@@ -1,14 +1,28 @@
 package io.annulus.benchmarks.harness;
 
+import java.io.BufferedReader;
 import java.io.IOException;
-import java.io.OutputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.SynchronousQueue;
 
 /** Runs the main method of a benchmark process, and makes sure that the processes it started end with it. */
 public final class Program {
 
+    static final String REPLY = "Reply to request ";
+
+    /** The lines of the standard input, on their way from the thread that watches for its end. */
+    private static final BlockingQueue<String> REQUESTS = new SynchronousQueue<>();
+
     private Program() {}
+
+    /** Answers the requests of the parent process. */
+    public interface Server {
+        Result answer(String request) throws IOException, InterruptedException;
+    }
 
     /** The work of a process. */
     public interface Body {
@@ -46,6 +60,14 @@ public final class Program {
         halt(body.run());
     }
 
+    /** Answers each {@link ChildProcess#request} until the process is killed. Call it inside {@link #runChild}. */
+    public static void serve(Server server) throws IOException, InterruptedException {
+        for (int number = 1; ; number++) {
+            System.out.print(
+                    REPLY + number + " " + server.answer(REQUESTS.take()).toLine());
+        }
+    }
+
     /** Blocks until the process is killed. */
     public static void awaitKill() throws InterruptedException {
         new CountDownLatch(1).await();
@@ -65,8 +87,11 @@ public final class Program {
 
     private static void awaitEndOfInput() {
         try {
-            System.in.transferTo(OutputStream.nullOutputStream());
-        } catch (IOException e) {
+            BufferedReader input = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8));
+            for (String line = input.readLine(); line != null; line = input.readLine()) {
+                REQUESTS.put(line);
+            }
+        } catch (IOException | InterruptedException e) {
             e.printStackTrace();
         }
         halt(1);

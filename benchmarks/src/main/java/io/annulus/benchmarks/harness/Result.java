@@ -59,10 +59,14 @@ public final class Result {
     }
 
     public void appendTo(Path file) throws IOException {
+        Files.writeString(file, toLine(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    String toLine() {
         StringJoiner json = new StringJoiner(",", "{", "}\n");
         labels.forEach((name, label) -> json.add("\"" + name + "\":\"" + label + "\""));
         numbers.forEach((name, number) -> json.add("\"" + name + "\":" + plain(number)));
-        Files.writeString(file, json.toString(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+        return json.toString();
     }
 
     private static String plain(double number) {

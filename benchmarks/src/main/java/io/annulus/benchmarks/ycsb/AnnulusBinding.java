@@ -40,6 +40,14 @@ public final class AnnulusBinding extends DB {
     private Keyspace keyspace;
     private boolean writesAllFields;
 
+    /** For YCSB's client, which then calls {@link #init}. */
+    public AnnulusBinding() {}
+
+    /** A binding to an open keyspace, which needs no {@link #init} and which threads may share. */
+    AnnulusBinding(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
+
     @Override
     public void init() throws DBException {
         writesAllFields = Boolean.parseBoolean(getProperties().getProperty("writeallfields"));

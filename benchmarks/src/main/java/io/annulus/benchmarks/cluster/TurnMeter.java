@@ -1,0 +1,88 @@
+package io.annulus.benchmarks.cluster;
+
+import io.annulus.benchmarks.harness.ProcFs;
+import io.annulus.benchmarks.harness.Result;
+import java.io.IOException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/** Measures one cluster among several that take turns on a machine. One thread of the JVM that hosts node 1. */
+final class TurnMeter {
+    private static final long LOOK_MILLIS = 250;
+    private static final int MAX_LOOKS = 120;
+    private static final double RESTING_CORES = 0.2;
+
+    /** A second, which is the period at which a node looks for background work. */
+    private static final int RESTING_LOOKS = 4;
+
+    private final NodeProcesses nodes;
+    private final HeapMeter heap = new HeapMeter();
+
+    TurnMeter(NodeProcesses nodes) {
+        this.nodes = nodes;
+    }
+
+    /** Runs a load, without regard to the work that it leaves behind. */
+    Result run(Function<Load.Listener, Load> starter, int seconds) throws IOException, InterruptedException {
+        Window window = new Window();
+        Usage before = Usage.sample(nodes.pids());
+        long startNanos = System.nanoTime();
+        Load load = starter.apply(window);
+        TimeUnit.SECONDS.sleep(seconds);
+        Result result = new Result().put("unanswered", load.stop());
+        result.put("ops_per_s", window.replies() * 1e9 / (System.nanoTime() - startNanos));
+        Usage after = Usage.sample(nodes.pids());
+        after.reportSince(before, window.replies(), result);
+        window.report(result);
+        double micros = after.microsWithoutJitSince(before);
+        return result.put("cpu_without_jit_us_per_op", micros / window.replies())
+                .put(
+                        "percent_of_core_per_node",
+                        1e5
+                                * micros
+                                / (after.nanos() - before.nanos())
+                                / (nodes.pids().size() + 1));
+    }
+
+    /** Runs a load and waits for its background work. The rate is lowered as if that CPU time had been spent under load. */
+    Result runAndSettle(Function<Load.Listener, Load> starter, int seconds) throws IOException, InterruptedException {
+        double allocated = sum(HeapMeter.ALLOCATED);
+        Result result = run(starter, seconds);
+        Usage stopped = Usage.sample(nodes.pids());
+        settle();
+        Usage settled = Usage.sample(nodes.pids());
+        double operations = result.number("ops");
+        double leftShare = settled.microsWithoutJitSince(stopped) / operations / result.number("cpu_us_per_op");
+        double rate = result.number("ops_per_s");
+        return result.put("ops_per_s_under_load", rate)
+                .put("ops_per_s", rate / (1 + leftShare))
+                .put("settle_seconds", (settled.nanos() - stopped.nanos()) / 1e9)
+                .put("allocated_kb_per_op", (sum(HeapMeter.ALLOCATED) - allocated) / operations / 1e3);
+    }
+
+    /** Waits up to 30 s for the cluster to come to rest. What it does later shows in the next turn as other cores. */
+    void settle() throws IOException, InterruptedException {
+        int resting = 0;
+        for (int look = 0; look < MAX_LOOKS && resting < RESTING_LOOKS; look++) {
+            long before = cpuMicros();
+            Thread.sleep(LOOK_MILLIS);
+            resting = cpuMicros() - before <= RESTING_CORES * LOOK_MILLIS * 1e3 ? resting + 1 : 0;
+        }
+    }
+
+    double liveMibPerNode() throws IOException, InterruptedException {
+        return sum(HeapMeter.LIVE) / (nodes.pids().size() + 1) / (1 << 20);
+    }
+
+    private double sum(String request) throws IOException, InterruptedException {
+        return nodes.sum(request) + heap.answer(request).number(request);
+    }
+
+    private long cpuMicros() throws IOException {
+        long micros = ProcFs.cpuMicros(ProcessHandle.current().pid());
+        for (long pid : nodes.pids()) {
+            micros += ProcFs.cpuMicros(pid);
+        }
+        return micros;
+    }
+}

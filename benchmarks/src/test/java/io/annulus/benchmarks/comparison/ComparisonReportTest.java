@@ -1,0 +1,65 @@
+package io.annulus.benchmarks.comparison;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.benchmarks.harness.Result;
+import io.annulus.benchmarks.harness.Results;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ComparisonReportTest {
+    @Test
+    void dividesTheMeansOfTheSameRunAndStage() {
+        String row = row(
+                "causal",
+                turn("writes", 1, "current writes").put(Goal.RATE, 9000),
+                turn("causal", 1, "current causal").put(Goal.RATE, 500),
+                turn("causal", 1, "current causal").put(Goal.RATE, 700).put("failed", 3),
+                turn("causal", 1, "current writes").put(Goal.RATE, 1000),
+                turn("causal", 2, "current causal").put(Goal.RATE, 800),
+                turn("causal", 2, "current writes").put(Goal.RATE, 2000));
+
+        assertEquals(
+                "| Causal update(), ops/s | current writes | >= 0.5 | 0.60 0.40 | 1 of 2 | 3; 0 | 0.50 | 700 | 1,500 |",
+                row);
+    }
+
+    @Test
+    void aCostMeetsItsGoalFromBelow() {
+        String row = row("allocation", turn("writes", 1, "current writes").put("allocated_kb_per_op", 11));
+
+        assertTrue(row.contains("| <= 12.0 | 11.00 | 1 of 1 |"), row);
+    }
+
+    @Test
+    void aRunWithoutTheOtherSideMeetsNoGoal() {
+        String row = row("large", turn("large", 1, "current large").put(Goal.RATE, 500));
+
+        assertTrue(row.contains("| 0 of 1 |"), row);
+    }
+
+    @Test
+    void anUnknownRowIsRefusedWithTheKnownOnes() {
+        String message =
+                assertThrows(IllegalArgumentException.class, () -> row("write")).getMessage();
+
+        assertTrue(message.startsWith("--rows 'write' is invalid: expected one of cold, writes,"), message);
+    }
+
+    private static Result turn(String stage, int run, String turn) {
+        return new Result()
+                .put("stage", stage)
+                .put("run", Integer.toString(run))
+                .put("turn", turn);
+    }
+
+    private static String row(String name, Result... turns) {
+        List<Goal> goals = ComparisonOptions.parse(List.of("--against", "release", "--rows", name))
+                .goals();
+        String[] lines =
+                ComparisonReport.table(goals, new Results(List.of(turns))).split("\n");
+        return lines[lines.length - 1].replaceAll(" +", " ");
+    }
+}
