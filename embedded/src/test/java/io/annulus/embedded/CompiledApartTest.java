@@ -21,7 +21,8 @@ class CompiledApartTest {
         assertFalse(names.isEmpty());
         for (String name : names) {
             int dot = name.lastIndexOf('.');
-            Class<?> type = Class.forName(name.substring(0, dot).replace('/', '.'));
+            Class<?> type = Class.forName(
+                    name.substring(0, dot).replace('/', '.'), false, getClass().getClassLoader());
             assertTrue(
                     Arrays.stream(type.getDeclaredMethods())
                             .anyMatch(method -> method.getName().equals(name.substring(dot + 1))),

@@ -50,6 +50,17 @@ public record Endpoint(String host, int port) implements Comparable<Endpoint> {
         return byHost != 0 ? byHost : Integer.compare(port, other.port);
     }
 
+    // Called for every message. The generated methods are slow until C2 has compiled them, and costly to compile.
+    @Override
+    public final boolean equals(Object other) {
+        return other instanceof Endpoint that && port == that.port && host.equals(that.host);
+    }
+
+    @Override
+    public final int hashCode() {
+        return 31 * host.hashCode() + port;
+    }
+
     @Override
     public String toString() {
         return host.indexOf(':') >= 0 ? "[" + host + "]:" + port : host + ":" + port;

@@ -37,6 +37,17 @@ public record NodeId(String name) implements Comparable<NodeId> {
         return name.compareTo(other.name);
     }
 
+    // Called for every message. The generated methods are slow until C2 has compiled them, and costly to compile.
+    @Override
+    public final boolean equals(Object other) {
+        return other instanceof NodeId that && name.equals(that.name);
+    }
+
+    @Override
+    public final int hashCode() {
+        return name.hashCode();
+    }
+
     @Override
     public String toString() {
         return name;

@@ -8,7 +8,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Collectors;
 import javax.management.JMException;
 import javax.management.MBeanServer;
 import javax.management.ObjectName;
@@ -38,6 +37,31 @@ public final class CompiledApart {
 
     /** Flags that direct the compiler. */
     private static final List<String> FLAGS = List.of("-XX:CompileCommand", "-XX:CompilerDirectives");
+
+    /** Large parts of the JDK, which it compiles on their own anyway. The code of Annulus and its libraries calls them. */
+    private static final List<String> JDK = List.of(
+            "java/lang/String.getBytes",
+            "java/util/HashMap.*",
+            "java/util/TreeMap.*",
+            "java/util/concurrent/CompletableFuture.*",
+            "java/util/concurrent/Concurrent*.*",
+            "java/util/concurrent/ThreadPoolExecutor.*",
+            "java/util/concurrent/atomic/LongAdder.add",
+            "java/util/concurrent/locks/*.*",
+            "java/util/stream/*.*",
+            "java/util/zip/CRC32C.update",
+            "javax/crypto/*.*",
+            "sun/nio/ch/*.*");
+
+    /** What other code calls and does not inline, such as a map or a selector of the JDK that is given a function. */
+    private static final List<String> INTERNALS = List.of(
+            "io/annulus/replication/*.*",
+            "io/annulus/ring/*.*",
+            "io/annulus/runtime/*.*",
+            "io/annulus/storage/*.*",
+            "io/annulus/support/*.*",
+            "io/annulus/transport/*.*",
+            "io/annulus/versioning/*.*");
 
     private CompiledApart() {}
 
@@ -78,10 +102,14 @@ public final class CompiledApart {
         }
     }
 
+    /** The first directive that matches counts, so the host's code inlines the JDK as it would without Annulus. */
     private static String directive() {
-        return methods().stream()
-                .map(method -> "\"-" + method + "\"")
-                .collect(Collectors.joining(", ", "[{match: [\"*.*\"], c2: {inline: [", "]}}]"));
+        return "[{match: [\"io/annulus/*.*\"], c2: {inline: [" + never(methods()) + ", " + never(JDK)
+                + "]}}, {match: [\"*.*\"], c2: {inline: [" + never(INTERNALS) + "]}}]";
+    }
+
+    private static String never(List<String> patterns) {
+        return "\"-" + String.join("\", \"-", patterns) + "\"";
     }
 
     /** The names in the list. */
