@@ -49,10 +49,12 @@ final class TurnMeter {
         double allocated = sum(HeapMeter.ALLOCATED);
         Result result = run(starter, seconds);
         Usage stopped = Usage.sample(nodes.pids());
-        settle();
+        long restingMicros = settle();
         Usage settled = Usage.sample(nodes.pids());
         double operations = result.number("ops");
-        double leftShare = settled.microsWithoutJitSince(stopped) / operations / result.number("cpu_us_per_op");
+        double leftShare = Math.max(0, settled.microsWithoutJitSince(stopped) - restingMicros)
+                / operations
+                / result.number("cpu_us_per_op");
         double rate = result.number("ops_per_s");
         return result.put("ops_per_s_under_load", rate)
                 .put("ops_per_s", rate / (1 + leftShare))
@@ -60,14 +62,18 @@ final class TurnMeter {
                 .put("allocated_kb_per_op", (sum(HeapMeter.ALLOCATED) - allocated) / operations / 1e3);
     }
 
-    /** Waits up to 30 s for the cluster to come to rest. What it does later shows in the next turn as other cores. */
-    void settle() throws IOException, InterruptedException {
+    /** Waits up to 30 s for the cluster to come to rest, and returns the CPU time that it used at rest. */
+    long settle() throws IOException, InterruptedException {
         int resting = 0;
+        long restingMicros = 0;
         for (int look = 0; look < MAX_LOOKS && resting < RESTING_LOOKS; look++) {
             long before = cpuMicros();
             Thread.sleep(LOOK_MILLIS);
-            resting = cpuMicros() - before <= RESTING_CORES * LOOK_MILLIS * 1e3 ? resting + 1 : 0;
+            long used = cpuMicros() - before;
+            resting = used <= RESTING_CORES * LOOK_MILLIS * 1e3 ? resting + 1 : 0;
+            restingMicros = resting > 0 ? restingMicros + used : 0;
         }
+        return restingMicros;
     }
 
     double liveMibPerNode() throws IOException, InterruptedException {
