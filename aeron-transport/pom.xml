@@ -13,6 +13,7 @@
   <name>Annulus :: Aeron transport</name>
 
   <properties>
+    <annulus.test.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</annulus.test.opens>
     <annulus.test.tuning>${annulus.test.optimized}</annulus.test.tuning>
     <annulus.metatype.skip>false</annulus.metatype.skip>
   </properties>

@@ -21,13 +21,13 @@ public enum TrafficClass {
     private final int streamId;
     private final int mostTermBytes;
     private final int windowBytes;
-    private final int fragments;
+    private final int turnMessages;
 
-    TrafficClass(int streamId, int mostTermBytes, int windowBytes, int fragments) {
+    TrafficClass(int streamId, int mostTermBytes, int windowBytes, int turnMessages) {
         this.streamId = streamId;
         this.mostTermBytes = mostTermBytes;
         this.windowBytes = windowBytes;
-        this.fragments = fragments;
+        this.turnMessages = turnMessages;
     }
 
     /** The class of one of Aeron's streams; a stream of no class is as harmless as bulk. */
@@ -48,7 +48,7 @@ public enum TrafficClass {
         return Math.min(configured, mostTermBytes);
     }
 
-    /** The flow-control window for a nearby node. It is small because all classes share one socket, where datagrams queue. */
+    /** The least flow-control window. It is small because all classes share one socket, where datagrams queue. */
     public int windowBytes(int termBytes) {
         return Math.min(termBytes / 2, windowBytes);
     }
@@ -63,9 +63,9 @@ public enum TrafficClass {
         return this == BULK ? totalBytes / 2 : totalBytes / 16;
     }
 
-    /** How many fragments are taken in one turn of the loop. */
-    public int fragments() {
-        return fragments;
+    /** How many messages, or parts of long ones, are taken in one turn of the loop. */
+    public int turnMessages() {
+        return turnMessages;
     }
 
     /**

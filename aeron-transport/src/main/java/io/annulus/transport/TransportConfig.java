@@ -34,7 +34,7 @@ public record TransportConfig(
         int idleMillis,
         boolean allowUnsealed) {
 
-    /** The default length of a datagram, which is also the maximum. */
+    /** The default length of a datagram, which fits an MTU of 1,500 bytes. */
     public static final int USUAL_DATAGRAM = TransportKeys.DATAGRAM_BYTES.defaultValue();
 
     /**

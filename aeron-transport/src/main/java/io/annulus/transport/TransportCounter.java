@@ -47,7 +47,15 @@ public enum TransportCounter {
     /** Streams to or from a peer that were not opened because Aeron's directory has no room for their files. */
     REFUSED_NO_SPACE("transport.refused.space.streams"),
     /** Errors that Aeron reported. */
-    AERON_ERRORS("transport.aeron.errors");
+    AERON_ERRORS("transport.aeron.errors"),
+    /** Long datagrams that the kernel accepted for segmentation. */
+    SEGMENTED_SENT("transport.segmented.sent.datagrams"),
+    /** Long datagrams that were joined from segments. */
+    SEGMENTED_RECEIVED("transport.segmented.received.datagrams"),
+    /** Times that long datagrams to a peer were paused because it reported a loss. */
+    PAUSES_FOR_LOSS("transport.long.loss.pauses"),
+    /** Times that long datagrams to a peer were paused because the socket was full or refused a send. */
+    PAUSES_FOR_REFUSAL("transport.long.refusal.pauses");
 
     private final String metric;
 

@@ -107,7 +107,7 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
         tickNanos = time.nanos();
         sealed = keyring.map(keys ->
                 new SealedChannels(new Sealing(keys, config.clusterName(), identity, time), time, stats, faults));
-        aeron = EmbeddedAeron.open(config, identity, bind, time, sealed, this::onAeronError);
+        aeron = EmbeddedAeron.open(config, identity, bind, time, sealed, stats, this::onAeronError);
         lanes = lanes(new Lane.Means(config, aeron, new Peer.Shared(aeron, writer, time, stats, faults), handlers));
     }
 
@@ -252,7 +252,9 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
         Objects.requireNonNull(to, "to");
         Optional<TransportCounter> refusal =
                 turn.tryLock() ? trySend(to, message) : Optional.of(TransportCounter.REFUSED_CLOSED);
-        refusal.ifPresent(stats::count);
+        if (refusal.isPresent()) {
+            stats.count(refusal.get());
+        }
         return refusal.isEmpty();
     }
 
@@ -331,7 +333,6 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
         // Stays if this turn ends in an error, so that a recurring one does not make the loop spin.
         sleepNanos = Sockets.RETRY_NANOS;
         int work = aeron.work() ? 1 : 0;
-        work += sealed.map(channels -> channels.incoming().takeHandled()).orElse(0);
         if (aeron.hasFailed()) {
             failed = true;
             faults.fatal("Aeron has stopped after an error. This node cannot send or receive until the bundle"

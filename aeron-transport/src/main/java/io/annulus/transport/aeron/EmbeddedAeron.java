@@ -18,6 +18,7 @@ import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.TransportConfig.Lengths;
+import io.annulus.transport.TransportStats;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.nio.file.Files;
@@ -56,8 +57,11 @@ final class EmbeddedAeron implements AutoCloseable {
 
     private static final int ERRORS_BYTES = 4 << 20;
 
-    /** A duty cycle receives one datagram per socket and sends one per stream. This limit keeps a turn of the loop short. */
+    /** A duty cycle sends one datagram per stream. This limit keeps a turn of the loop short. */
     private static final int CYCLES_PER_TURN = 32;
+
+    /** Aeron finds a gap, decides to report it and sends the NAK in three cycles, and counts only the last as work. */
+    private static final int GAP_CYCLES = 3;
 
     /** What is shown of the driver's own counts, by the names that we give them, in this order. */
     private static final Map<String, SystemCounterDescriptor> COUNTERS = new LinkedHashMap<>();
@@ -74,6 +78,8 @@ final class EmbeddedAeron implements AutoCloseable {
     private final Endpoint endpoint;
     private final String channelSuffix;
     private final Lengths lengths;
+    private final DatagramSizes sizes;
+    private final TransportStats stats;
     private final Optional<SealedChannels> sealed;
     private final Sockets sockets;
     private final RoundTrips roundTrips;
@@ -85,16 +91,19 @@ final class EmbeddedAeron implements AutoCloseable {
     private EmbeddedAeron(
             Path directory,
             Endpoint endpoint,
-            String channelSuffix,
+            InetAddress address,
             Lengths lengths,
             Optional<SealedChannels> sealed,
-            Sockets sockets) {
+            Sockets sockets,
+            TransportStats stats) {
         this.sockets = sockets;
         this.roundTrips = new RoundTrips(sockets::retrySoon);
         this.directory = directory;
         this.endpoint = endpoint;
         this.names = new PeerNames(InetAddress::getByName, String.valueOf(endpoint.port()));
-        this.channelSuffix = channelSuffix;
+        this.channelSuffix = LocalAddress.channelSuffix(address);
+        this.sizes = DatagramSizes.choose(address, lengths.datagramBytes(), sealed.isPresent());
+        this.stats = stats;
         this.lengths = lengths;
         this.sealed = sealed;
     }
@@ -112,19 +121,15 @@ final class EmbeddedAeron implements AutoCloseable {
             Endpoint endpoint,
             TimeSource time,
             Optional<SealedChannels> sealed,
+            TransportStats stats,
             ErrorHandler errors)
             throws IOException {
         InetAddress address =
                 LocalAddress.check(endpoint, identity.endpoint(), sealed.isPresent() || config.allowUnsealed());
         String name = "annulus-aeron-" + endpoint.port() + "-" + Long.toHexString(identity.storeId());
         Path directory = config.directory().toAbsolutePath().resolve(name);
-        EmbeddedAeron embedded = new EmbeddedAeron(
-                directory,
-                endpoint,
-                LocalAddress.channelSuffix(address, config.lengths().datagramBytes()),
-                config.lengths(),
-                sealed,
-                new Sockets(time));
+        EmbeddedAeron embedded =
+                new EmbeddedAeron(directory, endpoint, address, config.lengths(), sealed, new Sockets(time), stats);
         embedded.names.know(endpoint.host(), address);
         try {
             embedded.start(time, errors);
@@ -163,10 +168,10 @@ final class EmbeddedAeron implements AutoCloseable {
     private MediaDriver.Context driverContext(ErrorHandler errors) {
         MediaDriver.Context context = new MediaDriver.Context();
         context.sendChannelEndpointSupplier((channel, status, own) -> sealed.isPresent()
-                ? new SealedSendEndpoint(channel, status, own, sockets, sealed.get())
-                : new SendEndpoint(channel, status, own, sockets));
+                ? new SealedSendEndpoint(channel, status, own, sockets, sizes, sealed.get())
+                : new SendEndpoint(channel, status, own, sockets, sizes, stats));
         context.receiveChannelEndpointSupplier((channel, dispatcher, status, own) -> sealed.isPresent()
-                ? new SealedReceiveEndpoint(channel, dispatcher, status, own, sockets, sealed.get())
+                ? new SealedReceiveEndpoint(channel, dispatcher, status, own, sockets, sizes, sealed.get())
                 : new ReceiveEndpoint(channel, dispatcher, status, own, sockets));
         context.congestControlSupplier(roundTrips.windows(socketBufferBytes));
         return context.aeronDirectoryName(directory.resolve("driver").toString())
@@ -179,7 +184,8 @@ final class EmbeddedAeron implements AutoCloseable {
                 .performStorageChecks(true)
                 .lowStorageWarningThreshold(0)
                 .socketRcvbufLength(Math.max(socketBufferBytes, context.initialWindowLength()))
-                .mtuLength(lengths.datagramBytes())
+                .mtuLength(sizes.controlBytes())
+                .receiverGroupTag(DatagramSizes.JOINS_SEGMENTS)
                 .counterValuesBufferLength(COUNTERS_BYTES)
                 .errorBufferLength(ERRORS_BYTES)
                 .driverTimeoutMs(LIVENESS_MILLIS)
@@ -218,15 +224,17 @@ final class EmbeddedAeron implements AutoCloseable {
     /**
      * Runs driver and client until they have sent everything that was offered and received everything that has arrived.
      *
-     * @return whether work may remain, because the limit of one turn was reached
+     * @return whether work may remain, because datagrams arrived or the limit of one turn was reached
      */
     boolean work() {
         sockets.beginTurn();
+        int idleCycles = 0;
         for (int i = 0; i < CYCLES_PER_TURN; i++) {
-            if (driver.sharedAgentInvoker().invoke()
-                            + aeron.conductorAgentInvoker().invoke()
-                    == 0) {
-                return false;
+            int work = driver.sharedAgentInvoker().invoke()
+                    + aeron.conductorAgentInvoker().invoke();
+            int needed = roundTrips.takeGap() ? GAP_CYCLES : 1;
+            if (work == 0 && ++idleCycles >= needed) {
+                return sockets.hasRead();
             }
         }
         return true;
@@ -297,8 +305,9 @@ final class EmbeddedAeron implements AutoCloseable {
     }
 
     /** The channel by which a peer is reached. */
-    String channelTo(Endpoint peer, int termBytes) {
-        return "aeron:udp?endpoint=" + peer + "|term-length=" + termBytes + channelSuffix;
+    String channelTo(Endpoint peer, TrafficClass traffic, int termBytes) {
+        return "aeron:udp?endpoint=" + peer + "|term-length=" + termBytes + "|mtu=" + sizes.frameBytes(traffic)
+                + channelSuffix;
     }
 
     /** The length of a class's terms for a nearby peer. */

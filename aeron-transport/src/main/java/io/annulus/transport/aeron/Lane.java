@@ -32,6 +32,9 @@ final class Lane {
     private static final long INCOMPLETE_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final int SCRATCH_BYTES = 4 << 10;
 
+    /** A turn takes no further messages of the class after this many bytes. */
+    private static final int TURN_BYTES = 128 << 10;
+
     private final TrafficClass traffic;
     private final Means means;
     private final Peers peers;
@@ -47,6 +50,8 @@ final class Lane {
     private byte[] incoming = new byte[SCRATCH_BYTES];
     private long taken;
     private long refused;
+    private int messagesLeft;
+    private int bytesLeft;
 
     /** What the lanes of a messenger share. */
     record Means(TransportConfig config, EmbeddedAeron aeron, Peer.Shared outgoing, Handlers handlers) {}
@@ -76,7 +81,17 @@ final class Lane {
      */
     int receive() {
         long before = position();
-        int fragments = subscription.poll(assembler, traffic.fragments());
+        messagesLeft = traffic.turnMessages();
+        bytesLeft = TURN_BYTES;
+        int fragments = 0;
+        boolean hasMore = true;
+        // Aeron counts fragments, whose length depends on the sender's MTU.
+        while (hasMore && messagesLeft > 0 && bytesLeft > 0) {
+            int limit = messagesLeft;
+            int polled = subscription.poll(assembler, limit);
+            fragments += polled;
+            hasMore = polled == limit;
+        }
         return fragments == 0 && position() != before ? 1 : fragments;
     }
 
@@ -154,7 +169,7 @@ final class Lane {
                 name, "bytes", waiting, traffic.queueBytes(means.config().totalBytes()), taken, refused);
     }
 
-    /** How many bytes its senders together may have in flight. */
+    /** How many bytes its senders together may have in flight, however small the socket buffer is. */
     long windowBytes() {
         return subscription.images().stream()
                 .mapToLong(image -> traffic.windowBytes(image.termBufferLength()))
@@ -182,30 +197,40 @@ final class Lane {
     }
 
     private void onMessage(DirectBuffer buffer, int offset, int length, Header header) {
+        messagesLeft--;
+        bytesLeft -= length;
         means.outgoing().stats().add(TransportCounter.BYTES_RECEIVED, length);
         if (length > means.config().lengths().messageBytes()) {
             means.outgoing().stats().count(TransportCounter.DROPPED_MALFORMED);
             return;
         }
-        if (incoming.length < length) {
-            incoming = new byte[length];
-        }
-        buffer.getBytes(offset, incoming, 0, length);
         try {
-            read(header.sessionId(), length);
+            read(header.sessionId(), arrayOf(buffer, offset, length), length);
         } catch (DroppedFrameException e) {
             means.outgoing().stats().count(e.counter());
             means.outgoing().faults().dropped(e.getMessage());
         }
     }
 
-    private void read(int stream, int length) throws DroppedFrameException {
-        if (!reader.isPart(incoming, length)) {
-            deliver(stream, reader.read(incoming, length), length);
+    /** An array that starts with the message. One of several fragments already lies in the assembler's array. */
+    private byte[] arrayOf(DirectBuffer buffer, int offset, int length) {
+        if (buffer.byteArray() != null && buffer.wrapAdjustment() + offset == 0) {
+            return buffer.byteArray();
+        }
+        if (incoming.length < length) {
+            incoming = new byte[length];
+        }
+        buffer.getBytes(offset, incoming, 0, length);
+        return incoming;
+    }
+
+    private void read(int stream, byte[] bytes, int length) throws DroppedFrameException {
+        if (!reader.isPart(bytes, length)) {
+            deliver(stream, reader.read(bytes, length), length);
             return;
         }
         Optional<byte[]> whole =
-                reassembly.add(stream, incoming, length, means.outgoing().time().nanos());
+                reassembly.add(stream, bytes, length, means.outgoing().time().nanos());
         if (whole.isPresent()) {
             deliver(stream, reader.read(whole.get(), whole.get().length), whole.get().length);
         }

@@ -1,7 +1,6 @@
 package io.annulus.transport.aeron;
 
 import io.annulus.api.cluster.Endpoint;
-import io.annulus.transport.TransportConfig;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
@@ -13,9 +12,6 @@ import java.net.UnknownHostException;
 
 /** Checks on the address at which a node wants to receive, before Aeron takes it. */
 final class LocalAddress {
-
-    /** Loopback takes datagrams of 64 KiB; longer ones than Aeron's usual 1408 bytes cost less for each byte. */
-    private static final String LOOPBACK_MTU = "|mtu=8192";
 
     private LocalAddress() {}
 
@@ -72,17 +68,11 @@ final class LocalAddress {
         }
     }
 
-    /**
-     * What a channel to a peer says of this side: a loopback node sends from loopback only.
-     *
-     * @param datagramBytes the longest datagram as it is configured
-     */
-    static String channelSuffix(InetAddress address, int datagramBytes) {
+    /** What a channel to a peer says of this side: a loopback node sends from loopback only. */
+    static String channelSuffix(InetAddress address) {
         if (!address.isLoopbackAddress()) {
             return "";
         }
-        boolean mayBeLonger = datagramBytes == TransportConfig.USUAL_DATAGRAM;
-        return (mayBeLonger ? LOOPBACK_MTU : "")
-                + (address instanceof Inet6Address ? "|interface=[::1]" : "|interface=127.0.0.1");
+        return address instanceof Inet6Address ? "|interface=[::1]" : "|interface=127.0.0.1";
     }
 }

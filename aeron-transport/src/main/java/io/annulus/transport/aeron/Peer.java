@@ -142,7 +142,7 @@ final class Peer {
     boolean send(DirectBuffer frame, int length, long expiresNanos, long nowNanos) {
         usedNanos = nowNanos;
         boolean cut = length > largestOffer;
-        if (!cut && mayPass() && offered(publication.offer(frame, 0, length))) {
+        if (!cut && mayPass() && offerWhole(frame, length)) {
             countSent(length);
             return true;
         }
@@ -153,6 +153,12 @@ final class Peer {
         frame.getBytes(0, copy);
         queue.add(new Outgoing(copy, ++frames, cut, expiresNanos));
         return true;
+    }
+
+    /** Tries again at the end of a term, because otherwise all further messages of the turn would be copied into the queue. */
+    private boolean offerWhole(DirectBuffer frame, int length) {
+        long result = publication.offer(frame, 0, length);
+        return offered(result == Publication.ADMIN_ACTION ? publication.offer(frame, 0, length) : result);
     }
 
     /** Whether messages are queued or a stream is being opened. */
@@ -221,7 +227,8 @@ final class Peer {
                 shared.aeron.keepFolders();
                 registrationId = shared.aeron
                         .client()
-                        .asyncAddExclusivePublication(shared.aeron.channelTo(endpoint, termBytes), traffic.streamId());
+                        .asyncAddExclusivePublication(
+                                shared.aeron.channelTo(endpoint, traffic, termBytes), traffic.streamId());
             }
             return;
         }

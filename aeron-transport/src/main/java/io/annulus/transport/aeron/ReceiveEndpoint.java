@@ -4,15 +4,34 @@ import io.aeron.driver.DataPacketDispatcher;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.ReceiveChannelEndpoint;
 import io.aeron.driver.media.UdpChannel;
+import io.aeron.driver.status.SystemCounterDescriptor;
+import io.aeron.logbuffer.FrameDescriptor;
+import io.aeron.protocol.DataHeaderFlyweight;
+import io.aeron.protocol.HeaderFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
+import io.aeron.protocol.SetupFlyweight;
+import io.annulus.transport.seal.IncomingSeal;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
 
-/** The socket at which a node receives. It is read only after the selector has reported it, and then until it is empty. Loop only. */
+/**
+ * The socket at which a node receives. It is read only after the selector has reported it, and then until it is empty. Loop only.
+ *
+ * <p>Aeron's poller takes one datagram per duty cycle, and each cycle visits all streams. This class therefore dispatches the datagrams
+ * itself, and gives the poller none.
+ */
 class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private final Sockets sockets;
     private final Sockets.Readiness readiness = new Sockets.Readiness();
+    private final AtomicCounter receivedBytes;
+    private final ByteBuffer read = ByteBuffer.allocateDirect(IncomingSeal.MAX_READ_BYTES);
+    private final UnsafeBuffer readView = new UnsafeBuffer(read);
+    private final DataHeaderFlyweight data = new DataHeaderFlyweight();
+    private final SetupFlyweight setup = new SetupFlyweight();
+    private final RttMeasurementFlyweight roundTrip = new RttMeasurementFlyweight();
 
     ReceiveEndpoint(
             UdpChannel channel,
@@ -22,6 +41,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
             Sockets sockets) {
         super(channel, dispatcher, status, context);
         this.sockets = sockets;
+        this.receivedBytes = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
     }
 
     @Override
@@ -31,12 +51,39 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     }
 
     @Override
-    public InetSocketAddress receive(ByteBuffer buffer) {
-        if (!readiness.isReadable) {
-            return null;
+    public final InetSocketAddress receive(ByteBuffer unused) {
+        while (readiness.isReadable && sockets.mayRead()) {
+            InetSocketAddress from = super.receive(read);
+            readiness.isReadable = from != null;
+            if (from != null) {
+                sockets.onRead(read.position());
+                onRead(read, read.position(), from);
+            }
         }
-        InetSocketAddress from = super.receive(buffer);
-        readiness.isReadable = from != null;
-        return from;
+        return null;
+    }
+
+    /** Handles the bytes of one read, which lie at the start of the buffer. */
+    void onRead(ByteBuffer buffer, int length, InetSocketAddress from) {
+        dispatch(readView, length, from);
+    }
+
+    /** Gives Aeron one of its datagrams. */
+    final void dispatch(UnsafeBuffer datagram, int length, InetSocketAddress from) {
+        receivedBytes.getAndAddRelease(length);
+        if (!isValidFrame(datagram, length)) {
+            return;
+        }
+        int type = FrameDescriptor.frameType(datagram, 0);
+        if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) {
+            data.wrap(datagram);
+            onDataPacket(data, datagram, length, from, 0);
+        } else if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
+            setup.wrap(datagram);
+            onSetupMessage(setup, datagram, length, from, 0);
+        } else if (type == HeaderFlyweight.HDR_TYPE_RTTM) {
+            roundTrip.wrap(datagram);
+            onRttMeasurement(roundTrip, datagram, length, from, 0);
+        }
     }
 }

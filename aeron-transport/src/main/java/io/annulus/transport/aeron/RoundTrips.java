@@ -20,17 +20,29 @@ final class RoundTrips {
     /** A busy machine delays some round trips, most of all a stream's first. Wider terms cost both nodes 12 MiB, so they need this many slow ones. */
     private static final int SAMPLES = 16;
 
+    /** A nearby bulk stream gets up to this window from the spare room of the socket buffer, so that large values follow each other. */
+    private static final int ROOMY_BYTES = 512 << 10;
+
+    /** How long a stream does without that room after a loss, which may come from a full queue on its path. */
+    private static final long NARROW_NANOS = TimeUnit.SECONDS.toNanos(1);
+
     /** By address, as Aeron names the source of a stream. */
     private final Map<String, Long> micros = new HashMap<>();
 
     /** The same for the shortest round trip of a bulk stream. */
     private final Map<String, Long> bulkMicros = new HashMap<>();
 
-    private final Runnable onGap;
+    private final Runnable retrySoon;
 
-    /** @param onGap called in each duty cycle in which a stream lacks a datagram, so that Aeron's NAK timers run on time */
-    RoundTrips(Runnable onGap) {
-        this.onGap = onGap;
+    /** The sum of the least windows of all open streams. */
+    private long reservedBytes;
+
+    private int bulkStreams;
+    private boolean hasGap;
+
+    /** @param retrySoon called in each duty cycle in which a stream lacks a datagram or will repeat a status message, so that timers run on time */
+    RoundTrips(Runnable retrySoon) {
+        this.retrySoon = retrySoon;
     }
 
     /** -1 when it was not measured. */
@@ -41,6 +53,13 @@ final class RoundTrips {
     /** Whether bulk streams to the source's node need a wider window than terms of this length allow. */
     boolean isTooFarFor(String source, int termBytes) {
         return bulkMicros.getOrDefault(source, 0L) * BYTES_PER_MICRO > termBytes;
+    }
+
+    /** Whether a stream has lacked a datagram since the last call. */
+    boolean takeGap() {
+        boolean hadGap = hasGap;
+        hasGap = false;
+        return hadGap;
     }
 
     void forget(String source) {
@@ -62,7 +81,7 @@ final class RoundTrips {
         int most = traffic == TrafficClass.CONTROL
                 ? least
                 : Math.max(least, Math.min(termBytes / 2, socketBufferBytes / 4));
-        return new Window(least, most, traffic);
+        return new Window(least, most, traffic, socketBufferBytes);
     }
 
     /** A window that follows the shortest round trip of its stream. Longer ones come from queues, which a wider window would lengthen. */
@@ -71,18 +90,25 @@ final class RoundTrips {
         private final int mostBytes;
         private final boolean isReported;
         private final boolean isBulk;
+        private final int socketBufferBytes;
+        private final StatusRepeats repeats = new StatusRepeats();
         private long shortestMicros = Long.MAX_VALUE;
         private int samples;
         private int bytes;
         private long askedNanos;
         private boolean hasAsked;
+        private long lossNanos;
+        private boolean hasLost;
 
-        Window(int leastBytes, int mostBytes, TrafficClass traffic) {
+        Window(int leastBytes, int mostBytes, TrafficClass traffic, int socketBufferBytes) {
             this.leastBytes = leastBytes;
             this.mostBytes = mostBytes;
             this.isReported = traffic == TrafficClass.CONTROL;
             this.isBulk = traffic == TrafficClass.BULK;
             this.bytes = leastBytes;
+            this.socketBufferBytes = socketBufferBytes;
+            reservedBytes += leastBytes;
+            bulkStreams += isBulk ? 1 : 0;
         }
 
         /** A stream that is known to be near needs no further measurement. */
@@ -123,9 +149,26 @@ final class RoundTrips {
                 long endingRebuildPosition,
                 boolean lossOccurred) {
             if (endingRebuildPosition < hwmPosition) {
-                onGap.run();
+                retrySoon.run();
+                hasGap = true;
+                hasLost = true;
+                lossNanos = nowNs;
             }
-            return CongestionControl.packOutcome(bytes, false);
+            boolean isLossy = hasLost && nowNs - lossNanos <= NARROW_NANOS;
+            int window = isBulk && !isLossy ? Math.max(bytes, roomyBytes()) : bytes;
+            // Aeron acknowledges after a quarter of the window. On a clean path, the next such message makes up for a
+            // lost one.
+            boolean isRepeated = repeats.isDue(lastSmPosition, hwmPosition, window / (isLossy ? 4 : 2), nowNs);
+            if (repeats.isPending()) {
+                retrySoon.run();
+            }
+            return CongestionControl.packOutcome(window, isRepeated);
+        }
+
+        /** A power of two, because each change costs a status message. */
+        private int roomyBytes() {
+            int share = (int) Math.max(0, socketBufferBytes - reservedBytes) / bulkStreams;
+            return Math.min(Integer.highestOneBit(leastBytes + share), Math.min(mostBytes, ROOMY_BYTES));
         }
 
         @Override
@@ -140,7 +183,8 @@ final class RoundTrips {
 
         @Override
         public void close() {
-            // It holds nothing.
+            reservedBytes -= leastBytes;
+            bulkStreams -= isBulk ? 1 : 0;
         }
     }
 }

@@ -5,18 +5,25 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
 import io.annulus.transport.frame.DroppedFrameException;
 import io.annulus.transport.seal.IncomingSeal;
+import io.annulus.transport.seal.Segments;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
+import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The socket at which a node receives, with everything that passes it sealed. Loop only. */
 final class SealedReceiveEndpoint extends ReceiveEndpoint {
 
-    private static final int MOST_PASSED_OVER = 32;
+    private static final Logger LOG = LoggerFactory.getLogger(SealedReceiveEndpoint.class);
 
     private final SealedChannels channels;
     private final IncomingSeal seal;
+    private final boolean coalesces;
+    private final UnsafeBuffer plain = new UnsafeBuffer(0, 0);
 
     SealedReceiveEndpoint(
             UdpChannel channel,
@@ -24,10 +31,25 @@ final class SealedReceiveEndpoint extends ReceiveEndpoint {
             AtomicCounter status,
             MediaDriver.Context context,
             Sockets sockets,
+            DatagramSizes sizes,
             SealedChannels channels) {
         super(channel, dispatcher, status, context, sockets);
         this.channels = channels;
         this.seal = channels.incoming();
+        this.coalesces = sizes.isSegmented();
+    }
+
+    @Override
+    public void openChannel() {
+        super.openChannel();
+        if (coalesces) {
+            try {
+                UdpOffload.UDP_GRO.set(receiveDatagramChannel, 1);
+            } catch (IOException e) {
+                LOG.info(
+                        "UDP receive offload is off, so each received packet takes a system call: {}.", e.getMessage());
+            }
+        }
     }
 
     /** What cannot be sealed is for one that has gone. */
@@ -42,31 +64,28 @@ final class SealedReceiveEndpoint extends ReceiveEndpoint {
         return super.sendTo(sealed.get(), to) == size ? length : 0;
     }
 
-    /** Goes on to the next datagram after one that is not for Aeron, lest these fill the socket. */
     @Override
-    public InetSocketAddress receive(ByteBuffer buffer) {
-        for (int i = 0; i < MOST_PASSED_OVER; i++) {
-            InetSocketAddress from = super.receive(buffer);
-            if (from == null || isOpened(buffer, from)) {
-                return from;
-            }
-        }
-        return null;
+    void onRead(ByteBuffer buffer, int length, InetSocketAddress from) {
+        int packetBytes = coalesces ? Segments.packetBytes(buffer, length) : length;
+        long now = channels.nanos();
+        int at = 0;
+        do {
+            onPacket(buffer, at, Math.min(packetBytes, length - at), from, now);
+            at += packetBytes;
+        } while (at < length);
     }
 
-    /** Puts what a datagram hides in its place; false when that is nothing for Aeron. */
-    private boolean isOpened(ByteBuffer buffer, InetSocketAddress from) {
-        int received = buffer.position();
+    private void onPacket(ByteBuffer buffer, int at, int length, InetSocketAddress from, long nowNanos) {
         try {
-            int length = seal.open(buffer, received, from, channels.nanos());
-            if (length == 0) {
-                super.sendTo(seal.answer(received, from, channels.nanos()), from);
+            int opened = seal.open(buffer, at, length, from, nowNanos);
+            if (opened == IncomingSeal.CALL) {
+                super.sendTo(seal.answer(length, from, nowNanos), from);
+            } else if (opened != IncomingSeal.INCOMPLETE) {
+                plain.wrap(seal.opened(), IncomingSeal.PLAIN_OFFSET, opened);
+                dispatch(plain, opened, from);
             }
-            buffer.position(length);
-            return length > 0;
         } catch (DroppedFrameException e) {
             channels.dropped(e);
-            return false;
         }
     }
 }

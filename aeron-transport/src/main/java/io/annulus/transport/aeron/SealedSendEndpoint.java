@@ -14,14 +14,17 @@ final class SealedSendEndpoint extends SendEndpoint {
 
     private final SealedChannels channels;
     private final OutgoingSeal seal;
+    private final int packetBytes;
 
     SealedSendEndpoint(
             UdpChannel channel,
             AtomicCounter status,
             MediaDriver.Context context,
             Sockets sockets,
+            DatagramSizes sizes,
             SealedChannels channels) {
-        super(channel, status, context, sockets);
+        super(channel, status, context, sockets, sizes, channels.stats());
+        this.packetBytes = sizes.packetBytes();
         this.channels = channels;
         this.seal = new OutgoingSeal(channels.sealing(), channels.nanos());
     }
@@ -32,7 +35,7 @@ final class SealedSendEndpoint extends SendEndpoint {
         int length = buffer.remaining();
         long now = channels.nanos();
         seal.call(now).ifPresent(this::write);
-        Optional<ByteBuffer> sealed = seal.seal(buffer, now);
+        Optional<ByteBuffer> sealed = seal.seal(buffer, packetBytes, now);
         if (sealed.isEmpty()) {
             buffer.position(buffer.limit());
             return length;

@@ -38,6 +38,11 @@ final class Sockets implements AutoCloseable {
     /** How often a loop that is too busy to sleep checks its sockets. */
     private static final long SELECT_INTERVAL_NANOS = TimeUnit.MICROSECONDS.toNanos(100);
 
+    /** A turn stops reading the node's socket at either limit, so that a flood cannot hold up the loop. */
+    private static final int READS_PER_TURN = 64;
+
+    private static final int READ_BYTES_PER_TURN = 256 << 10;
+
     private static final Consumer<SelectionKey> MARK_READABLE = key -> ((Readiness) key.attachment()).isReadable = true;
 
     private final TimeSource time;
@@ -47,6 +52,8 @@ final class Sockets implements AutoCloseable {
     private long selectedNanos;
     private long turnNanos;
     private long sleepLimitNanos;
+    private int reads;
+    private int readBytes;
 
     /** Whether a socket may hold a datagram. Aeron reads every socket in every duty cycle, and this flag saves the system calls. */
     static final class Readiness {
@@ -88,6 +95,8 @@ final class Sockets implements AutoCloseable {
      */
     void beginTurn() {
         resolver.stopPolling();
+        reads = 0;
+        readBytes = 0;
         sleepLimitNanos = MAX_SLEEP_NANOS;
         turnNanos = time.nanos();
         if (turnNanos - selectedNanos >= SELECT_INTERVAL_NANOS) {
@@ -98,6 +107,20 @@ final class Sockets implements AutoCloseable {
                 throw new UncheckedIOException("cannot poll the transport's sockets", e);
             }
         }
+    }
+
+    boolean mayRead() {
+        return reads < READS_PER_TURN && readBytes < READ_BYTES_PER_TURN;
+    }
+
+    void onRead(int bytes) {
+        reads++;
+        readBytes += bytes;
+    }
+
+    /** Whether this turn has read packets from the node's socket. */
+    boolean hasRead() {
+        return reads > 0;
     }
 
     /** Limits the sleep after this turn to a millisecond. */

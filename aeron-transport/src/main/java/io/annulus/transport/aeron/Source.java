@@ -32,7 +32,9 @@ final class Source {
     }
 
     void count(Sender speaker, int length) {
-        sender = Optional.of(speaker);
+        if (sender.orElse(null) != speaker) {
+            sender = Optional.of(speaker);
+        }
         messages++;
         bytes += length;
     }

@@ -108,7 +108,7 @@ public final class Reassembly {
         if (remove(stream)) {
             stats.count(TransportCounter.DROPPED_INCOMPLETE);
         }
-        int capacity = Math.min(frameLength, Math.max(FIRST_BYTES, size));
+        int capacity = Math.min(frameLength, Math.max(FIRST_BYTES, 2 * size));
         reserve(capacity, 0, frameLength);
         Partial partial = new Partial(frameId, frameLength, capacity);
         partials.put(stream, partial);

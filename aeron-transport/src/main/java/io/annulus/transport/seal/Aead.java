@@ -12,19 +12,20 @@ final class Aead {
 
     static final int KEY_BYTES = 32;
     static final int TAG_BYTES = 16;
+    static final int NONCE_BYTES = 12;
+    static final String TRANSFORMATION = "AES/GCM/NoPadding";
 
-    private static final int NONCE_BYTES = 12;
     private static final int NUMBER_AT = 4;
 
     private final SecretKeySpec key;
     private final Cipher cipher;
-    private final byte[] nonce = new byte[NONCE_BYTES];
+    private final ByteBuffer nonce = ByteBuffer.allocate(NONCE_BYTES);
 
     /** @param key {@value #KEY_BYTES} bytes */
     Aead(byte[] key) {
         this.key = new SecretKeySpec(key, "AES");
         try {
-            cipher = Cipher.getInstance("AES/GCM/NoPadding");
+            cipher = Cipher.getInstance(TRANSFORMATION);
         } catch (GeneralSecurityException e) {
             throw new IllegalStateException("this JVM does not support AES/GCM", e);
         }
@@ -69,7 +70,7 @@ final class Aead {
     }
 
     private void init(int mode, long number) throws GeneralSecurityException {
-        ByteBuffer.wrap(nonce).putLong(NUMBER_AT, number);
-        cipher.init(mode, key, new GCMParameterSpec(Byte.SIZE * TAG_BYTES, nonce));
+        nonce.putLong(NUMBER_AT, number);
+        cipher.init(mode, key, new GCMParameterSpec(Byte.SIZE * TAG_BYTES, nonce.array()));
     }
 }

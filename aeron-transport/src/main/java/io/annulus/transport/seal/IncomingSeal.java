@@ -21,6 +21,18 @@ import java.util.concurrent.TimeUnit;
  */
 public final class IncomingSeal {
 
+    /** The result of {@link #open} for a handshake request, which is to be {@linkplain #answer answered}. */
+    public static final int CALL = 0;
+
+    /** The result of {@link #open} for a segment that completes no datagram. */
+    public static final int INCOMPLETE = -1;
+
+    /** Where the plaintext starts in {@link #opened}. */
+    public static final int PLAIN_OFFSET = SealFormat.HEADER;
+
+    /** No read of a UDP socket returns more. */
+    public static final int MAX_READ_BYTES = 1 << 16;
+
     /** Peers send a heartbeat about once a second while they have a channel open. */
     private static final long GONE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
@@ -50,9 +62,14 @@ public final class IncomingSeal {
     private final Map<Integer, Caller> bySession = new HashMap<>();
     private final Map<InetSocketAddress, Caller> byAddress = new HashMap<>();
     private final Map<Sender, Answered> lastCalls = new HashMap<>();
+    private final SegmentJoiner joiner = new SegmentJoiner();
+
+    /** Not the array of {@link Sealing}, because Aeron may send a reply while it reads a datagram. */
+    private final byte[] packet = new byte[MAX_READ_BYTES];
+
+    private byte[] opened = packet;
     private long secondNanos;
     private int answered;
-    private int handled;
 
     /** Who has called, and from where. */
     private record Caller(Session session, Sender sender, InetSocketAddress address) {}
@@ -64,23 +81,43 @@ public final class IncomingSeal {
     }
 
     /**
-     * Takes a datagram that lies at the start of a buffer, and puts what it hides in its place.
+     * Takes one packet from a big-endian buffer.
      *
-     * @return the length of that, 0 when it was a call, to be {@linkplain #answer answered}
+     * @return the length of the plaintext in {@link #opened}, {@link #CALL} or {@link #INCOMPLETE}
      * @throws DroppedFrameException when it is of nobody who has called
      */
-    public int open(ByteBuffer datagram, int length, InetSocketAddress from, long nowNanos)
+    public int open(ByteBuffer packets, int at, int length, InetSocketAddress from, long nowNanos)
             throws DroppedFrameException {
-        handled++;
         if (length < SealFormat.HEADER) {
             throw OutgoingSeal.unsealed(length);
         }
-        sealing.take(datagram, length);
-        ByteBuffer header = ByteBuffer.wrap(sealing.bytes());
-        int magic = header.getInt();
-        if (magic == SealFormat.CALL) {
-            return 0;
+        int magic = packets.getInt(at);
+        if (magic != SealFormat.SEGMENT) {
+            packets.get(at, packet, 0, length);
+            return magic == SealFormat.CALL ? CALL : decrypt(packet, length, from, nowNanos);
         }
+        if (!byAddress.containsKey(from)) {
+            throw new DroppedFrameException(
+                    TransportCounter.DROPPED_FORGED, "a segment from " + from + " belongs to an unknown session");
+        }
+        int joined = joiner.add(packets, at, length, from);
+        if (joined == 0) {
+            return INCOMPLETE;
+        }
+        int plain = decrypt(joiner.joined(), joined, from, nowNanos);
+        stats.count(TransportCounter.SEGMENTED_RECEIVED);
+        return plain;
+    }
+
+    /** The array in which the last datagram was decrypted. The next packet may overwrite it. */
+    public byte[] opened() {
+        return opened;
+    }
+
+    private int decrypt(byte[] datagram, int length, InetSocketAddress from, long nowNanos)
+            throws DroppedFrameException {
+        ByteBuffer header = ByteBuffer.wrap(datagram);
+        int magic = header.getInt();
         if (magic != SealFormat.SEALED) {
             throw OutgoingSeal.unsealed(length);
         }
@@ -89,8 +126,8 @@ public final class IncomingSeal {
             throw new DroppedFrameException(
                     TransportCounter.DROPPED_FORGED, "a datagram from " + from + " belongs to an unknown session");
         }
-        int opened = sealing.open(caller.session, datagram, length, nowNanos);
-        if (opened < 0) {
+        int end = caller.session.open(datagram, length, nowNanos);
+        if (end <= PLAIN_OFFSET) {
             throw new DroppedFrameException(
                     TransportCounter.DROPPED_FORGED, "a datagram from " + from + " was altered or replayed");
         }
@@ -98,7 +135,9 @@ public final class IncomingSeal {
             refuseSecond(caller.sender, from, nowNanos);
             byAddress.put(from, caller);
         }
-        return opened;
+        sealing.warmUp().onDatagram(length);
+        opened = datagram;
+        return end - PLAIN_OFFSET;
     }
 
     /**
@@ -107,7 +146,7 @@ public final class IncomingSeal {
      * @throws DroppedFrameException when the caller is no other member of the cluster
      */
     public ByteBuffer answer(int length, InetSocketAddress from, long nowNanos) throws DroppedFrameException {
-        byte[] bytes = Arrays.copyOf(sealing.bytes(), length);
+        byte[] bytes = Arrays.copyOf(packet, length);
         ClusterKey key = sealing.keyring()
                 .withId(ByteBuffer.wrap(bytes).getInt(SealFormat.ID))
                 .orElseThrow(() -> refused(from, "uses a different cluster key"));
@@ -201,7 +240,7 @@ public final class IncomingSeal {
         Caller caller = byAddress.get(to);
         return caller == null || caller.session.isSpent()
                 ? Optional.empty()
-                : Optional.of(sealing.seal(caller.session, plain));
+                : Optional.of(sealing.seal(caller.session, plain, SealFormat.LONGEST));
     }
 
     /**
@@ -217,15 +256,9 @@ public final class IncomingSeal {
                 .findFirst();
     }
 
-    /** How many datagrams have come since this was asked last: work for the loop, be they good or not. */
-    public int takeHandled() {
-        int taken = handled;
-        handled = 0;
-        return taken;
-    }
-
     /** Forgets callers that are gone, and those whose cluster key is not used any more. */
     public void expire(long nowNanos) {
+        joiner.expire();
         for (Iterator<Caller> all = bySession.values().iterator(); all.hasNext(); ) {
             Caller caller = all.next();
             if (nowNanos - caller.session.heardNanos() > GONE_NANOS

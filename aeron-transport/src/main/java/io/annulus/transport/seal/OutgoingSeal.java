@@ -103,10 +103,15 @@ public final class OutgoingSeal {
         return call;
     }
 
-    /** Seals the rest of a buffer; empty while there is no session, and then it must not be sent. The result is good until the next one. */
-    public Optional<ByteBuffer> seal(ByteBuffer plain, long nowNanos) {
-        return session.filter(current -> !current.isSpent() && current.isAccepted(sealing.keyring(), nowNanos))
-                .map(current -> sealing.seal(current, plain));
+    /**
+     * Seals the rest of a buffer, as segments if it exceeds {@code packetBytes}. The result is valid until the next call, and empty while
+     * there is no session.
+     */
+    public Optional<ByteBuffer> seal(ByteBuffer plain, int packetBytes, long nowNanos) {
+        Session current = session.orElse(null);
+        return current == null || current.isSpent() || !current.isAccepted(sealing.keyring(), nowNanos)
+                ? Optional.empty()
+                : Optional.of(sealing.seal(current, plain, packetBytes));
     }
 
     /**

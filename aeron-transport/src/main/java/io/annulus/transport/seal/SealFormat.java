@@ -9,6 +9,7 @@ final class SealFormat {
     static final int SEALED = magic("ANS1");
     static final int CALL = magic("ANC1");
     static final int ANSWER = magic("ANA1");
+    static final int SEGMENT = magic("ANG1");
 
     /** Key of a call, session of what is sealed. */
     static final int ID = 4;

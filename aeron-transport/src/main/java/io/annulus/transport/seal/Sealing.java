@@ -13,6 +13,7 @@ public final class Sealing {
     private final String clusterName;
     private final NodeIdentity identity;
     private final TimeSource time;
+    private final CipherWarmUp warmUp = new CipherWarmUp();
     private long stamp;
 
     /** One datagram at a time: the header, what is sealed, the tag. */
@@ -47,17 +48,27 @@ public final class Sealing {
         return SealFormat.clusterHash(clusterName);
     }
 
+    CipherWarmUp warmUp() {
+        return warmUp;
+    }
+
     byte[] bytes() {
         return bytes;
     }
 
-    /** Takes the rest of a buffer, and gives it sealed in one that is used again at the next call. */
-    ByteBuffer seal(Session session, ByteBuffer plain) {
+    /** Seals the rest of a buffer, as segments if it exceeds {@code packetBytes}. The next call reuses the result. */
+    ByteBuffer seal(Session session, ByteBuffer plain, int packetBytes) {
         int length = plain.remaining();
         plain.get(bytes, SealFormat.HEADER, length);
-        return out.clear()
-                .put(bytes, 0, session.seal(bytes, SealFormat.HEADER + length))
-                .flip();
+        int sealed = session.seal(bytes, SealFormat.HEADER + length);
+        warmUp.onDatagram(length);
+        out.clear();
+        if (sealed > packetBytes) {
+            Segments.cut(bytes, sealed, packetBytes, out);
+        } else {
+            out.put(bytes, 0, sealed);
+        }
+        return out.flip();
     }
 
     /** Copies a received datagram, which lies at the start of a buffer, into the shared bytes. */

@@ -18,6 +18,18 @@
  *
  * <p>* the first bytes of the public key, so that the answer is known for that to this call before anything is computed
  *
+ * <p>A sealed datagram that is longer than a packet travels as segments, if the receiver has announced that it joins them:
+ *
+ * <pre>
+ * offset  bytes  what
+ *      0      4  'A' 'N' 'G' '1'
+ *      4      4  number of the datagram
+ *      8      4  0
+ *     12      2  offset of this segment's bytes in the datagram
+ *     14      2  length of the datagram
+ *     16      .  the bytes, to the end of the packet
+ * </pre>
+ *
  * <p>Nothing here knows Aeron, sockets, clocks or threads: bytes in, bytes out. All classes belong to the node's loop.
  */
 package io.annulus.transport.seal;

@@ -9,7 +9,10 @@ import io.aeron.driver.CongestionControl;
 import io.annulus.transport.TrafficClass;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class RoundTripsTest {
@@ -33,7 +36,7 @@ class RoundTripsTest {
     void aNearStreamKeepsItsNarrowWindowWhenItsQueuesGrow() {
         CongestionControl window = roundTrips.window(TrafficClass.BULK, 16 * MIB, 16 * MIB);
 
-        assertEquals(TrafficClass.BULK.windowBytes(16 * MIB), windowAfter(window, 50, 1, 50));
+        assertEquals(windowAfter(window), windowAfter(window, 50, 1, 50));
         assertFalse(window.shouldMeasureRtt(Long.MAX_VALUE));
     }
 
@@ -51,6 +54,48 @@ class RoundTripsTest {
 
         assertTrue(roundTrips.isTooFarFor(source, MIB / 2));
         assertFalse(window.shouldMeasureRtt(0));
+    }
+
+    @Test
+    void bulkStreamsShareTheSpareRoomOfTheSocketBuffer() {
+        CongestionControl first = roundTrips.window(TrafficClass.BULK, MIB / 2, 4 * MIB);
+        assertEquals(MIB / 4, windowAfter(first));
+
+        List<CongestionControl> others = Stream.generate(() -> roundTrips.window(TrafficClass.BULK, MIB / 2, 4 * MIB))
+                .limit(99)
+                .toList();
+        assertEquals(MIB / 16, windowAfter(first));
+
+        others.subList(31, 99).forEach(CongestionControl::close);
+        assertEquals(MIB / 8, windowAfter(first));
+    }
+
+    @Test
+    void aBulkWindowIsNarrowForASecondAfterALoss() {
+        CongestionControl window = roundTrips.window(TrafficClass.BULK, MIB / 2, 4 * MIB);
+
+        window.onTrackRebuild(0, 0, 0, 64, 0, 0, true);
+
+        assertEquals(MIB / 16, windowAfter(window));
+        long later = window.onTrackRebuild(TimeUnit.SECONDS.toNanos(2), 64, 0, 64, 64, 64, false);
+        assertEquals(MIB / 4, CongestionControl.receiverWindowLength(later));
+    }
+
+    @Test
+    void aStatusMessageIsRepeatedOnlyIfItsLossCouldStallTheSender() {
+        CongestionControl window = roundTrips.window(TrafficClass.REQUEST, MIB / 2, 4 * MIB);
+
+        assertEquals(0, repeatsAt(window, 40_000));
+        assertEquals(StatusRepeats.REPEATS, repeatsAt(window, 160_000));
+        window.onTrackRebuild(0, 160_000, 160_000, 170_000, 160_000, 160_000, true);
+        assertEquals(StatusRepeats.REPEATS, repeatsAt(window, 200_000));
+    }
+
+    private static long repeatsAt(CongestionControl window, long at) {
+        return LongStream.range(0, 20)
+                .map(i -> window.onTrackRebuild(i * StatusRepeats.INTERVAL_NANOS, at, at, at, at, at, false))
+                .filter(CongestionControl::shouldForceStatusMessage)
+                .count();
     }
 
     private static int windowAfter(CongestionControl window, int... roundTripMillis) {

@@ -26,8 +26,9 @@ class SealTest {
 
     private static final InetSocketAddress HERE = new InetSocketAddress(InetAddress.getLoopbackAddress(), 9);
     private static final long SECOND = TimeUnit.SECONDS.toNanos(1);
+    private static final int PACKET = 1_440;
 
-    private final ByteBuffer wire = ByteBuffer.allocate(2_000);
+    private final ByteBuffer wire = ByteBuffer.allocate(IncomingSeal.MAX_READ_BYTES);
     private long now;
     private long wallMillis = 1_000_000;
 
@@ -118,7 +119,7 @@ class SealTest {
     void callsAreRepeatedUntilOneIsAnswered() throws DroppedFrameException {
         assertTrue(caller.call(now).isPresent());
         assertEquals(Optional.empty(), caller.call(now));
-        assertEquals(Optional.empty(), caller.seal(ByteBuffer.allocate(1), now));
+        assertEquals(Optional.empty(), caller.seal(ByteBuffer.allocate(1), PACKET, now));
         now += SECOND;
         hand(caller, answer(caller.call(now).orElseThrow()));
         now += SECOND / 2;
@@ -140,12 +141,71 @@ class SealTest {
         assertThrows(DroppedFrameException.class, () -> sent(new byte[3]));
     }
 
+    @Test
+    void theLongestDatagramFitsOneSendAtEveryPacketLength() throws DroppedFrameException {
+        hand(caller, answer(caller.call(now).orElseThrow()));
+        sent(new byte[1]);
+        for (int packet = 544; packet <= 8_960; packet += 32) {
+            int plain = Segments.maxPlainBytes(packet);
+            wire.clear()
+                    .put(caller.seal(ByteBuffer.allocate(plain), packet, now).orElseThrow());
+            assertTrue(wire.position() <= Math.min(SealFormat.LONGEST, 64 * packet), "packets of " + packet);
+            assertEquals(packet, Segments.packetBytes(wire, wire.position()));
+            assertEquals(plain, openSegments(packet));
+        }
+    }
+
+    @Test
+    void segmentsThatAreAlteredRepeatedOrWithoutSessionAreDropped() throws DroppedFrameException {
+        hand(caller, answer(caller.call(now).orElseThrow()));
+        wire.clear().put(caller.seal(ByteBuffer.allocate(5_000), PACKET, now).orElseThrow());
+        assertThrows(DroppedFrameException.class, () -> called.open(wire, 0, PACKET, HERE, now));
+        sent(new byte[1]);
+        wire.clear().put(caller.seal(ByteBuffer.allocate(5_000), PACKET, now).orElseThrow());
+        wire.array()[2_000]++;
+        assertThrows(DroppedFrameException.class, () -> openSegments(PACKET));
+        wire.array()[2_000]--;
+        assertEquals(5_000, openSegments(PACKET));
+        assertThrows(DroppedFrameException.class, () -> openSegments(PACKET));
+    }
+
+    /** A network card coalesces the packets of earlier releases too. */
+    @Test
+    void packetsOfAllKindsAreFoundInACoalescedRead() throws DroppedFrameException {
+        ByteBuffer call = caller.call(now).orElseThrow();
+        hand(caller, answer(call.duplicate()));
+        List<byte[]> packets = new ArrayList<>(List.of(call.array()));
+        for (int plain : new int[] {32, 40, 1_408, 5_000}) {
+            ByteBuffer sealed =
+                    caller.seal(ByteBuffer.allocate(plain), PACKET, now).orElseThrow();
+            byte[] packet = new byte[Math.min(PACKET, sealed.remaining())];
+            sealed.get(packet);
+            packets.add(packet);
+        }
+        for (byte[] first : packets) {
+            for (byte[] second : packets) {
+                wire.clear().put(first).put(second);
+                assertEquals(first.length, Segments.packetBytes(wire, wire.position()));
+                assertEquals(first.length, Segments.packetBytes(wire, first.length));
+            }
+        }
+    }
+
+    private int openSegments(int packet) throws DroppedFrameException {
+        int opened = IncomingSeal.INCOMPLETE;
+        for (int at = 0; at < wire.position(); at += packet) {
+            assertEquals(IncomingSeal.INCOMPLETE, opened);
+            opened = called.open(wire, at, Math.min(packet, wire.position() - at), HERE, now);
+        }
+        return opened;
+    }
+
     /** Sends bytes to the side that was called; returns how many it gets. */
     private int sent(byte[] bytes) throws DroppedFrameException {
-        ByteBuffer sealed = caller.seal(ByteBuffer.wrap(bytes), now).orElseThrow();
+        ByteBuffer sealed = caller.seal(ByteBuffer.wrap(bytes), PACKET, now).orElseThrow();
         int length = sealed.remaining();
         wire.clear().put(sealed);
-        return called.open(wire, length, HERE, now);
+        return called.open(wire, 0, length, HERE, now);
     }
 
     /** What the side that was called sends back. */
@@ -163,7 +223,7 @@ class SealTest {
     private byte[] answer(ByteBuffer call) throws DroppedFrameException {
         int length = call.remaining();
         wire.clear().put(call);
-        assertEquals(0, called.open(wire, length, HERE, now));
+        assertEquals(0, called.open(wire, 0, length, HERE, now));
         ByteBuffer answer = called.answer(length, HERE, now);
         assertTrue(answer.remaining() < length, "an answer must not be longer than its call");
         byte[] bytes = new byte[answer.remaining()];

@@ -38,15 +38,16 @@ final class Forger {
         OutgoingSeal caller = new OutgoingSeal(sealing(2), now);
         byte[] call = record(caller.call(now).orElseThrow());
         put(call);
-        target.open(buffer, call.length, FROM, now);
+        target.open(buffer, 0, call.length, FROM, now);
         ByteBuffer answer = target.answer(call.length, FROM, now);
         int length = answer.remaining();
         buffer.clear().put(answer);
         caller.open(buffer, length, now);
         for (int size : new int[] {0, 32, 100, 1_408}) {
-            byte[] sealed = record(caller.seal(ByteBuffer.allocate(size), now).orElseThrow());
+            byte[] sealed = record(caller.seal(ByteBuffer.allocate(size), size + Sealing.overhead(), now)
+                    .orElseThrow());
             put(sealed);
-            target.open(buffer, sealed.length, FROM, now);
+            target.open(buffer, 0, sealed.length, FROM, now);
         }
     }
 
@@ -80,7 +81,7 @@ final class Forger {
             }
             put(forged);
             try {
-                if (target.open(buffer, forged.length, FROM, now) == 0) {
+                if (target.open(buffer, 0, forged.length, FROM, now) == IncomingSeal.CALL) {
                     target.answer(forged.length, FROM, now);
                 }
                 accepted++;

@@ -39,10 +39,10 @@ public final class TransportKeys {
 
     public static final Setting<Integer> DATAGRAM_BYTES = FILE.declare(
             "datagram.bytes",
-            Types.where(Types.ints(Unit.BYTES, 512, 1408), "a multiple of 32", bytes -> bytes % 32 == 0),
+            Types.where(Types.ints(Unit.BYTES, 512, 8928), "a multiple of 32", bytes -> bytes % 32 == 0),
             "1408",
             "Maximum payload of a datagram. Keep it at least 60 bytes below the network's MTU, which is "
-                    + "1500 on Ethernet and less in tunnels.");
+                    + "1500 on Ethernet, 9000 with jumbo frames, and less in tunnels.");
 
     public static final Setting<Integer> MAX_MESSAGE_BYTES = FILE.declare(
             "max.message.bytes",

@@ -1,0 +1,174 @@
+package io.annulus.transport.aeron;
+
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.message.WriteRequest;
+import io.annulus.transport.TransportConfig;
+import io.annulus.transport.TransportCounter;
+import io.annulus.transport.seal.ClusterKey;
+import io.annulus.transport.seal.Keyring;
+import io.annulus.transport.seal.Sealing;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Random;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Long datagrams that the kernel cuts into packets, on real sockets. */
+@EnabledOnOs(OS.LINUX)
+class SegmentationTest {
+
+    /** With any length but the default, a loopback node behaves as on a network. */
+    private static final int DATAGRAM = 1_376;
+
+    private static final int BATCH = 20;
+
+    @TempDir
+    private Path directory;
+
+    private final MovableTime time = new MovableTime();
+    private final Random values = new Random(1);
+    private final List<AutoCloseable> open = new ArrayList<>();
+    private TestNode one;
+    private TestNode two;
+    private Wire wire;
+
+    @AfterEach
+    void stop() throws Exception {
+        for (AutoCloseable each : open) {
+            each.close();
+        }
+    }
+
+    @Test
+    void theMessagesOfATurnTakeOneSend() throws Exception {
+        start(DATAGRAM, 1 << 20);
+
+        transfer(two.messenger.local(), BATCH, 1_000);
+
+        assertEquals(1, segmentedSent());
+        assertEquals(1, two.count(TransportCounter.SEGMENTED_RECEIVED));
+        transfer(two.messenger.local(), 5, 100_000);
+        assertEquals(0, two.count(TransportCounter.DROPPED_FORGED));
+    }
+
+    @Test
+    void jumboPacketsHaveTheConfiguredLength() throws Exception {
+        start(8_928, 1 << 20);
+
+        transfer(wire.endpoint(), BATCH, 1_000);
+
+        assertEquals(1, two.count(TransportCounter.SEGMENTED_RECEIVED));
+        assertEquals(
+                8_928 + Sealing.overhead(),
+                wire.seen.stream().mapToInt(packet -> packet.length).max().orElseThrow());
+    }
+
+    @Test
+    void aPathThatDropsAllSegmentsGetsShortDatagramsUntilThePauseEnds() throws Exception {
+        start(DATAGRAM, 128 << 10);
+        wire.change(packet -> packet[2] == 'G' ? List.of() : List.of(packet));
+
+        transfer(wire.endpoint(), BATCH, 1_000);
+
+        assertEquals(1, segmentedSent());
+        assertEquals(1, one.count(TransportCounter.PAUSES_FOR_LOSS));
+        assertEquals(0, two.count(TransportCounter.SEGMENTED_RECEIVED));
+        wire.change(List::of);
+        // More than the widest window of these terms, so the sender has read all repeated reports of the loss.
+        for (int i = 0; i < 10; i++) {
+            transfer(wire.endpoint(), BATCH, 1_000);
+        }
+        time.moveOn(TimeUnit.SECONDS.toNanos(2));
+        for (int i = 0; i < 20; i++) {
+            transfer(wire.endpoint(), BATCH, 1_000);
+        }
+        assertTrue(
+                two.count(TransportCounter.SEGMENTED_RECEIVED) > 0,
+                () -> one.messenger.counters() + " " + two.messenger.counters());
+    }
+
+    @Test
+    void onePercentOfLossIsNotAmplified() throws Exception {
+        assertNotAmplified(1);
+    }
+
+    @Test
+    void fivePercentOfLossAreNotAmplified() throws Exception {
+        assertNotAmplified(5);
+    }
+
+    /** Without the fallback, 18 and 64 of the 100 batches would lose all their packets at the first attempt. */
+    private void assertNotAmplified(int percent) throws Exception {
+        start(DATAGRAM, 1 << 20);
+        Random losses = new Random(percent);
+        wire.change(packet -> packet.length > 500 && losses.nextInt(100) < percent ? List.of() : List.of(packet));
+
+        for (int i = 0; i < 100; i++) {
+            transfer(wire.endpoint(), BATCH, 1_200);
+        }
+
+        // A stalled machine may outlast the first two pauses.
+        long lost = segmentedSent() - two.count(TransportCounter.SEGMENTED_RECEIVED);
+        assertTrue(lost >= 1 && lost <= 3, lost + " long datagrams were lost");
+    }
+
+    @Test
+    void aRestartedPeerAcceptsAStreamWhoseWindowIsBelowALongDatagram() throws Exception {
+        start(DATAGRAM, 64 << 10);
+        transfer(two.messenger.local(), BATCH, 1_000);
+        two.close();
+
+        two = node("two", two.messenger.local().port(), DATAGRAM, 64 << 10);
+
+        one.sendUntilReceived(two, write(10));
+        assertEquals(0, two.count(TransportCounter.AERON_ERRORS));
+    }
+
+    private long segmentedSent() throws Exception {
+        return one.loop.call(() -> one.count(TransportCounter.SEGMENTED_SENT));
+    }
+
+    private void transfer(Endpoint to, int count, int bytes) throws Exception {
+        List<WriteRequest> writes =
+                IntStream.range(0, count).mapToObj(i -> write(bytes)).toList();
+        assertTrue(one.loop.call(() -> writes.stream().allMatch(write -> one.messenger.send(to, write))));
+        for (WriteRequest write : writes) {
+            assertArrayEquals(write.record(), ((WriteRequest) two.next().message()).record());
+        }
+    }
+
+    private WriteRequest write(int bytes) {
+        byte[] record = new byte[bytes];
+        values.nextBytes(record);
+        return new WriteRequest(1, 2, "k", Optional.empty(), new byte[] {1}, record);
+    }
+
+    private void start(int datagramBytes, int termBytes) throws Exception {
+        one = node("one", TestNode.freePort(), datagramBytes, termBytes);
+        two = node("two", TestNode.freePort(), datagramBytes, termBytes);
+        wire = new Wire(two.messenger.local());
+        open.add(wire);
+    }
+
+    private TestNode node(String name, int port, int datagramBytes, int termBytes) throws Exception {
+        TransportConfig.Lengths lengths = new TransportConfig.Lengths(termBytes, datagramBytes, 1 << 20);
+        TestNode node = new TestNode(
+                new TransportConfig("test", directory, lengths, 1_000, 24 << 20, 64 << 20, 30_000, 60_000, false),
+                TestNode.identity(name, port),
+                Optional.of(new Keyring(List.of(new ClusterKey(new byte[ClusterKey.BYTES])))),
+                time);
+        open.add(node);
+        return node;
+    }
+}
