@@ -36,6 +36,7 @@ final class OwnFiles implements Directory {
             "caught-up",
             "copied",
             "copy-mark",
+            "feed-base",
             "departed",
             "dots",
             "doubts",

@@ -46,9 +46,19 @@ final class Cluster {
     }
 
     Cluster(SimulatedWorld world, String prefix, int members, int clients, Seams seams) {
+        this(world, prefix, members, clients, seams, List.of(SETTINGS));
+    }
+
+    Cluster(
+            SimulatedWorld world,
+            String prefix,
+            int members,
+            int clients,
+            Seams seams,
+            List<KeyspaceSettings> keyspaces) {
         this.world = world;
         List<SimulatedAnnulus> all = world.addRing(prefix, members, clients).stream()
-                .map(node -> new SimulatedAnnulus(node, List.of(SETTINGS), seams))
+                .map(node -> new SimulatedAnnulus(node, keyspaces, seams))
                 .toList();
         this.members = all.subList(0, members);
         this.clients = all.subList(members, all.size());

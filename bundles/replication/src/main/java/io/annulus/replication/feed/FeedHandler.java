@@ -38,13 +38,16 @@ public final class FeedHandler {
     private final LocalReplica local;
     private final RecordFormat versioning;
     private final ChangeLog log;
+    private final FeedOffsets offsets;
     private int reading;
 
-    public FeedHandler(NodeContext node, LocalReplica local, RecordFormat versioning, ChangeLog log) {
+    public FeedHandler(
+            NodeContext node, LocalReplica local, RecordFormat versioning, ChangeLog log, FeedOffsets offsets) {
         this.node = node;
         this.local = local;
         this.versioning = versioning;
         this.log = log;
+        this.offsets = offsets;
     }
 
     public void register(Routes routes) {
@@ -71,7 +74,7 @@ public final class FeedHandler {
     private void read(Sender from, FeedRequest request, KeyspaceState keyspace) {
         reading++;
         log.read(
-                request.from() < 0 ? log.end() : request.from(),
+                request.from() < 0 ? log.end() : offsets.positionOf(request.from()),
                 pageKeys(keyspace),
                 Completion.of(batch -> new Reply(from, request, keyspace, batch).addNext(), failure -> {
                     reading--;
@@ -115,7 +118,7 @@ public final class FeedHandler {
                                 request.requestId(),
                                 ReplicaStatus.DONE,
                                 node.membership().self().storeId(),
-                                batch.next(),
+                                offsets.offsetOf(batch.next()),
                                 batch.next() < log.end(),
                                 wasTurnedOff || !batch.isWhole(),
                                 entries));

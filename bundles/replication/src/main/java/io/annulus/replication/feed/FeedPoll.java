@@ -203,7 +203,7 @@ public final class FeedPoll extends Underway {
         } else if (page.gap()) {
             gaps.add(
                     name
-                            + " no longer has part of its change log. The reader was more than max.feed.bytes behind, the feed was off, or the keyspace was truncated.");
+                            + " no longer has part of its change log. The reader was more than max.feed.bytes behind, the feed was off, the node was restored, or the keyspace was truncated.");
         }
         page.entries().stream()
                 .filter(entry -> !keyspace.hasAcceptors() || !LeaseKeys.isReserved(entry.key()))
