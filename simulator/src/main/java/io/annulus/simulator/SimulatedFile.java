@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.BitSet;
 import java.util.HashSet;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -45,13 +46,19 @@ public final class SimulatedFile implements SimulatedEntry {
 
     /** Appends what remains in the buffer. */
     public void append(ByteBuffer bytes) throws IOException {
+        write(size, bytes);
+    }
+
+    /** Writes what remains in the buffer at a position up to the size. Until a sync, a power cut may bring the old bytes back. */
+    public void write(int from, ByteBuffer bytes) throws IOException {
+        Objects.checkIndex(from, size + 1);
         disk.requireRoom();
         disk.change(() -> {
-            int from = size;
-            ensureRoom(from + bytes.remaining());
-            size += bytes.remaining();
-            bytes.get(seen, from, size - from);
-            dirty.set(from / BLOCK_BYTES, blocks(size));
+            int to = from + bytes.remaining();
+            ensureRoom(to);
+            size = Math.max(size, to);
+            bytes.get(seen, from, to - from);
+            dirty.set(from / BLOCK_BYTES, blocks(to));
         });
     }
 
@@ -100,14 +107,14 @@ public final class SimulatedFile implements SimulatedEntry {
         return copies.computeIfAbsent(this, file -> new SimulatedFile(disk, content()));
     }
 
-    /** Of what was not synced, all stays, nothing, a prefix, or some blocks, each perhaps torn; the rest reads as zeros. */
+    /** Of what was not synced, all stays, nothing, a prefix, or some blocks, each perhaps torn; the rest reads as before, or as zeros. */
     @Override
     public void lose(SimulatedRandom random, Set<SimulatedFile> done) {
         if (!done.add(this)) {
             return;
         }
         int outcome = random.nextInt(4);
-        int end = outcome == 2 ? (int) random.between(heldSize, size) : size;
+        int end = outcome == 2 ? endOfPrefix(random) : size;
         int survived = heldSize;
         for (int block = dirty.nextSetBit(0); block >= 0 && outcome > 0; block = dirty.nextSetBit(block + 1)) {
             int from = block * BLOCK_BYTES;
@@ -137,6 +144,15 @@ public final class SimulatedFile implements SimulatedEntry {
         copy.dirty.or(dirty);
         copy.lose(survivors.random(), new HashSet<>());
         return copy;
+    }
+
+    private int endOfPrefix(SimulatedRandom random) {
+        boolean isOverwritten = !dirty.isEmpty() && dirty.nextSetBit(0) < heldSize / BLOCK_BYTES;
+        return (int)
+                (isOverwritten
+                        ? random.between(
+                                dirty.nextSetBit(0) * BLOCK_BYTES, Math.min(size, dirty.length() * BLOCK_BYTES))
+                        : random.between(heldSize, size));
     }
 
     private static int torn(int from, int to, SimulatedRandom random) {

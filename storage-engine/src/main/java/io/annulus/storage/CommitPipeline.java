@@ -115,8 +115,12 @@ final class CommitPipeline {
     void age() {
         tail.take();
         long segment = tail.segment();
+        boolean isBusy = tail.isBusy();
         tail.release();
         if (agedSegment == segment) {
+            if (!isBusy) {
+                tail.dropSpares();
+            }
             rotate();
         }
         agedSegment = segment;
@@ -127,6 +131,7 @@ final class CommitPipeline {
         for (int left = queue.size() + passed.size(); left > 0 && isWaiting(); ) {
             left -= Math.max(1, commitNext(() -> {}));
         }
+        tail.dropSpares();
         return rotate();
     }
 
@@ -190,11 +195,7 @@ final class CommitPipeline {
         } finally {
             tail.release();
         }
-    }
-
-    /** Whether the log was ended in order; after {@link #finish}. */
-    boolean isEnded() {
-        return tail.isEnded();
+        tail.dropSpares();
     }
 
     /** Whether writes wait long, or many of them; loop. */
@@ -210,11 +211,6 @@ final class CommitPipeline {
     /** Bytes of the segment that is written; any thread. */
     long segmentBytes() {
         return tail.segmentBytes();
-    }
-
-    /** Why no log segment was begun, one sentence; empty while there is nothing to say; any thread. */
-    String lack() {
-        return tail.lack();
     }
 
     /** Bytes that were written to the log in this life; any thread. */
@@ -409,6 +405,9 @@ final class CommitPipeline {
 
     /** Syncs what is written, and lets the log say so; log thread. */
     private void syncWritten() {
+        if (DiskRoom.lack(parts).isPresent()) {
+            tail.dropSpares();
+        }
         // What can wait is not written to a full disk.
         boolean hasRoom = DiskRoom.isThere(parts, fence);
         Optional<Long> dirty = Optional.empty();

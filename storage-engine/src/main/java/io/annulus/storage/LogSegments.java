@@ -79,6 +79,10 @@ final class LogSegments {
         // The last one first: of empty ones at the end, which the manifest does not count, none may be missing before
         // others.
         Collections.reverse(done);
+        // First, because verification must not take a file that is being recycled for a corrupt segment.
+        Map<Long, Long> staying = new TreeMap<>(needed);
+        done.forEach(staying::remove);
+        needed = Collections.unmodifiableMap(staying);
         Optional<String> lack = Optional.empty();
         try {
             for (long segment : done) {

@@ -2,6 +2,7 @@ package io.annulus.storage;
 
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Durability;
+import io.annulus.storage.file.NotDeletedException;
 import io.annulus.storage.file.ScarceException;
 import io.annulus.storage.log.FrameKind;
 import io.annulus.storage.log.LogSegment;
@@ -264,6 +265,25 @@ final class LogTail {
     void mark() throws IOException {
         writer.orElseThrow().mark();
         write();
+    }
+
+    /** Whether writes are arriving: one was logged after the last {@link #mark}, which follows a write within a second. */
+    boolean isBusy() {
+        return isOpen() && !isEmpty() && writer.orElseThrow().isUnmarked();
+    }
+
+    /** Frees the space and the stale records of recycled files: the next segment gets a new one. Log thread, without the lock. */
+    void dropSpares() {
+        try {
+            if (!fence.isRaised()) {
+                parts.log().dropSpares();
+            }
+        } catch (NotDeletedException e) {
+            // The removal of the next segment tries again, and reports a failure in the status.
+            return;
+        } catch (Throwable e) {
+            fence.raise(e);
+        }
     }
 
     /** Whether no memtable holds anything. */

@@ -268,7 +268,7 @@ public final class LsmEngine implements StorageEngine {
 
     /** Whether the log was ended in order; after {@link #finishLog}. */
     public boolean isLogEnded() {
-        return pipeline.isEnded();
+        return logTail.isEnded();
     }
 
     /** Closes the sorted tables; after all threads have ended. */
@@ -301,7 +301,7 @@ public final class LsmEngine implements StorageEngine {
 
     /** What keeps writes or reads from being served comes first. */
     private String trouble() {
-        String known = pipeline.lack().isEmpty() ? store.lack() : pipeline.lack();
+        String known = logTail.lack().isEmpty() ? store.lack() : logTail.lack();
         if (!known.isEmpty()) {
             return known;
         }

@@ -46,6 +46,16 @@ class LogSegmentsTest {
         }
 
         @Override
+        public void dropSpares() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
+        public int clearedBytes() {
+            throw new UnsupportedOperationException();
+        }
+
+        @Override
         public int maxBatchBytes() {
             throw new UnsupportedOperationException();
         }

@@ -245,6 +245,11 @@ class PassedWritesTest {
         }
 
         @Override
+        public int clearedBytes() {
+            return simulated.clearedBytes();
+        }
+
+        @Override
         public String suffix() {
             return simulated.suffix();
         }
@@ -260,6 +265,16 @@ class PassedWritesTest {
             return new LogSegment() {
 
                 private boolean isSynced;
+
+                @Override
+                public boolean isRecyclable() {
+                    return segment.isRecyclable();
+                }
+
+                @Override
+                public void clear(Directory spare) throws IOException {
+                    segment.clear(spare);
+                }
 
                 @Override
                 public void append(byte[] batch, int length) throws IOException {

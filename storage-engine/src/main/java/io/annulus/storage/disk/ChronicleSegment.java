@@ -1,5 +1,6 @@
 package io.annulus.storage.disk;
 
+import io.annulus.storage.file.Directory;
 import io.annulus.storage.log.LogSegment;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -7,6 +8,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
@@ -28,33 +30,58 @@ import net.openhft.chronicle.wire.DocumentContext;
  * the queue stands still: Chronicle names files by the time, and after a clock was set back it would write behind an older
  * name, which is neither what is synced nor where replay looks.
  *
- * <p>A sync of bytes that are new to the file waits for the file system's journal. So zeros are written ahead of small batches,
- * beside the mapping, in whole pages that nothing was written to yet: one sync in many waits. What is to be synced is written
- * beside the mapping too, into the place that the excerpt has for it: the system keeps the file in pieces of up to some hundred KiB, and a
- * store through the mapping makes all of such a piece dirty, to be written again by each sync.
+ * <p>A sync of blocks that are new to the file also writes file system metadata. So a segment overwrites the file of an earlier one,
+ * and beyond the end of that writes zeros ahead. Batches that are synced go through the descriptor, into the place that the excerpt
+ * has for them: after every sync, a store through the mapping takes a page fault and dirties a whole folio.
  */
 final class ChronicleSegment implements LogSegment {
+
+    /** Covers Chronicle's header and index, which take 65 KiB, and the start of the first excerpt. */
+    static final int CLEARED_BYTES = 128 << 10;
+
+    /** The name of every recycled file, which Chronicle derives from {@link #RECYCLED_MILLIS}. */
+    static final String RECYCLED_FILE = "19700102F.cq4";
+
+    private static final long RECYCLED_MILLIS = 86_400_000;
+
+    /** Hides a cleared file from a starting queue, which would wait for its header. */
+    private static final String SPARE_FILE = "spare";
 
     private static final long BLOCK_BYTES = 64 << 20;
 
     /** For locks of a process that lives; there is none, since the directory is locked. */
     private static final long TIMEOUT_MILLIS = 500;
 
-    /** Larger batches would write much twice to wait less for the journal. */
-    private static final int SMALL_BATCH_BYTES = 4 << 10;
+    /** For larger batches, writing every byte twice costs more than the metadata. */
+    private static final int SMALL_BATCH_BYTES = 64 << 10;
 
     private static final int MEAN_OF_BATCHES = 16;
     private static final int PAGE_BYTES = 4 << 10;
-    private static final int ZEROS_BYTES = 256 << 10;
-    private static final ByteBuffer ZERO_PAGE =
-            ByteBuffer.allocateDirect(PAGE_BYTES).asReadOnlyBuffer();
+    private static final int ZEROED_BATCHES = 16;
+    private static final int LEAST_ZEROED_BYTES = 256 << 10;
+
+    /** Zeros are written in aligned pieces of this size, which become the file's folios; smaller and larger ones sync slower. */
+    private static final int FOLIO_BYTES = 64 << 10;
+
+    private static final ByteBuffer ZEROS =
+            ByteBuffer.allocateDirect(FOLIO_BYTES).asReadOnlyBuffer();
+
+    /** So many system calls cost about as much as the page fault of the first mapped write after a sync. */
+    private static final int UNMAPPED_APPENDS = 8;
+
+    /** Covers the padding of an excerpt and the header of the next. */
+    private static final int EXCERPT_GAP_BYTES = 128;
 
     private final Path directory;
     private final Syncer syncer;
     private final SingleChronicleQueue queue;
     private final ExcerptAppender appender;
+    private final Path file;
     private final FileChannel channel;
     private final LogCompressor compressor;
+
+    /** Up to here the file holds the bytes of an earlier segment; 0 for a new file. */
+    private final long staleEnd;
 
     /** The file never gets shorter; set by who appends, read by the log thread too. */
     private volatile long size;
@@ -63,7 +90,10 @@ final class ChronicleSegment implements LogSegment {
     private DocumentContext excerpt;
     private Bytes<?> bytes;
     private long excerptStart;
-    private long zeroedUpTo;
+    private long end;
+    private long allocatedUpTo;
+    private long mappedBytes;
+    private int unmappedAppendsLeft;
 
     /** A moving average, so that an occasional small batch among large ones causes no zeros. */
     private int meanBatchBytes;
@@ -75,7 +105,11 @@ final class ChronicleSegment implements LogSegment {
     ChronicleSegment(Path directory, Syncer syncer, LongSupplier clock) throws IOException {
         this.directory = directory;
         this.syncer = syncer;
-        long begun = clock.getAsLong();
+        Path spare = directory.resolve(SPARE_FILE);
+        boolean isRecycled = Files.exists(spare);
+        this.staleEnd = isRecycled ? Files.size(spare) : 0;
+        this.allocatedUpTo = staleEnd;
+        long begun = isRecycled ? RECYCLED_MILLIS : clock.getAsLong();
         this.queue = SingleChronicleQueueBuilder.binary(directory)
                 .rollCycle(RollCycles.FAST_DAILY)
                 .blockSize(BLOCK_BYTES)
@@ -87,9 +121,13 @@ final class ChronicleSegment implements LogSegment {
             this.appender = queue.createAppender();
             // One thread at a time, each after the one before.
             appender.singleThreadedCheckDisabled(true);
+            if (isRecycled) {
+                Files.move(spare, directory.resolve(RECYCLED_FILE));
+            }
             beginExcerpt();
             this.unnamed = Optional.of(FileChannel.open(directory, StandardOpenOption.READ));
-            this.channel = FileChannel.open(onlyFile(), StandardOpenOption.READ, StandardOpenOption.WRITE);
+            this.file = onlyFile();
+            this.channel = FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE);
             this.size = channel.size();
         } catch (IOException | RuntimeException e) {
             giveUp(e);
@@ -107,7 +145,15 @@ final class ChronicleSegment implements LogSegment {
     public void append(byte[] batch, int length) throws IOException {
         try {
             makeRoom(length);
-            bytes.write(batch, 0, length);
+            if (unmappedAppendsLeft > 0) {
+                unmappedAppendsLeft--;
+                write(channel, ByteBuffer.wrap(batch, 0, length), end);
+                bytes.writePosition(end + length);
+            } else {
+                bytes.write(batch, 0, length);
+                mappedBytes += length;
+            }
+            end += length;
         } catch (RuntimeException e) {
             throw new IOException("cannot append " + length + " bytes to " + directory, e);
         }
@@ -117,39 +163,57 @@ final class ChronicleSegment implements LogSegment {
     public void appendToSync(byte[] batch, int length) throws IOException {
         try {
             makeRoom(length);
-            long position = bytes.writePosition();
-            writeZerosAhead(position, length);
-            write(ByteBuffer.wrap(batch, 0, length), position);
-            bytes.writePosition(position + length);
+            writeZerosAhead(length);
+            write(channel, padded(batch, length), end);
+            end += length;
+            bytes.writePosition(end);
+            unmappedAppendsLeft = UNMAPPED_APPENDS;
         } catch (RuntimeException e) {
             throw new IOException("cannot append " + length + " bytes to " + directory, e);
         }
     }
 
     private void makeRoom(int length) throws IOException {
-        if (bytes.writePosition() + length > excerptStart + ChronicleSegments.MAX_BATCH_BYTES) {
-            requireUncut();
-            excerpt.close();
+        if (end + length > excerptStart + ChronicleSegments.MAX_BATCH_BYTES) {
+            endExcerpt();
             beginExcerpt();
             size = channel.size();
         }
     }
 
-    private void writeZerosAhead(long position, int length) throws IOException {
+    /** Fills up the last page of a batch, which the kernel would first read from the disk if it has evicted the stale one. */
+    private ByteBuffer padded(byte[] batch, int length) {
+        int padded = (int) (roundUp(end + length, PAGE_BYTES) - end);
+        if (end >= staleEnd || padded < PAGE_BYTES || padded > batch.length) {
+            return ByteBuffer.wrap(batch, 0, length);
+        }
+        Arrays.fill(batch, length, padded, (byte) 0);
+        return ByteBuffer.wrap(batch, 0, padded);
+    }
+
+    private void writeZerosAhead(int length) throws IOException {
         meanBatchBytes += (length - meanBatchBytes) / MEAN_OF_BATCHES;
-        if (Math.max(length, meanBatchBytes) <= SMALL_BATCH_BYTES && position + length > zeroedUpTo) {
-            long from = Math.max(zeroedUpTo, pageAfter(position));
-            // One by one: a page of a larger piece would count, and be written, with all of the piece.
-            for (zeroedUpTo = from; zeroedUpTo < from + ZEROS_BYTES; zeroedUpTo += PAGE_BYTES) {
-                write(ZERO_PAGE.duplicate(), zeroedUpTo);
-            }
+        if (meanBatchBytes <= SMALL_BATCH_BYTES && end + length > allocatedUpTo) {
+            int ahead = Math.max(LEAST_ZEROED_BYTES, ZEROED_BATCHES * meanBatchBytes);
+            long from = Math.max(end, allocatedUpTo);
+            allocatedUpTo = roundUp(end + length + ahead, FOLIO_BYTES);
+            writeZeros(channel, from, allocatedUpTo);
         }
     }
 
-    private void write(ByteBuffer source, long position) throws IOException {
+    private static void writeZeros(FileChannel target, long from, long to) throws IOException {
+        long at = from;
+        while (at < to) {
+            long next = Math.min(to, roundUp(at + 1, FOLIO_BYTES));
+            write(target, ZEROS.slice(0, (int) (next - at)), at);
+            at = next;
+        }
+    }
+
+    private static void write(FileChannel target, ByteBuffer source, long position) throws IOException {
         long at = position;
         while (source.hasRemaining()) {
-            at += channel.write(source, at);
+            at += target.write(source, at);
         }
     }
 
@@ -181,12 +245,39 @@ final class ChronicleSegment implements LogSegment {
     public void close() throws IOException {
         try (channel;
                 compressor) {
-            requireUncut();
-            excerpt.close();
+            endExcerpt();
             appender.close();
             queue.close();
             ChronicleRuntime.releaseMappings();
             closeFolder();
+        }
+    }
+
+    /**
+     * Not if most bytes went through the mapping: such writes gain nothing, and an evicted page would make the loop wait for the disk.
+     * Nor if the file has a second name, as in a backup made of hard links.
+     */
+    @Override
+    public boolean isRecyclable() {
+        try {
+            return end > CLEARED_BYTES
+                    && mappedBytes < end / 2
+                    && Files.getAttribute(file, "unix:nlink").equals(1);
+        } catch (IOException | UnsupportedOperationException e) {
+            // The file is deleted instead, which reports a lasting fault.
+            return false;
+        }
+    }
+
+    @Override
+    public void clear(Directory spare) throws IOException {
+        spare.delete(SingleChronicleQueue.QUEUE_METADATA_FILE);
+        spare.rename(file.getFileName().toString(), SPARE_FILE);
+        try (FileChannel cleared = FileChannel.open(Path.of(spare.path(), SPARE_FILE), StandardOpenOption.WRITE)) {
+            // The file shrinks with the load, and keeps no records of segments before this one.
+            cleared.truncate(end);
+            writeZeros(cleared, 0, CLEARED_BYTES);
+            syncer.sync(cleared);
         }
     }
 
@@ -213,10 +304,18 @@ final class ChronicleSegment implements LogSegment {
         bytes = excerpt.wire().bytes();
         bytes.singleThreadedCheckDisabled(true);
         excerptStart = bytes.writePosition();
+        end = excerptStart;
     }
 
-    private static long pageAfter(long position) {
-        return (position + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES;
+    private void endExcerpt() throws IOException {
+        requireUncut();
+        // Chronicle would take stale bytes for the header of another excerpt.
+        writeZeros(channel, end, Math.min(staleEnd, end + EXCERPT_GAP_BYTES));
+        excerpt.close();
+    }
+
+    private static long roundUp(long position, int unit) {
+        return (position + unit - 1) / unit * unit;
     }
 
     private Path onlyFile() throws IOException {

@@ -34,6 +34,11 @@ final class ChronicleSegments implements SegmentType {
     }
 
     @Override
+    public int clearedBytes() {
+        return ChronicleSegment.CLEARED_BYTES;
+    }
+
+    @Override
     public String suffix() {
         return SUFFIX;
     }

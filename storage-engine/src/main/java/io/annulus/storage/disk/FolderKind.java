@@ -11,10 +11,10 @@ enum FolderKind {
     TOP(
             "(identity|manifest|restore|snapshot)(\\.tmp)?|latest|lock|synced|newest-segment-[1-9][0-9]{0,17}",
             "log|sstables|values|system|snapshots"),
-    /** The commit log: one folder for each segment. */
-    LOG("", "[0-9]{10}"),
+    /** The commit log: one folder for each segment or spare. */
+    LOG("", "(spare-)?[0-9]{10}"),
     /** One segment: a Chronicle queue. */
-    SEGMENT("[0-9]{8}F\\.cq4|metadata\\.cq4t", ""),
+    SEGMENT("[0-9]{8}F\\.cq4|metadata\\.cq4t|spare", ""),
     /** SSTables, including corrupt ones that were set aside. */
     SSTABLES("([0-9]{10}|[1-9][0-9]{10,18})\\.sst(\\.damaged)?", ""),
     /** Value files. */

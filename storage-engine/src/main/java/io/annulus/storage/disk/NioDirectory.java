@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.DirectoryIteratorException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
+import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -51,6 +52,9 @@ final class NioDirectory implements Directory {
             }
         } catch (DirectoryIteratorException e) {
             throw e.getCause();
+        } catch (NoSuchFileException e) {
+            // Another thread has just renamed or deleted it.
+            return List.of();
         } catch (IOException e) {
             throw Scarcity.of(e);
         }
@@ -139,10 +143,16 @@ final class NioDirectory implements Directory {
         try (FileChannel channel =
                 FileChannel.open(path.resolve(name), StandardOpenOption.READ, StandardOpenOption.WRITE)) {
             ByteBuffer chunk = ByteBuffer.allocateDirect(CHUNK_BYTES);
+            // Zeros are skipped to keep the file sparse. In a recycled file, those of a frame must replace stale bytes.
+            long zerosInFrame = name.equals(ChronicleSegment.RECYCLED_FILE) ? ChronicleSegments.MAX_BATCH_BYTES : 0;
+            long rewriteUpTo = 0;
             long position = 0;
             while (channel.read(chunk.clear(), position) > 0) {
                 int length = chunk.flip().limit();
                 if (chunk.mismatch(ZEROS.slice(0, length)) >= 0) {
+                    rewriteUpTo = position + length + zerosInFrame;
+                }
+                if (position < rewriteUpTo) {
                     writeAll(channel, chunk, position);
                 }
                 position += length;

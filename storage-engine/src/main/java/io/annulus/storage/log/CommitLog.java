@@ -1,6 +1,7 @@
 package io.annulus.storage.log;
 
 import io.annulus.storage.file.InputFile;
+import io.annulus.storage.file.NotDeletedException;
 import java.io.IOException;
 import java.util.List;
 
@@ -9,6 +10,9 @@ public interface CommitLog {
 
     /** Largest batch in bytes that a segment takes. */
     int maxBatchBytes();
+
+    /** See {@link SegmentType#clearedBytes}. */
+    int clearedBytes();
 
     /** Numbers of the segments, ascending. */
     List<Long> segments() throws IOException;
@@ -25,9 +29,12 @@ public interface CommitLog {
     /** As {@link #sync}, also after a sync that failed: as far as the segment can be read. */
     void rewrite(long segment) throws IOException;
 
-    /** Begins a new segment. */
+    /** Begins a new segment, in a spare file if there is one. */
     LogSegment create(long segment) throws IOException;
 
-    /** Removes a segment durably. */
+    /** Removes a segment durably; its file may be kept as a spare. */
     void remove(long segment) throws IOException;
+
+    /** Deletes the spare files, and keeps none of the present segments as one; on the thread that creates segments. */
+    void dropSpares() throws NotDeletedException;
 }

@@ -1,5 +1,6 @@
 package io.annulus.storage.log;
 
+import io.annulus.storage.file.Directory;
 import java.io.Closeable;
 import java.io.IOException;
 import net.jpountz.lz4.LZ4Compressor;
@@ -19,7 +20,7 @@ public interface LogSegment extends Closeable {
     /** Appends one batch: it survives the process, and not yet a power cut. Blocks no longer than memory does. */
     void append(byte[] batch, int length) throws IOException;
 
-    /** Appends one batch that is to be synced for itself. */
+    /** Appends one batch that is to be synced for itself; may overwrite the array behind the batch. */
     default void appendToSync(byte[] batch, int length) throws IOException {
         append(batch, length);
     }
@@ -29,4 +30,15 @@ public interface LogSegment extends Closeable {
      * throws, nothing may be relied upon.
      */
     void sync() throws IOException;
+
+    /** Whether a later segment may and should overwrite the file of this closed one; store thread. */
+    boolean isRecyclable();
+
+    /**
+     * Prepares the file of this closed segment for {@link SegmentType#begin}, and durably zeroes its first
+     * {@link SegmentType#clearedBytes}; store thread.
+     *
+     * @param spare the folder of the segment under its new name
+     */
+    void clear(Directory spare) throws IOException;
 }

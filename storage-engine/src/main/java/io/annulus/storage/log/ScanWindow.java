@@ -21,6 +21,8 @@ final class ScanWindow {
     private static final byte[] ZEROS = new byte[4 << 10];
 
     private static final VarHandle INT = MethodHandles.byteArrayViewVarHandle(int[].class, ByteOrder.BIG_ENDIAN);
+    private static final VarHandle LONG = MethodHandles.byteArrayViewVarHandle(long[].class, ByteOrder.LITTLE_ENDIAN);
+    private static final long LOW_BITS = 0x0101010101010101L;
 
     private final InputFile file;
     private final long size;
@@ -49,10 +51,10 @@ final class ScanWindow {
         return buffer.position((int) (position - start));
     }
 
-    /** The place of the next four bytes that are these, none of them zero, or the size of the file. */
-    long findMagic(long from, int magic) throws IOException {
+    /** The place of the next four bytes that are these, none of them zero, or at least {@code end} if none lie before it. */
+    long findMagic(long from, int magic, long end) throws IOException {
         long position = from;
-        while (position + Integer.BYTES <= size) {
+        while (position + Integer.BYTES <= end) {
             ByteBuffer bytes = at(position, Integer.BYTES);
             int found = indexOf(magic, bytes.array(), bytes.position(), bytes.limit());
             if (found >= 0) {
@@ -70,9 +72,29 @@ final class ScanWindow {
             if (word == magic) {
                 return at;
             }
-            at = word == 0 ? endOfZeros(bytes, at + Integer.BYTES, end) : at + 1;
+            at = word == 0 ? endOfZeros(bytes, at + Integer.BYTES, end) : nextCandidate(magic, bytes, at + 1, end);
         }
         return -1;
+    }
+
+    /** Skips words that are not zero and lack the magic's first byte, because a recycled file is full of stale bytes. */
+    private static int nextCandidate(int magic, byte[] bytes, int from, int end) {
+        long firstBytes = (magic >>> 24) * LOW_BITS;
+        int at = from;
+        while (at <= end - Long.BYTES) {
+            long word = (long) LONG.get(bytes, at);
+            if (word == 0) {
+                break;
+            }
+            // Finds the first zero byte as in Warren, "Hacker's Delight", section 6-1.
+            long difference = word ^ firstBytes;
+            long matches = (difference - LOW_BITS) & ~difference & (LOW_BITS << 7);
+            if (matches != 0) {
+                return at + Long.numberOfTrailingZeros(matches) / Byte.SIZE;
+            }
+            at += Long.BYTES;
+        }
+        return at;
     }
 
     private static int endOfZeros(byte[] bytes, int from, int end) {

@@ -16,6 +16,7 @@ public final class SegmentFolders implements CommitLog {
 
     private final Directory directory;
     private final SegmentType type;
+    private final SpareSegments spares;
 
     /** The segment that could not be begun for want of something, and may have left files; of who makes segments. */
     private long failed;
@@ -24,11 +25,17 @@ public final class SegmentFolders implements CommitLog {
     public SegmentFolders(Directory root, SegmentType type) {
         this.directory = root.sub(DIRECTORY);
         this.type = type;
+        this.spares = new SpareSegments(directory);
     }
 
     @Override
     public int maxBatchBytes() {
         return type.maxBatchBytes();
+    }
+
+    @Override
+    public int clearedBytes() {
+        return type.clearedBytes();
     }
 
     @Override
@@ -83,7 +90,7 @@ public final class SegmentFolders implements CommitLog {
         Directory folder = folder(segment);
         if (segment == failed) {
             // Not synced, which may lack a descriptor too: what comes back with a power cut is empty.
-            delete(segment);
+            delete(directory, name(segment));
             failed = 0;
         }
         // A restore reuses numbers, and Chronicle fails on foreign files in the folder of a new queue.
@@ -92,8 +99,12 @@ public final class SegmentFolders implements CommitLog {
             throw new IOException("commit log segment " + folder.path() + " already exists");
         }
         try {
-            folder.make();
-            return type.begin(folder);
+            if (!spares.take(name(segment))) {
+                folder.make();
+            }
+            LogSegment begun = type.begin(folder);
+            spares.begun(name(segment), begun);
+            return begun;
         } catch (ScarceException e) {
             failed = segment;
             throw e;
@@ -102,20 +113,29 @@ public final class SegmentFolders implements CommitLog {
 
     @Override
     public void remove(long segment) throws IOException {
-        try {
-            delete(segment);
-        } catch (IOException e) {
-            throw new NotDeletedException(path(segment), e);
+        if (!spares.keep(name(segment))) {
+            try {
+                delete(directory, name(segment));
+            } catch (IOException e) {
+                throw new NotDeletedException(path(segment), e);
+            }
+            directory.sync();
         }
-        directory.sync();
+        spares.deleteLeftovers();
     }
 
-    private void delete(long segment) throws IOException {
-        Directory folder = folder(segment);
-        for (String name : folder.list()) {
-            folder.delete(name);
+    @Override
+    public void dropSpares() throws NotDeletedException {
+        spares.drop();
+    }
+
+    /** Deletes the folder of a segment or a spare. */
+    static void delete(Directory log, String name) throws IOException {
+        Directory folder = log.sub(name);
+        for (String file : folder.list()) {
+            folder.delete(file);
         }
-        directory.delete(name(segment));
+        log.delete(name);
     }
 
     private List<String> files(Directory folder) throws IOException {

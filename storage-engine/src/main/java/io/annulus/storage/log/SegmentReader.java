@@ -128,10 +128,12 @@ public final class SegmentReader {
 
     private void readFile(InputFile file, long start) throws IOException {
         ScanWindow window = new ScanWindow(file);
-        long position = window.findMagic(0, FrameFormat.MAGIC);
+        long position = window.findMagic(0, FrameFormat.MAGIC, window.size());
         while (position < window.size()) {
             Optional<FrameHead> head = headAt(window, position);
-            Optional<Frame> frame = head.isPresent() ? frameAt(head.get(), window, position) : Optional.empty();
+            boolean isStale = head.isPresent() && isStale(head.get());
+            Optional<Frame> frame =
+                    head.isPresent() && !isStale ? frameAt(head.get(), window, position) : Optional.empty();
             if (frame.isPresent()) {
                 // The sink is called here and not further down: a compiler that has little time gets its code but once.
                 if (isNext(frame.get(), file, position)) {
@@ -143,14 +145,23 @@ public final class SegmentReader {
                 if (head.isPresent()) {
                     checkUnread(head.get(), position, file);
                 }
-                torn = true;
+                // Without a first frame to compare with, only the cleared start is known to hold nothing stale.
+                torn |= frames > 0 ? !isStale : position < log.clearedBytes();
                 position++;
             }
-            position = window.findMagic(position, FrameFormat.MAGIC);
+            position = ended ? window.size() : window.findMagic(position, FrameFormat.MAGIC, window.size());
         }
         if (frames == 0 && !torn) {
             refuseFormerVersions(window);
         }
+    }
+
+    /**
+     * Whether a head was left by an earlier use of the file. Its length is not skipped, and it does not end the scan: a lost write
+     * exposes stale bytes in front of the frames that prove the loss.
+     */
+    private boolean isStale(FrameHead head) {
+        return head.sequence() > 0 && head.sequence() < first;
     }
 
     /**
@@ -161,7 +172,8 @@ public final class SegmentReader {
         if (frames > 0 || position < unreadEnd) {
             return;
         }
-        if (head.place() != 0 && (unreadEnd == 0 || head.sequence() != unreadSequence + 1)) {
+        boolean isFirst = head.place() == 0 && position < log.clearedBytes();
+        if (!isFirst && (unreadEnd == 0 || head.sequence() != unreadSequence + 1)) {
             return;
         }
         if (head.unsynced() > 0 && head.unsynced() <= head.place()) {
@@ -186,8 +198,9 @@ public final class SegmentReader {
     }
 
     private void refuseFormerVersions(ScanWindow window) throws IOException {
+        long end = Math.min(log.clearedBytes(), window.size());
         for (int version = 1; version < FrameFormat.VERSION; version++) {
-            if (window.findMagic(0, FrameFormat.magic(version)) < window.size()) {
+            if (window.findMagic(0, FrameFormat.magic(version), end) < end) {
                 throw new CorruptDataException("commit log segment " + segment + " (" + log.path(segment)
                         + ") has format version " + version + ", but this release reads version " + FrameFormat.VERSION
                         + "; run the release that wrote it");

@@ -12,6 +12,9 @@ public interface SegmentType {
     /** Ends the names of files that hold batches. */
     String suffix();
 
-    /** Begins a segment in an empty folder. */
+    /** The length of the start of a file, in which its first frame begins and which never holds stale bytes. */
+    int clearedBytes();
+
+    /** Begins a segment in an empty folder, or in one that {@link LogSegment#clear} prepared. */
     LogSegment begin(Directory folder) throws IOException;
 }

@@ -117,12 +117,17 @@ public final class SegmentWriter implements Closeable {
         return lastEntry > synced;
     }
 
+    /** Whether an entry was added after the last {@link #mark}. */
+    public boolean isUnmarked() {
+        return proven < lastEntry;
+    }
+
     /**
      * Writes a frame that proves all entries before it to have been synced, unless one did already: without it nobody could
      * tell damage of the last batch from a batch that was never finished.
      */
     public void mark() throws IOException {
-        if (proven < lastEntry && lastEntry <= synced) {
+        if (isUnmarked() && lastEntry <= synced) {
             put(FrameKind.MARK, 0, NO_KEY, NONE, 0);
             write();
         }

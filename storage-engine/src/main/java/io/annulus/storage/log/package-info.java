@@ -36,6 +36,10 @@
  * directory, "newest-segment-" and a number, names the newest segment in which anything was synced: where it is gone, and not in
  * the manifest, that is damage too. A frame of kind 5 whose value
  * is not intact counts as one that does not pass: value and frame are synced before either is taken for synced.
+ *
+ * <p>A recycled file holds stale frames of an earlier segment wherever it was not overwritten, except in its first 128 KiB. They
+ * fail the checksum, which covers the segment number, and count as zeros do. Folders named "spare-" and a number hold files that
+ * wait to be recycled, and are not part of the log.
  */
 package io.annulus.storage.log;
 

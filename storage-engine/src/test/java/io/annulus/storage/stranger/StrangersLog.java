@@ -38,7 +38,10 @@ final class StrangersLog {
     static List<Logged> read(Path directory) throws IOException {
         StrangersLog log = new StrangersLog(logId(directory), new StrangersValues(directory));
         try (Stream<Path> segments = Files.list(directory.resolve("log"))) {
-            for (Path segment : segments.sorted().toList()) {
+            for (Path segment : segments.filter(
+                            path -> !path.getFileName().toString().startsWith("spare-"))
+                    .sorted()
+                    .toList()) {
                 log.readSegment(segment);
             }
         }

@@ -41,6 +41,7 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     private static final long BLOCK_CACHE_BYTES = 64 << 10;
     private static final long SHARD_BYTES = 64 << 10;
     private static final long RESERVE_BYTES = 1 << 20;
+    private static final String SPARE = "log/spare-";
 
     /** About as many changes as writing memtables out and merging takes. */
     private static final int MOST_CHANGES_BEFORE_A_CRASH = 60;
@@ -188,11 +189,11 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     @Override
     public boolean damage(Damage kind) {
         String last = files.contents().entrySet().stream()
-                .filter(file -> isSegment(file.getKey()) && file.getValue().length > 0)
+                .filter(file -> isSegment(file.getKey()) && SimulatedSegments.isWritten(file.getValue()))
                 .map(file -> file.getKey())
                 .reduce("", (before, path) -> path);
         Predicate<String> tail = path -> isSegment(path) && path.compareTo(last) >= 0;
-        return files.damage(kind, tail.negate());
+        return files.damage(kind, tail.negate().and(path -> !path.startsWith(SPARE)));
     }
 
     /** A bit of the largest SSTable in the manifest; one that reads back wrong while it is written would fence the engine. */
@@ -263,6 +264,6 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     }
 
     private static boolean isSegment(String path) {
-        return path.endsWith(SimulatedSegments.SUFFIX);
+        return path.endsWith(SimulatedSegments.SUFFIX) && !path.startsWith(SPARE);
     }
 }

@@ -60,6 +60,15 @@ public record SimulatedDirectory(SimulatedFiles disk, String folder) implements 
         }
     }
 
+    /** Opens a file to be overwritten from its start. */
+    OutputFile overwrite(String name) throws IOException {
+        try {
+            return new Output(disk.open(pathOf(name)));
+        } catch (IOException e) {
+            throw told(e);
+        }
+    }
+
     @Override
     public InputFile open(String name) throws IOException {
         try {
@@ -139,12 +148,23 @@ public record SimulatedDirectory(SimulatedFiles disk, String folder) implements 
         }
     }
 
-    private record Output(SimulatedFile file) implements OutputFile {
+    private static final class Output implements OutputFile {
+
+        private final SimulatedFile file;
+        private int position;
+
+        Output(SimulatedFile file) {
+            this.file = file;
+        }
 
         @Override
         public void write(ByteBuffer bytes) throws IOException {
             try {
-                file.append(bytes);
+                int length = bytes.remaining();
+                // A test may have cut the file.
+                position = (int) Math.min(position, file.size());
+                file.write(position, bytes);
+                position += length;
             } catch (IOException e) {
                 throw told(e);
             }

@@ -8,6 +8,7 @@ import io.annulus.storage.log.SegmentFolders;
 import io.annulus.storage.log.SegmentType;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 
 /** Segments of one plain file each; four zero bytes lie between batches, as the headers of a queue do. */
 public final class SimulatedSegments implements SegmentType {
@@ -17,6 +18,7 @@ public final class SimulatedSegments implements SegmentType {
 
     private static final String FILE = "0" + SUFFIX;
     private static final int GAP_BYTES = 4;
+    private static final int CLEARED_BYTES = 64;
     private static final int MAX_BATCH_BYTES = 16 << 20;
 
     /** The commit log of a data directory. */
@@ -28,6 +30,16 @@ public final class SimulatedSegments implements SegmentType {
     public static String path(long segment) {
         String digits = Long.toString(segment);
         return "log/" + "0".repeat(10 - digits.length()) + digits + "/" + FILE;
+    }
+
+    /** Whether the content of a segment's file is more than nothing, or than the stale bytes of a recycled one. */
+    public static boolean isWritten(byte[] content) {
+        return !Arrays.equals(Arrays.copyOf(content, CLEARED_BYTES), new byte[CLEARED_BYTES]);
+    }
+
+    @Override
+    public int clearedBytes() {
+        return CLEARED_BYTES;
     }
 
     @Override
@@ -42,7 +54,7 @@ public final class SimulatedSegments implements SegmentType {
 
     @Override
     public LogSegment begin(Directory folder) throws IOException {
-        OutputFile file = folder.create(FILE);
+        OutputFile file = folder.list().isEmpty() ? folder.create(FILE) : ((SimulatedDirectory) folder).overwrite(FILE);
         return new LogSegment() {
 
             private boolean isNamed;
@@ -60,6 +72,20 @@ public final class SimulatedSegments implements SegmentType {
                 if (!isNamed) {
                     folder.sync();
                     isNamed = true;
+                }
+            }
+
+            @Override
+            public boolean isRecyclable() {
+                return true;
+            }
+
+            /** The file keeps its length, so that it holds stale frames of many segments. */
+            @Override
+            public void clear(Directory spare) throws IOException {
+                try (OutputFile cleared = ((SimulatedDirectory) spare).overwrite(FILE)) {
+                    cleared.write(ByteBuffer.allocate(CLEARED_BYTES));
+                    cleared.sync();
                 }
             }
 
