@@ -58,7 +58,6 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
     private final StepWorld world;
     private final SimulatedFiles disk;
     private final Directory root;
-    private final CommitLog log;
     private final BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
     private final Map<String, TableModel> models = new TreeMap<>(
             Map.of(OWN, new TableModel(), DATA, new TableModel(), WRITTEN, new TableModel(), MEMORY, new TableModel()));
@@ -96,7 +95,6 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
         this.world = new StepWorld(random);
         this.disk = disk;
         this.root = SimulatedDirectory.top(disk);
-        this.log = SimulatedSegments.log(root);
     }
 
     /** This run as it would be if the power were cut now, and came back. This one goes on. */
@@ -127,9 +125,10 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
 
     /** Opens the directory; false when the power was cut meanwhile. */
     boolean open() throws IOException {
+        CommitLog log = SimulatedSegments.log(root);
         try {
             directory = Optional.of(DataDirectory.read(root, log, codec, this, new NodeId("n1"), random::nextLong));
-            engine = Optional.of(directory.get().open(parts()));
+            engine = Optional.of(directory.get().open(parts(log)));
             return true;
         } catch (IOException e) {
             if (disk.isPowered()) {
@@ -264,7 +263,7 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
         }
     }
 
-    private EngineParts parts() {
+    private EngineParts parts(CommitLog log) {
         return new EngineParts(root, log, codec, world, world.threads(), CONFIG, this, () -> 0);
     }
 
