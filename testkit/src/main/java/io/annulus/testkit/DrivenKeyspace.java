@@ -127,9 +127,12 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
     /** A lease whose stages run the cluster while a test waits for them. */
     private final class DrivenLease implements Lease {
         private final Lease real;
+        private final CompletionStage<Void> lost;
 
         DrivenLease(Lease real) {
             this.real = real;
+            // Outside the world's lock, so that the holder's actions may wait for the store.
+            this.lost = real.lost().thenRunAsync(() -> {}, driven::whenDriven);
         }
 
         @Override
@@ -159,7 +162,7 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
         @Override
         public CompletionStage<Lease> lost() {
-            return real.lost().thenApply(any -> this);
+            return lost.thenApply(any -> this);
         }
     }
 
