@@ -3,6 +3,7 @@ package io.annulus.itests.resp;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.benchmarks.harness.Partitions;
 import io.annulus.itests.resp.CounterHistory.Event;
 import io.annulus.itests.resp.CounterHistory.Kind;
 import java.util.List;

@@ -1,8 +1,5 @@
-package io.annulus.itests.resp;
+package io.annulus.benchmarks.harness;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
-import io.annulus.benchmarks.harness.ChildProcess;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.DatagramPacket;
@@ -19,7 +16,7 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.stream.Collectors;
 
 /** Relays the datagrams between members, and drops those that cross a partition. */
-final class Partitions implements AutoCloseable {
+public final class Partitions implements AutoCloseable {
     private final Queue<DatagramSocket> sockets = new ConcurrentLinkedQueue<>();
 
     /** The ports of the member that is cut off. */
@@ -30,7 +27,7 @@ final class Partitions implements AutoCloseable {
     }
 
     /** Opens a port that leads to another. Each sender gets a port of its own for the replies. */
-    int portFor(int target) throws IOException {
+    public int portFor(int target) throws IOException {
         DatagramSocket front = open();
         Map<Integer, DatagramSocket> backs = new HashMap<>();
         listen(front, packet -> {
@@ -45,22 +42,24 @@ final class Partitions implements AutoCloseable {
     }
 
     /** Drops what is sent to or from any UDP port of a process. */
-    void isolate(long pid) throws IOException, InterruptedException {
+    public void isolate(long pid) throws IOException, InterruptedException {
         isolated = ChildProcess.run(
                         List.of("ss", "-Huanp"), Path.of("target", "ss.log").toAbsolutePath(), Duration.ofMinutes(1))
                 .lines()
                 .filter(line -> line.contains("pid=" + pid + ","))
                 .map(line -> Integer.valueOf(line.split("\\s+")[3].replaceAll(".*:", "")))
                 .collect(Collectors.toSet());
-        assertTrue(isolated.size() > 1, "ports of the member: " + isolated);
+        if (isolated.size() < 2) {
+            throw new IOException("Process " + pid + " is no member. It has the UDP ports " + isolated + ".");
+        }
     }
 
     /** Drops only the messages to a member, so that its own writes may be applied without its learning of it. */
-    void deafen(int port) {
+    public void deafen(int port) {
         isolated = Set.of(port);
     }
 
-    void heal() {
+    public void heal() {
         isolated = Set.of();
     }
 
