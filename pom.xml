@@ -35,6 +35,7 @@
     <module>bundles/json</module>
     <module>bundles/jcache</module>
     <module>bundles/resp</module>
+    <module>bundles/camel</module>
     <module>isolation</module>
     <module>aeron-transport</module>
     <module>storage-engine</module>
@@ -44,14 +45,17 @@
     <module>examples/single-job</module>
     <module>examples/shopping-cart</module>
     <module>examples/sessions</module>
+    <module>examples/camel-route</module>
     <module>examples/features</module>
     <module>embedded</module>
+    <module>spring-boot-starter</module>
     <module>benchmarks</module>
     <module>itests/simulation</module>
     <module>itests/cluster</module>
     <module>itests/hosts</module>
     <module>itests/jcache</module>
     <module>itests/resp</module>
+    <module>itests/frameworks</module>
     <module>features</module>
     <module>kar</module>
     <module>pax-exam</module>
@@ -113,6 +117,14 @@
     <jackson.version>2.22.3</jackson.version>
     <jackson.annotations.version>2.22</jackson.annotations.version>
     <jcache.version>1.1.1</jcache.version>
+    <camel.version>4.18.0</camel.version>
+    <camel-karaf.version>3.22.4</camel-karaf.version>
+    <!-- Spring Boot, and the versions that it manages. -->
+    <spring-boot.version>4.2.1</spring-boot.version>
+    <spring-integration.version>7.2.1</spring-integration.version>
+    <spring-jackson.version>3.1.9</spring-jackson.version>
+    <spring-slf4j.version>2.0.20</spring-slf4j.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <junit.version>6.1.3</junit.version>
     <!-- 7.4.0 is published only in part. -->
     <bnd.version>7.3.0</bnd.version>
@@ -208,6 +220,16 @@
       <dependency>
         <groupId>io.annulus</groupId>
         <artifactId>annulus-jcache</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-camel</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-spring-boot-starter</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -635,6 +657,9 @@
                 <exclude>io/annulus/api/transfer/**</exclude>
                 <exclude>io/annulus/shell/command/ExportFiles.class</exclude>
                 <exclude>io/annulus/jcache/**</exclude>
+                <exclude>io/annulus/api/lock/**</exclude>
+                <exclude>io/annulus/camel/**</exclude>
+                <exclude>io/annulus/spring/**</exclude>
                 <exclude>io/annulus/spi/health/Blocking.class</exclude>
                 <!-- Code of consumers. -->
                 <exclude>org/example/**</exclude>

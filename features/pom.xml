@@ -93,6 +93,10 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-camel</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-resp</artifactId>
     </dependency>
     <dependency>

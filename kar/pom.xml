@@ -69,6 +69,7 @@
                 <feature>annulus-json</feature>
                 <feature>annulus-jcache</feature>
                 <feature>annulus-resp</feature>
+                <feature>annulus-camel</feature>
                 <feature>annulus-regions</feature>
               </features>
               <addTransitiveFeatures>false</addTransitiveFeatures>

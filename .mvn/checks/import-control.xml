@@ -9,7 +9,7 @@
     <allow pkg="org.osgi" />
   </subpackage>
   <!-- The examples are bundles of consumers. -->
-  <subpackage name="visits|cart|sessions|job" regex="true">
+  <subpackage name="visits|cart|sessions|job|route" regex="true">
     <allow pkg="org.osgi" />
   </subpackage>
   <subpackage name="([a-z]+\.)*osgi" regex="true">

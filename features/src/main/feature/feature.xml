@@ -166,6 +166,16 @@ mode = linearizable
     <bundle>mvn:io.annulus/annulus-jcache/${project.version}</bundle>
   </feature>
 
+  <feature name="annulus-camel" version="${project.version}" description="Leader election and repositories for Camel, on the keyspace camel">
+    <details>Install camel-core or camel-master of camel-karaf first, in the version that you use.</details>
+    <feature version="${project.version}">annulus</feature>
+    <config name="annulus.keyspace-camel">
+# Leases and repositories need atomic operations on a key. annulus.keyspace-default.cfg describes the other settings.
+mode = linearizable
+    </config>
+    <bundle>mvn:io.annulus/annulus-camel/${project.version}</bundle>
+  </feature>
+
   <feature name="annulus-regions" version="${project.version}" description="Replication between regions, each of which is an Annulus ring">
     <details>Install it on every node. kv:region adds a link to another region, and kv:regions shows the links.</details>
     <feature version="${project.version}">annulus</feature>

@@ -40,6 +40,7 @@ class BundleManifestIT {
                 List.of(
                         "annulus-aeron-transport",
                         "annulus-api",
+                        "annulus-camel",
                         "annulus-demo",
                         "annulus-dump",
                         "annulus-health",
@@ -89,7 +90,7 @@ class BundleManifestIT {
 
         if (bundle.equals("annulus-api")) {
             assertTrue(exports.startsWith("io.annulus.api"), exports);
-        } else if (bundle.equals("annulus-json") || bundle.equals("annulus-jcache")) {
+        } else if (List.of("annulus-json", "annulus-jcache", "annulus-camel").contains(bundle)) {
             assertTrue(exports.startsWith("io." + bundle.replace('-', '.') + ";"), exports);
         } else {
             assertNull(exports);

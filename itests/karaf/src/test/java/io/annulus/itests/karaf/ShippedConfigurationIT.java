@@ -48,6 +48,7 @@ class ShippedConfigurationIT {
                         .toList(),
                 List.copyOf(declared.keySet()));
         assertEquals(Map.of("mode", "linearizable"), shipped.remove("annulus.keyspace-jcache"));
+        assertEquals(Map.of("mode", "linearizable"), shipped.remove("annulus.keyspace-camel"));
         assertEquals(declared, shipped);
     }
 

@@ -1,0 +1,137 @@
+package io.annulus.itests.frameworks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.itests.frameworks.Journal.Line;
+import io.annulus.itests.frameworks.Members.Failure;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import org.junit.jupiter.api.Test;
+
+/** Three real JVMs under kills, pauses, partitions and clean stops. */
+class FaultsProof {
+    private static final int ROUNDS = Integer.getInteger("annulus.rounds", 2);
+
+    @Test
+    void springLeader() throws Exception {
+        replaceLeaders("spring");
+    }
+
+    @Test
+    void camelLeader() throws Exception {
+        replaceLeaders("camel");
+    }
+
+    @Test
+    void messages() throws Exception {
+        try (Members members = new Members("messages")) {
+            members.startAll();
+            Journal journal = members.journal();
+            for (int batch = 0; batch < Member.BATCHES; batch++) {
+                Failure failure = Failure.values()[batch % Failure.values().length];
+                int before = journal.read("passed").size();
+                int sent = batch + 1;
+                journal.append("sent", 0, batch);
+                Await.until(
+                        "the batch is being consumed",
+                        () -> journal.read("passed").size() > before + Member.BATCH / 10);
+                members.inflict(failure, batch % 3);
+                if (failure == Failure.PAUSE || failure == Failure.PARTITION) {
+                    // Longer than the keyspace's timeout, so that writes end undecided.
+                    Await.millis(6_000);
+                }
+                members.recover(failure, batch % 3);
+                for (int member : List.of(0, 1, 2)) {
+                    Await.until(
+                            "all have had the batch",
+                            () -> journal.read("acknowledged" + member).size() == sent);
+                }
+            }
+            List<Long> passed = journal.read("passed").stream().map(Line::value).toList();
+            int missing = Member.BATCHES * Member.BATCH - Set.copyOf(passed).size();
+            System.out.printf(
+                    Locale.ROOT,
+                    "messages: %d passed, %d twice, %d never; %d deliveries undecided, %d refused%n",
+                    passed.size(),
+                    passed.size() - Set.copyOf(passed).size(),
+                    missing,
+                    journal.read("undecided").size(),
+                    journal.read("failed").size());
+            assertEquals(Set.copyOf(passed).size(), passed.size());
+            assertTrue(
+                    missing <= Member.CONSUMERS * Member.BATCHES / Failure.values().length,
+                    "Only messages in flight on a killed node may be lost.");
+        }
+    }
+
+    private static void replaceLeaders(String work) throws Exception {
+        try (Members members = new Members(work)) {
+            members.startAll();
+            Journal journal = members.journal();
+            Await.until("a leader writes", () -> !journal.read("writes").isEmpty());
+            for (int round = 0; round < ROUNDS; round++) {
+                for (Failure failure : Failure.values()) {
+                    replaceLeader(members, failure);
+                }
+            }
+            checkResource(journal.read("writes"));
+        }
+    }
+
+    private static void replaceLeader(Members members, Failure failure) throws Exception {
+        Journal journal = members.journal();
+        Line leader = Collections.max(journal.read("writes"), Comparator.comparingLong(Line::value));
+        long start = System.currentTimeMillis();
+        members.inflict(failure, leader.member());
+        Predicate<Line> isNew = line -> line.millis() > start && line.member() != leader.member();
+        Await.until(
+                "another leader writes", () -> journal.read("writes").stream().anyMatch(isNew));
+        long grantMillis = journal.read("grants").stream()
+                        .filter(isNew)
+                        .findFirst()
+                        .orElseThrow()
+                        .millis()
+                - start;
+        Line first = journal.read("writes").stream().filter(isNew).findFirst().orElseThrow();
+        System.out.printf(
+                Locale.ROOT,
+                "%s: new leader after %d ms, first write after %d ms%n",
+                failure,
+                grantMillis,
+                first.millis() - start);
+        assertTrue(first.value() > leader.value(), first + " follows " + leader);
+        assertTrue(
+                grantMillis <= (failure == Failure.CLEAN_STOP ? 1_000 : 2 * Member.LEASE.toMillis()),
+                failure + " took " + grantMillis + " ms");
+        members.recover(failure, leader.member());
+        Await.millis(1_000);
+    }
+
+    /** Replays the writes against a resource that refuses lower tokens. It must refuse only replaced leaders, and see one writer for each token. */
+    private static void checkResource(List<Line> writes) {
+        NavigableMap<Long, Integer> writers = new TreeMap<>(Map.of(0L, -1));
+        int refused = 0;
+        for (Line write : writes) {
+            if (write.value() > writers.lastKey()) {
+                writers.put(write.value(), write.member());
+            } else if (write.value() < writers.lastKey()) {
+                refused++;
+            }
+            assertEquals(writers.get(write.value()), write.member(), write + " has a low or shared token");
+        }
+        System.out.printf(
+                Locale.ROOT,
+                "resource: %d writes of %d leaders, %d refused as stale%n",
+                writes.size(),
+                writers.size() - 1,
+                refused);
+    }
+}

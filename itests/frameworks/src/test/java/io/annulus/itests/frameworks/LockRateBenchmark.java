@@ -1,0 +1,160 @@
+package io.annulus.itests.frameworks;
+
+import com.hazelcast.config.Config;
+import com.hazelcast.config.JoinConfig;
+import com.hazelcast.core.Hazelcast;
+import com.hazelcast.core.HazelcastInstance;
+import com.hazelcast.map.IMap;
+import io.annulus.api.Expected;
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.lock.Locks;
+import io.annulus.api.map.Codecs;
+import io.annulus.benchmarks.harness.ChildProcess;
+import io.annulus.benchmarks.harness.JavaCommand;
+import io.annulus.embedded.AnnulusConfig;
+import io.annulus.embedded.AnnulusNode;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.Lock;
+import java.util.function.Consumer;
+import java.util.function.IntUnaryOperator;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Lock and unlock without contention, beside Hazelcast's {@code IMap.lock}. Both keep three copies and wait for two, as in the cluster benchmark.
+ * Two bare conditional writes show the least that a synced lock can cost. Three JVMs each run a member of both products, and the first makes the calls.
+ */
+class LockRateBenchmark {
+    private static final int TURN_MILLIS = Integer.getInteger("annulus.turn.millis", 2_000);
+    private static final int TURNS = 3;
+    private static final int NAMES_PER_THREAD = 64;
+
+    @Test
+    void compare() throws Exception {
+        Path directory = Members.newDirectory("rate");
+        String seeds = Members.seeds(List.of(Members.freePort(), Members.freePort(), Members.freePort()));
+        List<String> options = new ArrayList<>(
+                JavaCommand.opens("java.base/java.lang", "java.base/sun.nio.ch", "java.base/jdk.internal.ref"));
+        options.addAll(List.of("-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "-Dannulus.turn.millis=" + TURN_MILLIS));
+        List<ChildProcess> members = new ArrayList<>();
+        try {
+            for (String member : List.of("0", "1", "2")) {
+                members.add(ChildProcess.start(
+                        JavaCommand.of(
+                                directory,
+                                options,
+                                System.getProperty("java.class.path"),
+                                getClass().getName(),
+                                List.of(member, seeds)),
+                        directory.resolve(member + ".log")));
+            }
+            members.get(0).awaitSuccess(Duration.ofMillis(100L * TURN_MILLIS).plusMinutes(1));
+            members.get(0)
+                    .output()
+                    .lines()
+                    .filter(line -> line.startsWith("rate"))
+                    .forEach(System.out::println);
+        } finally {
+            members.forEach(ChildProcess::kill);
+        }
+    }
+
+    /** Arguments: the member's number and the addresses of all. Hazelcast takes the TCP port with the number of our UDP port. */
+    public static void main(String[] arguments) throws Exception {
+        String[] seeds = arguments[1].split(",");
+        int port = Integer.parseInt(seeds[Integer.parseInt(arguments[0])].split(":")[1]);
+        HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(hazelcastConfig(port, seeds));
+        AnnulusNode node = AnnulusConfig.in(Path.of("node" + port))
+                .withAddress("127.0.0.1", port)
+                .withSeeds(seeds)
+                .withKeyspaces(KeyspaceSettings.ofLinearizable("locks", 3))
+                .start();
+        if (arguments[0].equals("0")) {
+            try (node) {
+                node.awaitMembersUp(3, 60);
+                Await.until(
+                        "Hazelcast has three members",
+                        () -> hazelcast.getCluster().getMembers().size() == 3);
+                takeTurns(node.keyspace("locks"), hazelcast.getMap("locks"));
+            } finally {
+                hazelcast.getLifecycleService().terminate();
+            }
+        }
+    }
+
+    private static void takeTurns(Keyspace keyspace, IMap<String, String> map) {
+        Locks locks = new Locks(keyspace, "first", Duration.ofSeconds(10));
+        Consumer<String> bare = name -> {
+            byte[] key = Codecs.STRING.encode(name);
+            keyspace.putIfAbsent(key, key).toCompletableFuture().join();
+            keyspace.deleteIf(key, Expected.value(key)).toCompletableFuture().join();
+        };
+        Consumer<String> ours = name -> {
+            Lock lock = locks.get(name);
+            lock.lock();
+            lock.unlock();
+        };
+        Consumer<String> theirs = name -> {
+            map.lock(name);
+            map.unlock(name);
+        };
+        rate(bare, 64, 5 * TURN_MILLIS);
+        rate(ours, 64, 20 * TURN_MILLIS);
+        rate(theirs, 64, 12 * TURN_MILLIS);
+        for (int threads : List.of(64, 1)) {
+            for (int turn = 0; turn < TURNS; turn++) {
+                double annulus = rate(ours, threads, TURN_MILLIS);
+                double hazelcast = rate(theirs, threads, TURN_MILLIS);
+                System.out.printf(
+                        Locale.ROOT,
+                        "rate with %d threads: Annulus %.0f/s, Hazelcast %.0f/s, ratio %.2f; two conditional writes %.0f/s%n",
+                        threads,
+                        annulus,
+                        hazelcast,
+                        annulus / hazelcast,
+                        rate(bare, threads, TURN_MILLIS));
+            }
+        }
+    }
+
+    private static double rate(Consumer<String> lockAndUnlock, int threads, long millis) {
+        long start = System.nanoTime();
+        IntUnaryOperator work = thread -> {
+            int count = 0;
+            while (System.nanoTime() - start < TimeUnit.MILLISECONDS.toNanos(millis)) {
+                lockAndUnlock.accept(thread + "-" + count++ % NAMES_PER_THREAD);
+            }
+            return count;
+        };
+        List<CompletableFuture<Integer>> counts = IntStream.range(0, threads)
+                .mapToObj(thread ->
+                        CompletableFuture.supplyAsync(() -> work.applyAsInt(thread), task -> new Thread(task).start()))
+                .toList();
+        return counts.stream().mapToLong(CompletableFuture::join).sum() * 1e9 / (System.nanoTime() - start);
+    }
+
+    private static Config hazelcastConfig(int port, String[] seeds) {
+        Config config = new Config()
+                .setClusterName("annulus-locks")
+                .setProperty("hazelcast.phone.home.enabled", "false")
+                .setProperty("hazelcast.wait.seconds.before.join", "0")
+                .setProperty("hazelcast.socket.bind.any", "false")
+                .setProperty("hazelcast.local.localAddress", "127.0.0.1");
+        JoinConfig join = config.getNetworkConfig()
+                .setPort(port)
+                .setPortAutoIncrement(false)
+                .getJoin();
+        join.getAutoDetectionConfig().setEnabled(false);
+        join.getMulticastConfig().setEnabled(false);
+        join.getTcpIpConfig().setEnabled(true).setMembers(List.of(seeds));
+        config.getMapConfig("locks").setBackupCount(1).setAsyncBackupCount(1);
+        return config;
+    }
+}

@@ -1,0 +1,39 @@
+package io.annulus.spring;
+
+import io.annulus.embedded.AnnulusNode;
+import io.micrometer.core.instrument.binder.MeterBinder;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnBean;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
+import org.springframework.boot.health.contributor.HealthIndicator;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+
+/** Offers the health indicator and the meters of a real node, if the application has Spring Boot's health support or Micrometer. */
+@AutoConfiguration(after = AnnulusAutoConfiguration.class)
+@ConditionalOnBean(AnnulusNode.class)
+public final class AnnulusActuatorAutoConfiguration {
+    AnnulusActuatorAutoConfiguration() {}
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(HealthIndicator.class)
+    static final class Health {
+        @Bean
+        @ConditionalOnEnabledHealthIndicator("annulus")
+        @ConditionalOnMissingBean(name = "annulusHealthIndicator")
+        HealthIndicator annulusHealthIndicator(AnnulusNode node) {
+            return new NodeHealth(node.annulus());
+        }
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static final class Meters {
+        @Bean
+        MeterBinder annulusMeters(AnnulusNode node) {
+            return new NodeMeters(node.annulus(), node.annulus().keyspaces());
+        }
+    }
+}

@@ -1,0 +1,131 @@
+package io.annulus.spring;
+
+import io.annulus.api.DiscardListener;
+import io.annulus.api.lock.FencedLock;
+import io.annulus.api.lock.Leadership;
+import io.annulus.api.lock.Locks;
+import io.annulus.api.type.MergeFunction;
+import io.annulus.embedded.AnnulusConfig;
+import io.annulus.embedded.AnnulusConfigBuilder;
+import io.annulus.embedded.AnnulusNode;
+import io.annulus.jcache.AnnulusCachingProvider;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.UUID;
+import org.springframework.beans.factory.BeanFactoryInitializer;
+import org.springframework.beans.factory.ListableBeanFactory;
+import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
+import org.springframework.boot.autoconfigure.AutoConfiguration;
+import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
+import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.cache.CacheManager;
+import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Configuration;
+import org.springframework.context.annotation.Import;
+import org.springframework.context.annotation.Lazy;
+import org.springframework.core.env.Environment;
+import org.springframework.integration.support.locks.LockRegistry;
+
+/** Offers keyspaces, maps, locks, a leader and caches. Each bean method yields to a bean of the same type in the application. */
+@AutoConfiguration(beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+@Import(StoreBeans.class)
+public final class AnnulusAutoConfiguration {
+    AnnulusAutoConfiguration() {}
+
+    /** Spring destroys beans in the reverse order of their creation, so these outlast beans that use them only through annotations. */
+    @Bean
+    static BeanFactoryInitializer<ListableBeanFactory> annulusFirst() {
+        return beans -> {
+            beans.getBean(Keyspaces.class);
+            beans.getBeansOfType(SharedCaches.class);
+        };
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    AnnulusConfig annulusConfig(
+            Environment environment,
+            ObjectProvider<MergeFunction> functions,
+            ObjectProvider<DiscardListener> listeners) {
+        AnnulusConfigBuilder config = NodeProperties.read(environment).toBuilder();
+        functions.forEach(config::mergeFunction);
+        listeners.forEach(config::discardListener);
+        return config.build();
+    }
+
+    @Bean
+    @ConditionalOnMissingBean({AnnulusNode.class, Keyspaces.class})
+    AnnulusNode annulusNode(AnnulusConfig config, Environment environment) {
+        int seconds = (int) StarterProperties.of(environment).startTimeout().toSeconds();
+        AnnulusNode node = config.start();
+        try {
+            node.awaitServing(seconds);
+            return node;
+        } catch (RuntimeException e) {
+            try (node) {
+                throw e;
+            }
+        }
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    Keyspaces annulusKeyspaces(AnnulusNode node) {
+        return node::keyspace;
+    }
+
+    @Bean
+    @ConditionalOnMissingBean
+    Locks annulusLocks(Keyspaces keyspaces, AnnulusConfig config, Environment environment) {
+        return new Locks(
+                keyspaces.get(Keyspaces.SPRING),
+                config.node().node().name(),
+                StarterProperties.of(environment).leaseTime());
+    }
+
+    /** Lazy, so that only instances that use it can win. */
+    @Bean
+    @Lazy
+    @ConditionalOnMissingBean
+    Leadership annulusLeadership(Locks locks, Environment environment) {
+        return locks.elect(
+                "leader/" + environment.getProperty("spring.application.name", "application"), leadership -> {});
+    }
+
+    @Bean
+    @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
+    @ConditionalOnExpression("'${spring.cache.type:}' == ''")
+    SharedCaches cacheManager(Keyspaces keyspaces, ConfigurableListableBeanFactory beans, Environment environment) {
+        List<String> allowed = new ArrayList<>(List.of(environment.getProperty(AnnulusCachingProvider.ALLOW, "")));
+        if (AutoConfigurationPackages.has(beans)) {
+            AutoConfigurationPackages.get(beans).forEach(name -> allowed.add(name + ".**"));
+        }
+        return new SharedCaches(
+                keyspaces.get(Keyspaces.CACHES),
+                beans.getBeanClassLoader(),
+                String.join(";", allowed),
+                StarterProperties.of(environment));
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(LockRegistry.class)
+    static final class Integration {
+        @Bean
+        @ConditionalOnMissingBean(LockRegistry.class)
+        LockRegistry<FencedLock> annulusLockRegistry(Locks locks) {
+            return key -> {
+                if (key instanceof CharSequence
+                        || key instanceof Number
+                        || key instanceof UUID
+                        || key instanceof Enum<?>) {
+                    return locks.get(key.toString());
+                }
+                throw new IllegalArgumentException("The lock key '" + key
+                        + "' may have another text on another node. Use a string, a number, a UUID or an enum.");
+            };
+        }
+    }
+}

@@ -1,0 +1,89 @@
+package io.annulus.spring;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.map.Codec;
+import io.annulus.api.map.Codecs;
+import io.annulus.api.map.Siblings;
+import io.annulus.api.map.TypedMap;
+import java.util.Map;
+import java.util.UUID;
+import java.util.function.Supplier;
+import org.springframework.beans.factory.BeanFactory;
+import org.springframework.beans.factory.support.BeanDefinitionRegistry;
+import org.springframework.beans.factory.support.RootBeanDefinition;
+import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
+import org.springframework.core.ResolvableType;
+import org.springframework.core.env.Environment;
+import org.springframework.core.type.AnnotationMetadata;
+import org.springframework.util.ClassUtils;
+import tools.jackson.databind.json.JsonMapper;
+
+/** Defines the bean {@code NAMEKeyspace} for each configured keyspace, and a bean for each configured map. */
+final class StoreBeans implements ImportBeanDefinitionRegistrar {
+    private static final Map<Class<?>, Codec<?>> CODECS = Map.of(
+            String.class,
+            Codecs.STRING,
+            byte[].class,
+            Codecs.BYTES,
+            Integer.class,
+            Codecs.INT,
+            Long.class,
+            Codecs.LONG,
+            Double.class,
+            Codecs.DOUBLE,
+            UUID.class,
+            Codecs.UUID);
+
+    private final Environment environment;
+    private final BeanFactory beans;
+    private final ClassLoader loader;
+
+    StoreBeans(Environment environment, BeanFactory beans, ClassLoader loader) {
+        this.environment = environment;
+        this.beans = beans;
+        this.loader = loader;
+    }
+
+    @Override
+    public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
+        for (KeyspaceSettings settings : NodeProperties.read(environment).keyspaces()) {
+            registry.registerBeanDefinition(
+                    settings.name() + "Keyspace",
+                    definition(ResolvableType.forClass(Keyspace.class), () -> keyspace(settings.name())));
+        }
+        StarterProperties.of(environment).maps().forEach((name, map) -> {
+            Class<?> keys = type(map.keyType());
+            Class<?> values = type(map.valueType());
+            registry.registerBeanDefinition(
+                    name,
+                    definition(
+                            ResolvableType.forClassWithGenerics(TypedMap.class, keys, values),
+                            () -> TypedMap.named(
+                                    keyspace(map.keyspace()), name, codec(keys), codec(values), Siblings.error())));
+        });
+    }
+
+    private Keyspace keyspace(String name) {
+        return beans.getBean(Keyspaces.class).get(name);
+    }
+
+    private Class<?> type(String name) {
+        return ClassUtils.resolvePrimitiveIfNecessary(ClassUtils.resolveClassName(name, loader));
+    }
+
+    private static RootBeanDefinition definition(ResolvableType type, Supplier<?> instance) {
+        RootBeanDefinition definition = new RootBeanDefinition(type.toClass());
+        definition.setTargetType(type);
+        definition.setInstanceSupplier(instance);
+        return definition;
+    }
+
+    /** The application's own mapper is not used, because a change of its web format would change the stored one. */
+    private static <T> Codec<?> codec(Class<T> type) {
+        return CODECS.containsKey(type)
+                ? CODECS.get(type)
+                : Codec.<T>of(JsonMapper.shared()::writeValueAsBytes, bytes -> JsonMapper.shared()
+                        .readValue(bytes, type));
+    }
+}
