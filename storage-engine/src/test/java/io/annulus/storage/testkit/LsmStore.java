@@ -49,15 +49,28 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     private final SimulatedRandom random;
     private final SimulatedFiles files;
     private final Directory root;
+    private final long flushAgeNanos;
     private DiskSettings settings = DiskSettings.FAST;
     private Optional<LsmLife> life = Optional.empty();
     private final SimulatedInodes inodes = new SimulatedInodes();
 
     /** An empty disk; faults and losses are drawn from the source. */
     public LsmStore(SimulatedRandom random) {
+        this(random, FLUSH_AGE_NANOS);
+    }
+
+    private LsmStore(SimulatedRandom random, long flushAgeNanos) {
+        this.flushAgeNanos = flushAgeNanos;
         this.random = random;
         this.files = new SimulatedFiles(random.fork("files"));
         this.root = SimulatedDirectory.top(files);
+    }
+
+    /** As the constructor, but two of three disks flush so often that a few seconds of writes recycle commit log segments. */
+    public static LsmStore withDrawnFlushAge(SimulatedRandom random) {
+        return new LsmStore(
+                random,
+                random.nextInt(3) == 0 ? FLUSH_AGE_NANOS : random.between(FLUSH_AGE_NANOS / 50, FLUSH_AGE_NANOS / 10));
     }
 
     /** The disk, to be damaged or to be cut off. */
@@ -252,7 +265,7 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     private EngineConfig config() {
         return new EngineConfig(
                 MEMTABLE_BYTES,
-                FLUSH_AGE_NANOS,
+                flushAgeNanos,
                 QUEUED_BYTES,
                 settings.maxWaiting(),
                 QUEUED_READS,

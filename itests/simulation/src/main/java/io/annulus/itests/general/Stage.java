@@ -7,6 +7,7 @@ import io.annulus.replication.TombstoneConfig;
 import io.annulus.simulator.Fault;
 import io.annulus.simulator.SimulatedRandom;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.storage.testkit.LsmStore;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedLinks;
 import java.time.Duration;
@@ -62,7 +63,11 @@ final class Stage {
                 .filter(space -> plan.has(space.ingredient))
                 .toList();
         tombstones = plan.has(Ingredient.PURGE) ? anyPeriods() : TombstoneConfig.defaults();
-        (plan.has(Ingredient.LSM) ? StoreKind.LSM : StoreKind.MAP).useIn(world);
+        if (plan.has(Ingredient.LSM)) {
+            world.storeIn(LsmStore::withDrawnFlushAge);
+        } else {
+            StoreKind.MAP.useIn(world);
+        }
         Seams all = new IssuedDots(seams.dotsReserved())
                 .under(links)
                 .under(new RetirementWatch(met))
