@@ -94,7 +94,16 @@ final class LogSegments {
             lack = Optional.of("obsolete commit log segments are kept until the next flush: " + e.getMessage());
         }
         count();
-        return lack;
+        return lack.isPresent() || done.isEmpty() ? lack : deleteUnusedSpares();
+    }
+
+    private Optional<String> deleteUnusedSpares() {
+        try {
+            log.deleteUnusedSpares();
+            return Optional.empty();
+        } catch (NotDeletedException e) {
+            return Optional.of("an unused commit log file takes disk space; delete it by hand: " + e.getMessage());
+        }
     }
 
     /** The closed segments, each with the sequence up to which it must reach; any thread. */

@@ -46,6 +46,11 @@ class LogSegmentsTest {
         }
 
         @Override
+        public void deleteUnusedSpares() {
+            // It has none.
+        }
+
+        @Override
         public void dropSpares() {
             throw new UnsupportedOperationException();
         }

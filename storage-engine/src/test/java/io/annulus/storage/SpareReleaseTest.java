@@ -15,6 +15,7 @@ import io.annulus.storage.testkit.SimulatedEngine;
 import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.Random;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
@@ -70,6 +71,20 @@ class SpareReleaseTest {
     void aClosedDirectoryHasNoSpares() throws IOException {
         engine.close(world);
         assertFalse(hasSpare());
+    }
+
+    @Test
+    void aSpareThatCannotBeDeletedIsReportedAndHoldsUpNoSegment() throws IOException {
+        for (String folder : List.of("log/spare-0000000099", "log/spare-0000000099/a", "log/spare-0000000099/a/b")) {
+            disk.makeFolder(folder);
+        }
+
+        engine.engine().flush();
+        world.settle();
+
+        String cause = engine.engine().status().cause();
+        assertTrue(cause.contains("spare-"), cause);
+        assertFalse(cause.contains("segments are kept"), cause);
     }
 
     private boolean hasSpare() throws IOException {

@@ -35,6 +35,9 @@ public interface CommitLog {
     /** Removes a segment durably; its file may be kept as a spare. */
     void remove(long segment) throws IOException;
 
+    /** Deletes the spare files that no segment will use, such as those of an earlier process. */
+    void deleteUnusedSpares() throws NotDeletedException;
+
     /** Deletes the spare files, and keeps none of the present segments as one; on the thread that creates segments. */
     void dropSpares() throws NotDeletedException;
 }

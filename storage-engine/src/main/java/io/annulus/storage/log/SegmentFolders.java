@@ -121,6 +121,10 @@ public final class SegmentFolders implements CommitLog {
             }
             directory.sync();
         }
+    }
+
+    @Override
+    public void deleteUnusedSpares() throws NotDeletedException {
         spares.deleteLeftovers();
     }
 

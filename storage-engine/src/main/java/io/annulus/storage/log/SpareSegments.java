@@ -48,7 +48,8 @@ final class SpareSegments {
             // Only after the move is durable: under its number, a cleared segment would look corrupt.
             segment.clear(log.sub(spare));
         } catch (IOException e) {
-            throw new NotDeletedException(log.sub(spare).path(), e);
+            // The segment is gone all the same. Its file is deleted as a leftover, which reports a lasting fault.
+            return true;
         }
         ready.add(spare);
         return true;

@@ -118,7 +118,9 @@ class RecycledSegmentTest {
         write(1, 1, RECORD);
         write(2, 1, RECORD);
         log.remove(1);
-        logOn(disk).remove(2);
+        CommitLog restarted = logOn(disk);
+        restarted.remove(2);
+        restarted.deleteUnusedSpares();
         assertEquals(List.of(), disk.list("log"));
     }
 
