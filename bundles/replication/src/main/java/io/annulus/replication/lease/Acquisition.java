@@ -163,7 +163,7 @@ final class Acquisition extends Underway {
     }
 
     private void holdBack(Obstacle obstacle) {
-        if (!isHeldBack) {
+        if (!isHeldBack && key.leases().mayWarn()) {
             isHeldBack = true;
             LOG.warn("Lease '{}' cannot be acquired yet. {}", key.name(), obstacle.why());
         }

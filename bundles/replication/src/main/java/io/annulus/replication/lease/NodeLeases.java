@@ -53,6 +53,7 @@ public final class NodeLeases {
     /** A voter's reply lists all nodes, so holders with a long allowance ask less often. */
     private static final long MEMBER_CONTACT_NANOS = TimeUnit.SECONDS.toNanos(15);
 
+    private static final long WARNING_NANOS = TimeUnit.SECONDS.toNanos(10);
     private static final String PROBLEM = "leases";
 
     private record Name(String keyspace, Token token) {}
@@ -75,6 +76,7 @@ public final class NodeLeases {
     private Optional<Contact> lastContact = Optional.empty();
     private Optional<Name> heldBack = Optional.empty();
     private long lastBreakEpoch;
+    private long nextWarningNanos;
     private boolean isDraining;
     private Cancellable timer = () -> {};
 
@@ -83,6 +85,7 @@ public final class NodeLeases {
 
     public NodeLeases(NodeContext node, RingService rings, StorageEngine storage) {
         this.node = node;
+        this.nextWarningNanos = node.now();
         this.calls = new LeaseCalls(node);
         this.vote = new RingVote(node, rings);
         this.contact = new RingContact(node, this::onContact);
@@ -150,6 +153,15 @@ public final class NodeLeases {
 
     public boolean isDraining() {
         return isDraining;
+    }
+
+    /** Limits the warnings about leases that are held back, because a waiting lock tries several times a second. */
+    boolean mayWarn() {
+        boolean isDue = node.now() - nextWarningNanos >= 0;
+        if (isDue) {
+            nextWarningNanos = node.now() + WARNING_NANOS;
+        }
+        return isDue;
     }
 
     LeaseCalls calls() {
