@@ -19,7 +19,7 @@ import io.annulus.storage.sstable.HashReader;
 import io.annulus.storage.sstable.RankedHash;
 import io.annulus.storage.sstable.SSTable;
 import java.io.IOException;
-import java.util.IdentityHashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -37,7 +37,7 @@ final class RecordHashing {
     private final Versioning versioning;
     private final TableView flushed;
     private final Healed healed;
-    private final Map<SSTable, HashReader> readers = new IdentityHashMap<>();
+    private final Map<SSTable, HashReader> readers = new LinkedHashMap<>();
     private long bytesRead;
 
     RecordHashing(Versioning versioning, TableView view, Healed healed) {
