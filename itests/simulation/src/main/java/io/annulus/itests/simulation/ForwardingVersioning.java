@@ -177,7 +177,7 @@ public abstract class ForwardingVersioning implements RecordFormat {
     }
 
     @Override
-    public final long fingerprint(byte[] record) {
+    public long fingerprint(byte[] record) {
         return real.fingerprint(record);
     }
 

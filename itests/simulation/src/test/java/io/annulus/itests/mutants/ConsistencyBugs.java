@@ -22,8 +22,10 @@ import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.versioning.RecordVersioning;
+import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
@@ -122,6 +124,21 @@ public final class ConsistencyBugs {
 
     /** The copy that settles a key's writes needs no acknowledgement from east3, which leaves a majority. */
     public static Seams settledByAMajority() {
+        List<byte[]> settling = new ArrayList<>();
+        // The copy is sent later in the turn, so its local append must give it away.
+        Seams noting = Wrapped.versioning(real -> new ForwardingVersioning(real) {
+            @Override
+            public long fingerprint(byte[] record) {
+                if (isCalledBy("PutCoordinator.settle")) {
+                    settling.add(record);
+                }
+                return super.fingerprint(record);
+            }
+        });
+        return noting.under(acknowledgedForEast3(settling));
+    }
+
+    private static Seams acknowledgedForEast3(List<byte[]> records) {
         return Wrapped.messenger((node, real) -> new ForwardingMessenger(real) {
             private final Map<Verb, MessageHandler> handlers = new EnumMap<>(Verb.class);
             private Optional<Sender> third = Optional.empty();
@@ -131,7 +148,7 @@ public final class ConsistencyBugs {
                 if (message instanceof WriteRequest copy
                         && third.filter(it -> it.endpoint().equals(to)).isPresent()
                         && handlers.containsKey(Verb.WRITE_REPLY)
-                        && isCalledBy("PutCoordinator.settle")) {
+                        && records.remove(copy.record())) {
                     node.loop().execute(() -> handlers.get(Verb.WRITE_REPLY)
                             .onMessage(
                                     third.get(),
