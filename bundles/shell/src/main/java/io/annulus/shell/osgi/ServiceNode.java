@@ -2,6 +2,7 @@ package io.annulus.shell.osgi;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.EventLoop;
@@ -147,8 +148,10 @@ final class ServiceNode implements Node, AutoCloseable {
             if (obstacle.isEmpty() && keyspace.isPresent()) {
                 return keyspace.get();
             }
-            boolean mayCome =
-                    usedKeyspaces.containsKey(name) || annulus.keyspaces().isEmpty();
+            // The keyspace may have opened since the lookup.
+            List<String> open =
+                    annulus.keyspaces().stream().map(KeyspaceSettings::name).toList();
+            boolean mayCome = usedKeyspaces.containsKey(name) || open.isEmpty() || open.contains(name);
             if (obstacle.isEmpty() && (overdue() || !mayCome)) {
                 throw Keyspaces.unknown(name, annulus);
             }

@@ -137,6 +137,14 @@ class ServiceNodeTest {
     }
 
     @Test
+    void keyspaceThatOpensBetweenTheLookupAndTheListingIsFound() throws Exception {
+        servedAfterLooks = 1;
+        try (ServiceNode node = new ServiceNode(context, session)) {
+            assertSame(keyspace, node.keyspace("other"));
+        }
+    }
+
+    @Test
     void drainAndDeadLoopRefuseAtOnceAndLostQuorumIsTried() throws Exception {
         try (ServiceNode node = new ServiceNode(context, session)) {
             for (String kind : List.of(Problem.DRAIN, Problem.LOOP)) {
