@@ -14,6 +14,7 @@ import io.annulus.transport.frame.DroppedFrameException;
 import io.annulus.transport.frame.Frame;
 import io.annulus.transport.frame.FrameReader;
 import io.annulus.transport.frame.Reassembly;
+import java.nio.ByteBuffer;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
@@ -229,10 +230,13 @@ final class Lane {
             deliver(stream, reader.read(bytes, length), length);
             return;
         }
-        Optional<byte[]> whole =
+        Optional<ByteBuffer> whole =
                 reassembly.add(stream, bytes, length, means.outgoing().time().nanos());
         if (whole.isPresent()) {
-            deliver(stream, reader.read(whole.get(), whole.get().length), whole.get().length);
+            deliver(
+                    stream,
+                    reader.read(whole.get().array(), whole.get().limit()),
+                    whole.get().limit());
         }
     }
 

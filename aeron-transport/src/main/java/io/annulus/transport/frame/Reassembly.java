@@ -4,6 +4,7 @@ import static io.annulus.transport.frame.FrameFormat.ORDER;
 
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.TransportStats;
+import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.Optional;
@@ -19,6 +20,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 public final class Reassembly {
 
     private static final int FIRST_BYTES = 64 << 10;
+    private static final int MAX_SPARE_BYTES = 256 << 10;
 
     private final CRC32C crc = new CRC32C();
     private final UnsafeBuffer buffer = new UnsafeBuffer(0, 0);
@@ -30,6 +32,9 @@ public final class Reassembly {
     private final long ageNanos;
     private long totalBytes;
 
+    /** The array of the last whole frame. It is reused only while no other frame is incomplete, so no two frames share it. */
+    private byte[] spare = {};
+
     /** A frame of which the beginning is there. */
     private static final class Partial {
         final long frameId;
@@ -38,10 +43,10 @@ public final class Reassembly {
         int received;
         long lastNanos;
 
-        Partial(long frameId, int length, int capacity) {
+        Partial(long frameId, int length, byte[] bytes) {
             this.frameId = frameId;
             this.length = length;
-            this.bytes = new byte[capacity];
+            this.bytes = bytes;
         }
     }
 
@@ -62,10 +67,10 @@ public final class Reassembly {
      * Takes the part in the first {@code length} bytes.
      *
      * @param stream the stream that it came by
-     * @return the frame, when this was its last part
+     * @return the frame, when this was its last part. It begins at the start of its array, and is valid until the next call.
      * @throws DroppedFrameException when the part, or the frame that it belongs to, is dropped
      */
-    public Optional<byte[]> add(int stream, byte[] bytes, int length, long nowNanos) throws DroppedFrameException {
+    public Optional<ByteBuffer> add(int stream, byte[] bytes, int length, long nowNanos) throws DroppedFrameException {
         buffer.wrap(bytes, 0, length);
         checkHeader(bytes, length);
         long frameId = buffer.getLong(FrameFormat.PART_FRAME_ID, ORDER);
@@ -108,9 +113,10 @@ public final class Reassembly {
         if (remove(stream)) {
             stats.count(TransportCounter.DROPPED_INCOMPLETE);
         }
-        int capacity = Math.min(frameLength, Math.max(FIRST_BYTES, 2 * size));
+        boolean reuses = partials.isEmpty() && frameLength <= spare.length;
+        int capacity = reuses ? spare.length : Math.min(frameLength, Math.max(FIRST_BYTES, 2 * size));
         reserve(capacity, 0, frameLength);
-        Partial partial = new Partial(frameId, frameLength, capacity);
+        Partial partial = new Partial(frameId, frameLength, reuses ? spare : new byte[capacity]);
         partials.put(stream, partial);
         return partial;
     }
@@ -163,12 +169,15 @@ public final class Reassembly {
         totalBytes += bytes;
     }
 
-    private Optional<byte[]> finished(int stream, Partial partial) {
+    private Optional<ByteBuffer> finished(int stream, Partial partial) {
         if (partial.received < partial.length) {
             return Optional.empty();
         }
         remove(stream);
-        return Optional.of(partial.bytes);
+        if (partial.bytes.length <= MAX_SPARE_BYTES) {
+            spare = partial.bytes;
+        }
+        return Optional.of(ByteBuffer.wrap(partial.bytes, 0, partial.length));
     }
 
     /**

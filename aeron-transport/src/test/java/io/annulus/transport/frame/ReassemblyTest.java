@@ -27,12 +27,12 @@ class ReassemblyTest {
 
     @Test
     void partsMakeTheFrame() throws DroppedFrameException {
-        for (int size : new int[] {1, 100, 70_000, MAX_FRAME}) {
+        for (int size : new int[] {1, 100, 70_000, 5_000, MAX_FRAME, 69_999}) {
             byte[] frame = frame(size);
             Optional<byte[]> whole = Optional.empty();
             for (byte[] part : parts("c", frame, 7, 4_096)) {
                 assertTrue(whole.isEmpty());
-                whole = reassembly.add(1, part, part.length, 0);
+                whole = add(1, part);
             }
             assertArrayEquals(frame, whole.orElseThrow());
         }
@@ -41,6 +41,7 @@ class ReassemblyTest {
 
     @Test
     void streamsDoNotMix() throws DroppedFrameException {
+        assertTrue(add(3, parts("c", frame(20_000), 6, 20_000).get(0)).isPresent(), "leaves a spare array");
         byte[] one = frame(10_000);
         byte[] two = frame(10_000);
         List<byte[]> ones = parts("c", one, 7, 1_000);
@@ -168,7 +169,7 @@ class ReassemblyTest {
     }
 
     private Optional<byte[]> add(int stream, byte[] part) throws DroppedFrameException {
-        return reassembly.add(stream, part, part.length, 0);
+        return reassembly.add(stream, part, part.length, 0).map(whole -> Arrays.copyOf(whole.array(), whole.limit()));
     }
 
     private void assertDropped(TransportCounter counter, int stream, byte[] part) {
