@@ -23,7 +23,11 @@ final class CausalContext {
 
     /** The set of a vector and of dots in ascending order. */
     static CausalContext of(VersionVector vector, List<Dot> ascending) {
+        if (ascending.isEmpty()) {
+            return new CausalContext(vector, List.of());
+        }
         VersionVector raised = vector;
+
         List<Dot> rest = new ArrayList<>(ascending.size());
         for (Dot dot : ascending) {
             long known = raised.get(dot.origin());

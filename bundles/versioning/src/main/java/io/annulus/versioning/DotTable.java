@@ -48,7 +48,7 @@ final class DotTable {
             origins[i] = Bytes.getLong(bytes, offset + PAIR_BYTES * i);
             sequences[i] = Bytes.getLong(bytes, offset + PAIR_BYTES * i + Long.BYTES);
         }
-        List<Dot> cloud = new ArrayList<>(cloudSize);
+        List<Dot> cloud = cloudSize == 0 ? List.of() : new ArrayList<>(cloudSize);
         for (int i = 0; i < cloudSize; i++) {
             cloud.add(dotAt(bytes, offset + PAIR_BYTES * (vectorSize + i)));
         }

@@ -3,7 +3,6 @@ package io.annulus.versioning;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.RecordKind;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Function;
 
@@ -106,7 +105,7 @@ final class RecordCodec {
 
     private static List<Cell> cells(
             byte[] record, int headersAt, int valuesAt, int count, Function<String, RuntimeException> error) {
-        List<Cell> cells = new ArrayList<>(count);
+        Cell[] cells = new Cell[count];
         int end = record.length - Bytes.CRC_BYTES;
         int valueAt = valuesAt;
         for (int i = 0; i < count; i++) {
@@ -118,13 +117,13 @@ final class RecordCodec {
             }
             Dot dot = DotTable.dotAt(record, at);
             long timestamp = Bytes.getLong(record, at + 16);
-            cells.add(new Cell(dot, timestamp, Bytes.getLong(record, at + EXPIRY_IN_SIBLING), record, valueAt, length));
+            cells[i] = new Cell(dot, timestamp, Bytes.getLong(record, at + EXPIRY_IN_SIBLING), record, valueAt, length);
             valueAt += length;
         }
         if (valueAt != end) {
             throw error.apply("it has " + (end - valueAt) + " extra bytes after its last value");
         }
-        return cells;
+        return List.of(cells);
     }
 
     private static void checkSeen(List<Cell> cells, CausalContext context, Function<String, RuntimeException> error) {

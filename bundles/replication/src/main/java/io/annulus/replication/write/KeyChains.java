@@ -34,7 +34,7 @@ final class KeyChains {
     }
 
     private static final class Chain {
-        private final Deque<Composer> waiting = new ArrayDeque<>();
+        private final Deque<Composer> waiting = new ArrayDeque<>(1);
         private Optional<byte[]> latest = Optional.empty();
         private boolean known;
         private boolean draining;
