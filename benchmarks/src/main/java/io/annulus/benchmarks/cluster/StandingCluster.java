@@ -15,8 +15,8 @@ public final class StandingCluster {
     private static final int LARGE_VALUE_BYTES = 100_000;
     private static final int IN_FLIGHT = 64;
 
-    /** Another store gets more steps to beat its best rate, so that a doubt is in its favour. */
-    private static final int PEER_PATIENCE = 4;
+    /** A flush or a compaction slows a step or two while the rate still rises. */
+    private static final int PATIENCE = 4;
 
     private final NodeProcesses nodes = new NodeProcesses();
     private final TurnMeter meter = new TurnMeter(nodes);
@@ -47,7 +47,7 @@ public final class StandingCluster {
     /** Writes the data of a task, and runs it in steps until the rate stops rising or the limit has passed. */
     public Result warmUp(Task task, int stepSeconds, int limitSeconds) throws IOException, InterruptedException {
         Function<Load.Listener, Load> load = loadOf(task);
-        Plateau plateau = new Plateau(keyspaces.isPresent() ? 1 : PEER_PATIENCE);
+        Plateau plateau = new Plateau(PATIENCE);
         StringJoiner rates = new StringJoiner(" ");
         boolean isWarm = false;
         for (int seconds = 0; seconds < limitSeconds && !isWarm; seconds += stepSeconds) {
