@@ -88,18 +88,22 @@ final class NetworkChecks {
         long lost = patient.connections().counters().getOrDefault("transport.losses.noticed", 0L);
         long came =
                 patient.connections().counters().getOrDefault("transport.datagram.bytes.received", 0L) / DATAGRAM_BYTES;
+        boolean mayGrow =
+                HostChecks.number(patient, "/proc/sys/net/core/rmem_max").orElse(0) < MemoryChecks.MAX_SOCKET_BYTES;
         return lost < MANY_LOSSES || lost < came / 100
                 ? Stream.empty()
                 : Fault.warning(
                         "packet loss was detected " + lost + " times in about " + came + " datagrams",
                         "Lost datagrams are retransmitted, which adds latency.",
-                        "Increase net.core.rmem_max, and check the switches and ethtool -S for drops.");
+                        (mayGrow ? "Increase net.core.rmem_max, and check" : "Check")
+                                + " the switches and ethtool -S for drops.");
     }
 
     private static Stream<Fault> strangers(Patient patient) {
         long plain = patient.connections().counters().getOrDefault("transport.dropped.unsealed.datagrams", 0L);
-        long refused = patient.connections().counters().getOrDefault("transport.dropped.calls", 0L);
-        return plain + refused == 0
+        long refused = patient.connections().counters().getOrDefault("transport.dropped.calls", 0L)
+                - patient.connections().counters().getOrDefault("transport.deferred.calls", 0L);
+        return plain + refused <= 0
                 ? Stream.empty()
                 : Fault.warning(
                         plain + " unencrypted datagrams were dropped, and " + refused + " handshakes were refused",

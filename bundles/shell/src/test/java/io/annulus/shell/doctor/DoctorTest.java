@@ -122,6 +122,28 @@ class DoctorTest {
     }
 
     @Test
+    void aSocketBufferThatCannotGrowGetsNoAdvice() {
+        host.texts.put("/proc/sys/net/core/rmem_max", "16777216\n");
+        reports.put(
+                new NodeId("n2"),
+                new NodeReport(
+                        Map.of(),
+                        Map.of("transport.window.bytes", 33L << 20, "transport.socket.buffer.bytes", 16L << 20)));
+        counters.put("transport.losses.noticed", 1_000L);
+
+        assertEquals(
+                List.of("Check the switches and ethtool -S for drops."),
+                examine().stream().map(Finding::mend).toList());
+    }
+
+    @Test
+    void handshakesThatOnlyCameAtOnceAreNotBlamedOnAKey() {
+        counters.put("transport.dropped.calls", 800L);
+        counters.put("transport.deferred.calls", 800L);
+        assertFound();
+    }
+
+    @Test
     void faultsOfTheDiskAreFound() {
         plant("foreign-files", () -> strays.foreignEntries().add("lost+found"));
         plant("undeleted-files", () -> strays.undeletedFiles().add("sstables/0000000001.sst: Operation not permitted"));
