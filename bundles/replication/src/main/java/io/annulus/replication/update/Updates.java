@@ -8,6 +8,7 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Contention;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.operation.ArgumentChecks;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
@@ -28,7 +30,7 @@ import java.util.function.BiConsumer;
  * <p>Concurrent updates of one causal key would read the same context, leave siblings and repeat. While a round is
  * running, further updates with the same request therefore wait and share the next round. An update that finds no
  * running round starts at once. The updates in and behind a stalled round move to a new round, and run
- * separately if that stalls too.
+ * separately if that stalls too. After a write that has met those of other nodes, the next round waits; see {@link Contention}.
  *
  * <p>This object's monitor guards the queues. It is never held while a consumer's code runs.
  */
@@ -48,6 +50,9 @@ public final class Updates implements Executor {
         private final List<PendingUpdate> waiting = new ArrayList<>();
         private final boolean followsStall;
         private boolean wasChecked;
+
+        /** Whether the round has ended, and the next one waits for a timer. */
+        private boolean isPaused;
 
         Queue(UpdateRound round, boolean followsStall) {
             this.round = round;
@@ -79,13 +84,17 @@ public final class Updates implements Executor {
         UpdateDeadline deadline = new UpdateDeadline(node.runtime().time(), PendingUpdate.MAX_TRIES * tryMillis, stage);
         stage.whileStarved(deadline::check);
         UpdateRequest request = new UpdateRequest(key, read, write);
-        PendingUpdate update = new PendingUpdate(deadline.guarding(merge), stage);
-        if (mayCombine(request)) {
+        long lastRetryNanos = now() + TimeUnit.MILLISECONDS.toNanos(caller.orDefault(write.timeoutMillis()));
+        enter(request, new PendingUpdate(deadline.guarding(merge), stage, lastRetryNanos));
+        return stage;
+    }
+
+    private void enter(UpdateRequest request, PendingUpdate update) {
+        if (update.mayCombine() && mayCombine(request)) {
             startOrQueue(request, update);
         } else {
             start(request, update);
         }
-        return stage;
     }
 
     /**
@@ -108,6 +117,14 @@ public final class Updates implements Executor {
                 && Math.min(caller.orDefault(read.timeoutMillis()), caller.orDefault(write.timeoutMillis()))
                         > MAX_WAIT_MILLIS
                 && caller.access().wouldEnter(request.key().length);
+    }
+
+    long now() {
+        return node.now();
+    }
+
+    int maxSiblings() {
+        return caller.settings().maxSiblings();
     }
 
     ArgumentChecks checks() {
@@ -148,6 +165,32 @@ public final class Updates implements Executor {
      */
     void ended(UpdateRound round, List<PendingUpdate> unfinished) {
         advance(round, unfinished, false);
+    }
+
+    /** As {@link #ended}, but after a pause. Updates that ran separately queue again, because they would meet each other too. */
+    void collided(UpdateRound round, List<PendingUpdate> unfinished, int rivals) {
+        UpdateRequest request = round.request();
+        int timeoutMillis = Math.min(
+                caller.orDefault(request.read().timeoutMillis()),
+                caller.orDefault(request.write().timeoutMillis()));
+        boolean leads = pauseQueueOf(round);
+        if (!leads && unfinished.isEmpty()) {
+            return;
+        }
+        Runnable next = leads
+                ? () -> ended(round, unfinished)
+                : () -> unfinished.forEach(update -> execute(() -> enter(request, update)));
+        Contention.afterPause(node, rivals, round.elapsedNanos(), timeoutMillis, next);
+    }
+
+    /** Returns false if the round leads no queue. */
+    private synchronized boolean pauseQueueOf(UpdateRound round) {
+        Queue queue = queues.get(round.request());
+        boolean leads = queue != null && queue.round == round;
+        if (leads) {
+            queue.isPaused = true;
+        }
+        return leads;
     }
 
     /** Replaces a round with one for its unfinished updates and those that wait for it. */
@@ -233,7 +276,7 @@ public final class Updates implements Executor {
             boolean continues;
             synchronized (Updates.this) {
                 for (Queue queue : queues.values()) {
-                    if (queue.wasChecked) {
+                    if (queue.wasChecked && !queue.isPaused) {
                         stalled.add(queue.round);
                     }
                     queue.wasChecked = true;

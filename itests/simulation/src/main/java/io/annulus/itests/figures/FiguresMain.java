@@ -1,5 +1,6 @@
 package io.annulus.itests.figures;
 
+import io.annulus.itests.scale.ContendedKey;
 import io.annulus.itests.scale.FeedAndStatus;
 import io.annulus.itests.scale.LargeArcs;
 import io.annulus.itests.scale.LargeRing;
@@ -46,6 +47,7 @@ public final class FiguresMain {
             new LargeRing(1_000),
             new PurgeRate(600_000),
             new FeedAndStatus(Integer.getInteger("annulus.nodes", 1_000)),
+            new ContendedKey(100, 4, 3_000),
             new PurgeBesideDeadMember(10_000),
             new OriginRetirement(1_000, StoreKind.MAP, TombstoneConfig.ofHours(1)),
             new RecordGrowth(1_000_000, 1_000_000, 25));

@@ -59,7 +59,10 @@ public enum Ingredient {
     /** Another region becomes the home of the linearizable keyspace. */
     FAIL_OVER(Kind.ACTION, 3, REGIONS, LINEARIZABLE),
     /** The rings begin at the previous feature level. */
-    UPGRADE(Kind.ACTION, 12);
+    UPGRADE(Kind.ACTION, 12),
+
+    /** All nodes update one causal key, or change one counter, at the same moment. */
+    CONTENTION(Kind.FEATURE, 20, CAUSAL);
 
     enum Kind {
         FEATURE,

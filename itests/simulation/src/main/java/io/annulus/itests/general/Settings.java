@@ -43,6 +43,12 @@ final class Settings implements Seams {
         if (stage.spaces.contains(Space.BOUNDED)) {
             keys.put(Space.BOUNDED.setting("maxVersionsBehind"), Integer.toString(versionBound));
         }
+        // An import needs room for the siblings that it brings.
+        if (stage.plan.has(Ingredient.CONTENTION)
+                && !stage.plan.has(Ingredient.IMPORT)
+                && stage.random.fork("sibling limit").nextInt(2) == 0) {
+            keys.put(Space.CAUSAL.setting("maxSiblings"), "2");
+        }
         keys.put("max.feed.bytes", stage.oneIn(6) ? "1024" : "1GB");
         if (stage.oneIn(stage.plan.has(Ingredient.REGIONS) ? 4 : 16)) {
             keys.put("hint.bytes.per.second", "1024");
