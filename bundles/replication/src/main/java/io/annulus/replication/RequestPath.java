@@ -175,7 +175,7 @@ final class RequestPath {
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         BallotFloors floors = new BallotFloors(storage.system());
         leases = new NodeLeases(node, environment.rings(), storage);
-        consensus = new Consensus(node, versioning, local, floors, retention, leases);
+        consensus = new Consensus(node, versioning, local, floors, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);
