@@ -357,6 +357,11 @@ public final class NodeContext implements Peers {
         underway.snapshot().forEach(operation -> operation.resendTo(node));
     }
 
+    /** Notifies all operations that a node is marked down. */
+    public void memberDown() {
+        underway.snapshot().forEach(Underway::memberDown);
+    }
+
     public boolean isClosed() {
         return closed;
     }
