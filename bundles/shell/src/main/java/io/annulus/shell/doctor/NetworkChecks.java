@@ -75,6 +75,7 @@ final class NetworkChecks {
     private static Stream<Fault> slowPeers(Patient patient) {
         return patient.connections().peers().stream()
                 .filter(peer -> peer.refused() > 0 || peer.roundTripMicros() > FAR_MICROS)
+                .filter(peer -> !isDown(patient, peer.peer()))
                 .flatMap(peer -> Fault.warning(
                         "the round trip to " + peer.peer() + " takes " + peer.roundTripMicros() / 1_000
                                 + " ms; its send queue holds "

@@ -216,7 +216,24 @@ class DoctorTest {
                         new NodeId("n2"), new NodeOpinion(6, 1, Standing.OWNER, true, HintStatus.NONE, Map.of())));
         plant("hints", () -> cluster.hints.put(new NodeId("n2"), new HintStatus(1, 100, 7_200_000)));
         plant("overload", () -> cluster.refused = 9);
-        plant("racks", () -> cluster.racks.set(2, "r2"));
+        plant("racks", () -> cluster.racks.replaceAll(rack -> rack.equals("r1") ? "a/r1" : "a/r2"));
+        assertFound();
+    }
+
+    @Test
+    void twoZonesAreAWarningEvenWithThreeRacks() {
+        cluster.racks.replaceAll(rack -> "a/" + rack);
+        assertFound();
+        plant("zones", () -> cluster.racks.set(2, "b/r3"));
+        assertFound();
+        assertEquals("the ring has only two zones, a and b", examine().get(0).evidence());
+        assertEquals(Finding.Severity.WARNING, examine().get(0).severity());
+    }
+
+    @Test
+    void aPeerThatIsDownIsNotCalledSlow() {
+        peers.add(new PeerTraffic(cluster.members().get(1).member().endpoint(), "request", 9, 9, 9, 9, 9, 9, 900_000));
+        plant("members-down", () -> cluster.second = MemberStatus.DOWN);
         assertFound();
     }
 
