@@ -9,6 +9,7 @@ import io.annulus.itests.scale.OriginRetirement;
 import io.annulus.itests.scale.PurgeBesideDeadMember;
 import io.annulus.itests.scale.PurgeRate;
 import io.annulus.itests.scale.RecordGrowth;
+import io.annulus.itests.scale.ZoneOutage;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.replication.TombstoneConfig;
 import java.util.ArrayList;
@@ -44,6 +45,7 @@ public final class FiguresMain {
             MembershipFigures.day(),
             new LargeArcs(3_200_000_000L, 8_192),
             new LongAbsence(50, 1L << 30),
+            new ZoneOutage(360, 21_600),
             new LargeRing(1_000),
             new PurgeRate(600_000),
             new FeedAndStatus(Integer.getInteger("annulus.nodes", 1_000)),

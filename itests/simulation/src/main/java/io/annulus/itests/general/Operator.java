@@ -118,6 +118,7 @@ final class Operator {
             case ALTER_COPIES -> rings.alter(region);
             case JOIN -> rings.join(region);
             case LEAVE -> rings.leave(region);
+            case ZONE_LOSS -> new ZoneLoss(stage, clients, nodes, weather).strike(stage.regions.get(0));
             case ABSENCE -> absence(region);
             case REMOVE_ABSENT -> (region.absent.isPresent() || nodes.absence(region)) && nodes.removeAbsent(region);
             case LOSE_MAJORITY -> nodes.loseMajority(region, clients);
