@@ -4,6 +4,7 @@ import io.annulus.api.Guarantee;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
+import io.annulus.api.WriteOptions;
 import io.annulus.benchmarks.harness.ChildProcess;
 import io.annulus.embedded.AnnulusNode;
 import java.util.ArrayList;
@@ -24,6 +25,7 @@ final class CheckedLoad implements AutoCloseable {
 
     private static final int VALUE_BYTES = 1_000;
     private static final int CHECKS_AT_ONCE = 32;
+    private static final int WARM_UP_PUTS = 100;
 
     /** A node is marked down within this time of its death. */
     private static final long DETECTION_NANOS = TimeUnit.SECONDS.toNanos(4);
@@ -42,6 +44,7 @@ final class CheckedLoad implements AutoCloseable {
 
     CheckedLoad(List<AnnulusNode> nodes, int perSecond) {
         this.nodes = nodes;
+        warmUp();
         repeat(this::put, perSecond);
     }
 
@@ -92,6 +95,18 @@ final class CheckedLoad implements AutoCloseable {
     @Override
     public void close() {
         timer.shutdown();
+    }
+
+    /** Some patient puts of other keys, because the JVMs load the code of the write path on cores that all nodes share. */
+    private void warmUp() {
+        WriteOptions patient = WriteOptions.acks(3).withTimeoutMillis(60_000);
+        IntStream.range(0, WARM_UP_PUTS)
+                .mapToObj(i -> anyNode()
+                        .keyspace(keyspaceOf(i))
+                        .put(LoopbackNodes.key(-1 - i), valueOf(i), patient)
+                        .toCompletableFuture())
+                .toList()
+                .forEach(CompletableFuture::join);
     }
 
     private void repeat(Supplier<CompletionStage<?>> operation, int perSecond) {

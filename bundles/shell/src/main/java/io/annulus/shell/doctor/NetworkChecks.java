@@ -82,7 +82,8 @@ final class NetworkChecks {
                                 + Spans.size(peer.waitingBytes()) + ", and " + peer.refused()
                                 + " messages were dropped because the queue was full",
                         "Operations that need this peer are slow or fail.",
-                        "Check the peer's load with kv:status on that node, and check the network path to it."));
+                        "Check the peer's load with kv:status on that node, and check the network path to it."))
+                .distinct();
     }
 
     private static Stream<Fault> losses(Patient patient) {
