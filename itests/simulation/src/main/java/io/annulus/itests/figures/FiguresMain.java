@@ -1,5 +1,6 @@
 package io.annulus.itests.figures;
 
+import io.annulus.itests.scale.ArcDoubling;
 import io.annulus.itests.scale.ContendedKey;
 import io.annulus.itests.scale.FeedAndStatus;
 import io.annulus.itests.scale.LargeArcs;
@@ -44,6 +45,7 @@ public final class FiguresMain {
     private static final List<Measurement> LONG = List.of(
             MembershipFigures.day(),
             new LargeArcs(3_200_000_000L, 8_192),
+            new ArcDoubling(Integer.getInteger("annulus.nodes", 1_024)),
             new LongAbsence(50, 1L << 30),
             new ZoneOutage(360, 21_600),
             new LargeRing(1_000),
