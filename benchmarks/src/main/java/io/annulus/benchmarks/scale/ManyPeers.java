@@ -177,7 +177,7 @@ public final class ManyPeers {
             if (tenths > 10 * LoopbackNodes.LIMIT_SECONDS) {
                 throw new IOException(onLoop(silent::size) + " peers have not replied: " + others.output());
             }
-            if (tenths % 20 == 0) {
+            if (tenths % 50 == 0) {
                 runtime.loop().execute(() -> peers.subList(0, count)
                         .forEach(peer -> messenger.send(peer, PeerLoad.greeting())));
             }

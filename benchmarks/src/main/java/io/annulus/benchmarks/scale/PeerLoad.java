@@ -20,6 +20,9 @@ final class PeerLoad {
     /** After a longer stall the missed operations are left out. */
     private static final long MAX_LAG_NANOS = TimeUnit.MILLISECONDS.toNanos(50);
 
+    /** So are those that are due while this many requests wait, as they do before the JIT has run. The row shows the rate that was reached. */
+    private static final int MAX_UNANSWERED = 100;
+
     private final SplittableRandom random;
     private int peers;
     private int perSecond;
@@ -46,7 +49,7 @@ final class PeerLoad {
     void sendDue(ObjIntConsumer<Message> toPeer) {
         long now = System.nanoTime();
         dueNanos = now - Math.min(now - dueNanos, MAX_LAG_NANOS);
-        while (perSecond > 0 && now - dueNanos >= 0) {
+        while (perSecond > 0 && unanswered < MAX_UNANSWERED && now - dueNanos >= 0) {
             dueNanos += TimeUnit.SECONDS.toNanos(1) / perSecond;
             boolean isWrite = ++operations % 2 == 0;
             int first = random.nextInt(peers);

@@ -37,6 +37,7 @@ final class ThinStreams {
     private long limit;
     private long sentMillis;
     private long heardMillis;
+    private long resentMillis;
     private int probes;
 
     private int nodeSession;
@@ -130,7 +131,8 @@ final class ThinStreams {
         long position = (long) report.getInt(16) * term + report.getInt(20);
         if (report.getShort(6) == ROUND_TRIP) {
             toPort.accept(report.put(5, (byte) 0));
-        } else if (report.getShort(6) == NAK) {
+        } else if (report.getShort(6) == NAK && millis() - resentMillis >= 20) {
+            resentMillis = millis();
             unconfirmed.stream().filter(frame -> end(frame) > position).forEach(toPort);
         } else if (report.getShort(6) == STATUS) {
             heardMillis = millis();
@@ -185,8 +187,9 @@ final class ThinStreams {
             toPort.accept(header(SETUP, 40, 40, 0).putInt(0).putInt(term).putInt(1_408));
         } else if (needsHeartbeat) {
             sentMillis = now;
-            probes--;
-            toPort.accept(header(DATA, 0, HEADER, sent).putLong(sparseFlag()));
+            if (--probes >= 0 || probes % 3 == 0 || term != SPARSE_TERM) {
+                toPort.accept(header(DATA, 0, HEADER, sent).putLong(sparseFlag()));
+            }
         }
     }
 
