@@ -6,7 +6,7 @@ import io.aeron.protocol.StatusMessageFlyweight;
 /** An outgoing stream. A sparse one sends heartbeats only while it waits for an acknowledgement or a keepalive is due. Loop only. */
 final class Outflow extends Flow {
 
-    /** After this many heartbeats without an answer, messages wait: a receiver that restarts would join the stream behind them. */
+    /** After this many heartbeat intervals without an answer, messages wait: a receiver that restarts would join the stream behind them. */
     private static final int MAX_UNANSWERED = 5;
 
     private final Flows flows;
@@ -84,11 +84,13 @@ final class Outflow extends Flow {
             return isSent;
         }
         isProbing |= Math.max(nowNanos - statusNanos, nowNanos - dueNanos()) >= SparseFormat.KEEPALIVE_NANOS;
-        if (hasTimer()) {
-            unanswered++;
-            onActivity(nowNanos);
+        if (!hasTimer()) {
+            return false;
         }
-        return hasTimer();
+        unanswered++;
+        onActivity(nowNanos);
+        // An overloaded receiver must not get ten heartbeats a second from each of its peers.
+        return unanswered <= Heartbeats.PROBES || unanswered % Heartbeats.PROBES == 0;
     }
 
     void onStatusMessage(StatusMessageFlyweight message, long nowNanos) {

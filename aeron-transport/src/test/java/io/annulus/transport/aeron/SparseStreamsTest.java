@@ -116,7 +116,7 @@ class SparseStreamsTest {
         send(two, one, 2, 100);
         run(300);
         two.losesStatus = () -> false;
-        run(200);
+        run(400);
         assertEquals(ids(2), two.received);
 
         // A whole window is lost, at ever different places in the term.
