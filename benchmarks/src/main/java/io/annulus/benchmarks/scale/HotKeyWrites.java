@@ -12,6 +12,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 
 /**
@@ -29,7 +30,7 @@ public final class HotKeyWrites {
     private int keys;
     private long failures;
     private long miscounted;
-    private boolean isListed = true;
+    private boolean isListed;
 
     private HotKeyWrites(LoopbackNodes nodes, Kind kind, int seconds) {
         this.nodes = nodes;
@@ -52,6 +53,8 @@ public final class HotKeyWrites {
     private void print(int size, int callers) {
         rate(1, callers);
         rate(size, callers);
+        // A cold node may complete no call within a sample.
+        isListed = true;
         double fromAll = 0;
         double fromOne = 0;
         for (int run = 0; run < RUNS; run++) {
@@ -83,12 +86,9 @@ public final class HotKeyWrites {
         byte[] key = newKeyOfFirstNode();
         List<Keyspace> used = IntStream.range(0, from).mapToObj(nodes::keyspace).toList();
         long start = System.nanoTime();
+        CompletionStage<List<HotKey>> sample = nodes.node(0).annulus().hotKeys(seconds * 1_000);
         HotKeyCallers load = new HotKeyCallers(kind, key, used, callers);
-        List<HotKey> hot = nodes.node(0)
-                .annulus()
-                .hotKeys(seconds * 1_000)
-                .toCompletableFuture()
-                .join();
+        List<HotKey> hot = sample.toCompletableFuture().join();
         double rate = load.acknowledged() * 1e9 / (System.nanoTime() - start);
         miscounted += Math.abs(load.stop().toCompletableFuture().join() - load.acknowledged());
         failures += load.failures().size();

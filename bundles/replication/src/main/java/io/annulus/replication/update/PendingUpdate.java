@@ -43,6 +43,10 @@ final class PendingUpdate {
         return tries < (isWritten ? MAX_TRIES : MAX_TRIES - 1);
     }
 
+    boolean isRepeated() {
+        return isWritten;
+    }
+
     /** Records that the sibling limit has refused its write, and returns whether there is time for another. */
     boolean repeatsAfterRefusal(long nowNanos) {
         tries--;

@@ -70,6 +70,10 @@ final class UpdateRound {
         return request;
     }
 
+    synchronized boolean isApplying() {
+        return state == State.APPLYING;
+    }
+
     long elapsedNanos() {
         return updates.now() - beginNanos;
     }

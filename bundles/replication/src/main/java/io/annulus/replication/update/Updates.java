@@ -36,7 +36,7 @@ import java.util.function.BiConsumer;
  */
 public final class Updates implements Executor {
 
-    /** The longest wait for one round. A round that two consecutive checks find running has stalled. */
+    /** The longest wait for a function, and for a first round. A round that two consecutive checks find running has stalled. */
     static final int MAX_WAIT_MILLIS = 100;
 
     /** The maximum number of updates that wait for one round. Further ones run separately. */
@@ -49,12 +49,17 @@ public final class Updates implements Executor {
         private final UpdateRound round;
         private final List<PendingUpdate> waiting = new ArrayList<>();
         private final boolean followsStall;
+
+        /** Whether it follows a stall or a collision. More rounds would then make slow replicas slower, and fill the key with siblings. */
+        private final boolean isPatient;
+
         private boolean wasChecked;
 
         /** Whether the round has ended, and the next one waits for a timer. */
         private boolean isPaused;
 
-        Queue(UpdateRound round, boolean followsStall) {
+        Queue(UpdateRound round, boolean followsStall, boolean isPatient) {
+            this.isPatient = isPatient;
             this.round = round;
             this.followsStall = followsStall;
         }
@@ -114,9 +119,14 @@ public final class Updates implements Executor {
         return caller.settings().mode() == KeyspaceMode.CAUSAL
                 && read.session().isEmpty()
                 && write.session().isEmpty()
-                && Math.min(caller.orDefault(read.timeoutMillis()), caller.orDefault(write.timeoutMillis()))
-                        > MAX_WAIT_MILLIS
+                && timeoutMillis(request) > MAX_WAIT_MILLIS
                 && caller.access().wouldEnter(request.key().length);
+    }
+
+    private int timeoutMillis(UpdateRequest request) {
+        return Math.min(
+                caller.orDefault(request.read().timeoutMillis()),
+                caller.orDefault(request.write().timeoutMillis()));
     }
 
     long now() {
@@ -144,7 +154,7 @@ public final class Updates implements Executor {
             Queue queue = queues.get(request);
             if (queue == null || queue.waiting.size() == MAX_WAITING) {
                 round = new UpdateRound(keyspace, this, request, List.of(update));
-                queues.putIfAbsent(request, new Queue(round, false));
+                queues.putIfAbsent(request, new Queue(round, false, update.isRepeated()));
             } else {
                 queue.waiting.add(update);
                 startsCheck = !isChecking;
@@ -170,9 +180,7 @@ public final class Updates implements Executor {
     /** As {@link #ended}, but after a pause. Updates that ran separately queue again, because they would meet each other too. */
     void collided(UpdateRound round, List<PendingUpdate> unfinished, int rivals) {
         UpdateRequest request = round.request();
-        int timeoutMillis = Math.min(
-                caller.orDefault(request.read().timeoutMillis()),
-                caller.orDefault(request.write().timeoutMillis()));
+
         boolean leads = pauseQueueOf(round);
         if (!leads && unfinished.isEmpty()) {
             return;
@@ -180,7 +188,7 @@ public final class Updates implements Executor {
         Runnable next = leads
                 ? () -> ended(round, unfinished)
                 : () -> unfinished.forEach(update -> execute(() -> enter(request, update)));
-        Contention.afterPause(node, rivals, round.elapsedNanos(), timeoutMillis, next);
+        Contention.afterPause(node, rivals, round.elapsedNanos(), timeoutMillis(request), next);
     }
 
     /** Returns false if the round leads no queue. */
@@ -209,7 +217,7 @@ public final class Updates implements Executor {
                 if (!members.isEmpty()) {
                     separate.removeIf(PendingUpdate::mayCombine);
                     next = new UpdateRound(keyspace, this, request, members);
-                    queues.put(request, new Queue(next, hasStalled));
+                    queues.put(request, new Queue(next, hasStalled, hasStalled || queue.isPaused));
                 }
             }
         }
@@ -271,15 +279,26 @@ public final class Updates implements Executor {
                             Updates.this)));
         }
 
+        /** A patient queue waits for replicas for half of the timeout, but not for a function. */
+        private boolean mayStall(Queue queue) {
+            UpdateRound round = queue.round;
+            return !queue.isPaused
+                    && (!queue.isPatient
+                            || round.isApplying()
+                            || TimeUnit.NANOSECONDS.toMillis(round.elapsedNanos())
+                                    > timeoutMillis(round.request()) / 2);
+        }
+
         private void releaseStalled() {
             List<UpdateRound> stalled = new ArrayList<>();
             boolean continues;
             synchronized (Updates.this) {
                 for (Queue queue : queues.values()) {
-                    if (queue.wasChecked && !queue.isPaused) {
+                    boolean mayStall = mayStall(queue);
+                    if (queue.wasChecked && mayStall) {
                         stalled.add(queue.round);
                     }
-                    queue.wasChecked = true;
+                    queue.wasChecked = mayStall;
                 }
                 continues = !queues.isEmpty();
                 isChecking = continues;
