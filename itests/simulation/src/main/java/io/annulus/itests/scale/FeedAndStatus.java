@@ -1,5 +1,6 @@
 package io.annulus.itests.scale;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.NodeOpinion;
 import io.annulus.api.NodeReport;
@@ -8,6 +9,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.itests.figures.Figure;
 import io.annulus.itests.figures.Measurement;
 import io.annulus.itests.simulation.StoreKind;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -80,7 +82,19 @@ public record FeedAndStatus(int size) implements Measurement {
         int nodes = store.nodes.size();
         int up = nodes - Math.max(1, nodes / 100);
         store.nodes.subList(up, nodes).forEach(node -> node.node().crash());
-        store.awaitUp();
+        // Writes leave hints at once only for owners that are marked down.
+        for (int i = 0; i < up; i++) {
+            Annulus observer = store.annulus(i);
+            if (!store.until(
+                    Duration.ofMinutes(1),
+                    () -> observer.members().stream()
+                                    .filter(view -> view.status() == MemberStatus.DOWN)
+                                    .count()
+                            == nodes - up)) {
+                throw new IllegalStateException(
+                        store.node(i) + " has not marked the crashed nodes down after a minute.");
+            }
+        }
         store.each(2L * nodes, key -> store.keyspace((int) key % up).put(ScaleWorld.key(key), new byte[1]));
 
         WireBytes wire = new WireBytes();
@@ -96,6 +110,7 @@ public record FeedAndStatus(int size) implements Measurement {
         long statusBytes = wire.of(any -> true);
 
         Set<NodeId> owing = store.await(store.annulus(0).awaitHints(WAIT_MILLIS));
+        isRight &= owing.size() > nodes - up;
         for (int i = 0; i < nodes; i++) {
             boolean owes = i >= up || store.annulus(i).status().hints().records() > 0;
             isRight &= owes == owing.contains(store.node(i).settings().node());
