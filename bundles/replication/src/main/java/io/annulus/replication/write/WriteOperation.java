@@ -82,6 +82,7 @@ final class WriteOperation extends Underway {
     private Completion<Receipt> completion;
     private Optional<Throwable> localRefusal = Optional.empty();
     private long epochSeen;
+    private Optional<Placement> firstPlacement = Optional.empty();
     private long deadlineNanos;
     private Optional<Cancellable> patience = Optional.empty();
 
@@ -277,12 +278,15 @@ final class WriteOperation extends Underway {
         if (next.isEmpty() || !round.waitsForRing() && !round.placement().isOutdatedBy(next.get())) {
             return false;
         }
+        firstPlacement = firstPlacement.or(() -> Optional.of(round.placement()));
+        if (firstPlacement.get().hasMissedSwitchOf(next.get())
+                && !local.mayUse(keyspace, command.token(), record)
+                && local.hasSuspects(record)) {
+            // The record may come from before this node lost the arc. Its hints will be checked.
+            finish();
+            return true;
+        }
         if (!round.placement().isKeptUnder(next.get())) {
-            if (!local.mayUse(keyspace, command.token(), record) && local.hasSuspects(record)) {
-                // The record may come from before this node's removal. Its hints will be checked.
-                finish();
-                return true;
-            }
             forgetRequests();
         }
         begin(round.under(next.get(), command, keyspace.isSynced(), this::canBeAsked));

@@ -3,6 +3,7 @@ package io.annulus.itests.figures;
 import io.annulus.itests.scale.ArcDoubling;
 import io.annulus.itests.scale.ContendedKey;
 import io.annulus.itests.scale.FeedAndStatus;
+import io.annulus.itests.scale.Housekeeping;
 import io.annulus.itests.scale.LargeArcs;
 import io.annulus.itests.scale.LargeRing;
 import io.annulus.itests.scale.LongAbsence;
@@ -54,6 +55,8 @@ public final class FiguresMain {
             new ContendedKey(100, 4, 3_000),
             new PurgeBesideDeadMember(10_000),
             new OriginRetirement(1_000, StoreKind.MAP, TombstoneConfig.ofHours(1)),
+            new Housekeeping(Integer.getInteger("annulus.nodes", 1_000), 0),
+            new Housekeeping(Integer.getInteger("annulus.nodes", 100), 5),
             new RecordGrowth(1_000_000, 1_000_000, 25));
 
     private FiguresMain() {}
