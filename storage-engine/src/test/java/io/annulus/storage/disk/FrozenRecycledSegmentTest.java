@@ -42,7 +42,7 @@ class FrozenRecycledSegmentTest {
                 frame -> true,
                 frame -> records.add(new String(frame.record(), StandardCharsets.UTF_8)));
 
-        assertEquals(List.of("one", "two", "three"), records);
+        assertEquals(List.of("", "one", "two", "three"), records, "the first frame names the table");
         assertFalse(summary.torn());
     }
 }
