@@ -102,7 +102,6 @@ put = admin
 delete = admin
 keys = admin
 count = admin
-hot-keys = admin
 watch = admin
 export = admin
 export-verify = admin

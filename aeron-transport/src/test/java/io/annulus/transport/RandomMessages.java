@@ -86,7 +86,6 @@ public final class RandomMessages {
         generators.put(NodeId.class, this::node);
         generators.put(Endpoint.class, this::endpoint);
         generators.put(KeyspaceRange.class, this::range);
-        generators.put(NodeOpinion.class, this::opinion);
         generators.put(Dot.class, this::dot);
     }
 

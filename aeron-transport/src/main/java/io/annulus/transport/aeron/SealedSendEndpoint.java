@@ -45,11 +45,6 @@ final class SealedSendEndpoint extends SendEndpoint {
     }
 
     @Override
-    void expectSilence() {
-        seal.expectSilence();
-    }
-
-    @Override
     public InetSocketAddress receive(ByteBuffer buffer) {
         InetSocketAddress from = super.receive(buffer);
         if (from == null) {

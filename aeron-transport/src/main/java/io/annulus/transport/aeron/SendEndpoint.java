@@ -18,7 +18,6 @@ import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
-import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -43,9 +42,7 @@ class SendEndpoint extends SendChannelEndpoint {
     private final LossBackoff backoff;
     private final NanoClock clock;
     private final Sockets.Readiness readiness = new Sockets.Readiness();
-
-    /** The streams to this peer, by session id. */
-    private final Int2ObjectHashMap<Outflow> outflows = new Int2ObjectHashMap<>();
+    private final Heartbeats heartbeats = new Heartbeats();
 
     /** Setup frames have their session and stream ids at the same offsets as data frames. */
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
@@ -75,21 +72,19 @@ class SendEndpoint extends SendChannelEndpoint {
     @Override
     public void openChannel() {
         super.openChannel();
-        readiness.isOfPeer = true;
         sockets.register(receiveDatagramChannel, readiness);
+        sockets.add(heartbeats);
     }
 
     @Override
     public void registerForSend(NetworkPublication publication) {
         super.registerForSend(publication);
         limit.add(publication);
-        outflows.put(publication.sessionId(), new Outflow(sockets.flows(), publication, this::expectSilence));
     }
 
     @Override
     public void unregisterForSend(NetworkPublication publication) {
         limit.remove(publication);
-        outflows.remove(publication.sessionId()).close();
         super.unregisterForSend(publication);
     }
 
@@ -98,52 +93,22 @@ class SendEndpoint extends SendChannelEndpoint {
         int length = buffer.remaining();
         header.wrap(buffer, buffer.position(), length);
         if (header.headerType() == HeaderFlyweight.HDR_TYPE_RTTM) {
-            int sent = transmit(buffer);
-            onHeard();
-            return sent;
+            return transmit(buffer);
         }
-        Outflow outflow = outflows.get(header.sessionId());
-        if (DataHeaderFlyweight.isHeartbeat(header, length)) {
-            // All streams share the buffer of heartbeats.
-            header.reservedValue(outflow.isSparse ? SparseFormat.SPARSE : 0);
-            if (!DataHeaderFlyweight.isEndOfStream(header)) {
-                return outflow.admitHeartbeat(clock.nanoTime()) ? transmit(buffer) : 0;
-            }
-            if (outflow.hasEnded()) {
-                return 0;
-            }
+        if (DataHeaderFlyweight.isHeartbeat(header, length) && !DataHeaderFlyweight.isEndOfStream(header)) {
+            return heartbeats.admit(header.streamId(), header.sessionId(), clock.nanoTime()) ? transmit(buffer) : 0;
         }
         if (header.headerType() == HeaderFlyweight.HDR_TYPE_SETUP) {
             // Aeron announces the current datagram limit, and a receiver refuses one above its window.
             SetupFlyweight setup = new SetupFlyweight(header);
             setup.mtuLength(Math.min(setup.mtuLength(), sizes.shortBytes()));
         }
-        outflow.onActivity(clock.nanoTime());
+        heartbeats.onActivity(header.streamId(), header.sessionId(), clock.nanoTime());
         int sent = transmit(buffer);
         if (sent != length) {
             sockets.retrySoon();
         }
         return sent;
-    }
-
-    private void onHeard() {
-        if (isResting()) {
-            expectSilence();
-        }
-    }
-
-    private boolean isResting() {
-        for (Outflow outflow : outflows.values()) {
-            if (outflow.isResting(clock.nanoTime())) {
-                return true;
-            }
-        }
-        return false;
-    }
-
-    /** Called when the peer has answered, and may send nothing more until it gets another datagram. */
-    void expectSilence() {
-        // Only an encrypted session has to know.
     }
 
     /** Sends one of Aeron's datagrams, and returns its length, or 0 if the socket did not accept it. */
@@ -227,11 +192,7 @@ class SendEndpoint extends SendChannelEndpoint {
             int length,
             InetSocketAddress from,
             DriverConductorProxy conductor) {
-        Outflow outflow = outflows.get(message.sessionId());
-        if (outflow != null) {
-            outflow.onStatusMessage(message, clock.nanoTime());
-        }
-        onHeard();
+        heartbeats.onStatusMessage(message.streamId(), message.sessionId(), clock.nanoTime());
         boolean peerTakesLong = !sizes.isSegmented() || message.groupTag() == DatagramSizes.JOINS_SEGMENTS;
         limit.set(peerTakesLong && backoff.allowsLong(clock.nanoTime()) ? sizes.longBytes() : sizes.shortBytes());
         super.onStatusMessage(message, buffer, length, from, conductor);
@@ -241,18 +202,18 @@ class SendEndpoint extends SendChannelEndpoint {
     @Override
     public void onNakMessage(NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress from) {
         pause(TransportCounter.PAUSES_FOR_LOSS);
-        Outflow outflow = outflows.get(message.sessionId());
-        if (outflow != null) {
-            outflow.beforeNak(clock.nanoTime());
-        }
         super.onNakMessage(message, buffer, length, from);
     }
 
     @Override
     public void checkForReResolution(long nowNanos, DriverConductorProxy conductor) {
-        if (!isResting()) {
-            super.checkForReResolution(nowNanos, conductor);
-            sockets.resolver().wakeUp();
-        }
+        super.checkForReResolution(nowNanos, conductor);
+        sockets.resolver().wakeUp();
+    }
+
+    @Override
+    public void close() {
+        sockets.remove(heartbeats);
+        super.close();
     }
 }

@@ -15,13 +15,10 @@ final class Source {
     /** By its own account. */
     Optional<Sender> sender;
 
-    final Inflow inflow;
-
     long messages;
     long bytes;
 
-    Source(Optional<Sender> caller, String address, Inflow inflow) {
-        this.inflow = inflow;
+    Source(Optional<Sender> caller, String address) {
         this.caller = caller;
         this.address = address;
         this.sender = caller;

@@ -291,8 +291,7 @@ class HostileNetworkTest {
                 64 << 20,
                 30_000,
                 60_000,
-                false,
-                1_024);
+                false);
         int port = TestNode.freePort();
         NodeIdentity identity = TestNode.identity(name, port);
         TestNode node = new TestNode(

@@ -105,11 +105,10 @@ class LifecycleTest {
 
     @Test
     void wantOfSpaceForSharedMemoryIsNamedWithTheMend() throws IOException {
-        FileSpace.require(directory, 28 << 20, TransportKeys.TERM_LENGTH_BYTES.defaultValue(), 1_024);
+        FileSpace.require(directory, FileSpace.DRIVER_BYTES, TransportKeys.TERM_LENGTH_BYTES.defaultValue());
         String message = assertThrows(
                         IOException.class,
-                        () -> FileSpace.require(
-                                directory, 4_000_000, TransportKeys.TERM_LENGTH_BYTES.defaultValue(), 1_024))
+                        () -> FileSpace.require(directory, 4_000_000, TransportKeys.TERM_LENGTH_BYTES.defaultValue()))
                 .getMessage();
         assertTrue(message.contains("4000000") && message.contains(directory.toString()), message);
         assertTrue(message.contains("set directory in annulus.transport"), message);
@@ -231,8 +230,7 @@ class LifecycleTest {
                         64 << 20,
                         5_000,
                         60_000,
-                        false,
-                        1_024));
+                        false));
         assertTrue(refusal.getMessage().contains("term.length.bytes = '3145728'"), refusal.getMessage());
     }
 

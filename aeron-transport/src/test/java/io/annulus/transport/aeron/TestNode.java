@@ -110,8 +110,7 @@ final class TestNode implements AutoCloseable {
                 64 << 20,
                 5_000,
                 60_000,
-                allowUnsealed,
-                1_024);
+                allowUnsealed);
     }
 
     static NodeIdentity identity(String node, int port) {

@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
-/** Nodes with default settings and a cluster key in this JVM. The first three form the ring, or all. Closing deletes their data. */
+/** Nodes with default settings and a cluster key in this JVM. The first three form the ring. Closing deletes their data. */
 final class LoopbackNodes implements AutoCloseable {
 
     static final int LIMIT_SECONDS = 120;
@@ -33,7 +33,6 @@ final class LoopbackNodes implements AutoCloseable {
     private final List<Integer> advertisedPorts = new ArrayList<>();
     private final List<String> settings = new ArrayList<>();
     private final List<AnnulusNode> nodes = new ArrayList<>();
-    private int founders = FOUNDERS;
     private KeyspaceSettings keyspace = KeyspaceSettings.of("bench", KeyspaceMode.LAST_WRITE_WINS, FOUNDERS);
 
     /** Maps the port that a node binds to the port at which other nodes reach it. */
@@ -53,19 +52,13 @@ final class LoopbackNodes implements AutoCloseable {
         AnnulusConfig.createClusterKey(directory.resolve("cluster.key"));
     }
 
-    /** Starts the founders, and returns the first one. */
+    /** Starts the first three nodes, and returns the first one. */
     AnnulusNode startRing() {
-        for (int i = 0; i < founders; i++) {
+        for (int i = 0; i < FOUNDERS; i++) {
             startNext();
         }
         awaitAll();
         return nodes.get(0);
-    }
-
-    /** Starts all nodes as the members of one new ring. */
-    void startAll() {
-        founders = boundPorts.size();
-        startRing();
     }
 
     AnnulusNode startNext() {
@@ -107,7 +100,7 @@ final class LoopbackNodes implements AutoCloseable {
                 .withAddress(HOST, advertisedPorts.get(number))
                 .withName(nameOf(number))
                 .withSeeds(advertisedPorts.stream()
-                        .limit(founders)
+                        .limit(FOUNDERS)
                         .map(port -> HOST + ":" + port)
                         .toArray(String[]::new))
                 .withClusterKey(directory.resolve("cluster.key"))

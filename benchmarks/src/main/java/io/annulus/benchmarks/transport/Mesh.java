@@ -34,8 +34,7 @@ final class Mesh implements AutoCloseable {
                 usual.totalBytes(),
                 PATIENCE_MILLIS,
                 PATIENCE_MILLIS,
-                false,
-                usual.expectedPeers());
+                false);
         for (int i = 0; i < size; i++) {
             Station station = new Station(config, Machine.freePort(), true);
             station.messenger.listen(EnumSet.of(Verb.RING_REQUEST), (from, message) -> received.incrementAndGet());

@@ -87,8 +87,7 @@ final class Cleaner {
             running.get().close();
             running = Optional.empty();
         }
-        // An interrupted job will reuse what it has streamed.
-        Optional<Ring> ring = environment.handoverRing().filter(now -> !now.hasInterruptedJob());
+        Optional<Ring> ring = environment.settledRing();
         Collection<Served> keyspaces = served.all();
         Set<String> names = keyspaces.stream().map(Served::name).collect(Collectors.toSet());
         attempts.entrySet()
@@ -96,9 +95,7 @@ final class Cleaner {
                         || last.getValue().epoch() != ring.get().epoch()
                         || !names.contains(last.getKey()));
         if (running.isEmpty() && ring.isPresent()) {
-            // Leftovers of the arcs that a job brings back are not searched for.
             if (!names.isEmpty()
-                    && ring.get().movement().isEmpty()
                     && attempts.keySet().containsAll(names)
                     && attempts.values().stream().allMatch(Attempt::isFinal)) {
                 HandedOver.note(environment.storage().system(), ring.get());

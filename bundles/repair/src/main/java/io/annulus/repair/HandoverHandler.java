@@ -47,10 +47,6 @@ final class HandoverHandler {
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);
         } else if (!isCurrent(request)
-                || !environment
-                        .settledArcs()
-                        .orElseThrow()
-                        .include(range.first(), keyspace.get().settings())
                 || !environment.isAdmitted(keyspace.get().settings(), range.first(), range.last())) {
             reply(from, request, ReplicaStatus.WRONG_EPOCH);
         } else {
@@ -70,7 +66,7 @@ final class HandoverHandler {
     }
 
     private boolean isCurrent(HandoverRequest request) {
-        return environment.handoverRing().map(Ring::epoch).equals(Optional.of(request.ringEpoch()));
+        return environment.settledRing().map(Ring::epoch).equals(Optional.of(request.ringEpoch()));
     }
 
     private Pull pullFor(Sender from, HandoverRequest request) {

@@ -247,7 +247,6 @@ final class Cluster {
         return new ReplicationConfig(
                 load,
                 hintBytes,
-                usual.optionalHintBytes(),
                 hintHours,
                 hintRate,
                 recentBytes,

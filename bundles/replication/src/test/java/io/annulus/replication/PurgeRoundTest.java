@@ -151,8 +151,7 @@ class PurgeRoundTest extends PurgeFixture {
     }
 
     @Test
-    void belowTheThirdLevelANewRingVoidsWhatWasAgreed() {
-        node.ring(ring -> ring.atLevel(FeatureLevel.SECOND));
+    void newRingVoidsWhatWasAgreed() {
         node.run(15_000);
         node.ring(TestRing::next);
         node.run(12_000);
@@ -260,9 +259,8 @@ class PurgeRoundTest extends PurgeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false, 1", "2, true, 16", "3, true, 1"})
-    void originsOfALiveKeyRetireBesideHintsFromTheThirdLevel(int level, boolean hasHints, int entries) {
-        node.ring(ring -> ring.atLevel(level));
+    @CsvSource({"false, 1", "true, 16"})
+    void originsOfALiveKeyRetireUnlessHintsWereBypassed(boolean hasHints, int entries) {
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
 
         node.store(KEY, grown());

@@ -14,7 +14,6 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.spi.repair.HintCheckRequest;
-import io.annulus.spi.ring.AgreedValues;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,13 +81,13 @@ class PurgeScanTest extends PurgeFixture {
     }
 
     @Test
-    void newAgreedValueStopsTheMarkingOfALiveKey() {
+    void newRingStopsTheMarkingOfALiveKey() {
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
         node.store(KEY, grown());
         node.run(19_900);
         node.syncIn(100);
         node.run(150);
-        node.ring(ring -> ring.next().agreeing(AgreedValues.NONE.with("region", "west")));
+        node.ring(TestRing::next);
         node.run(1_000);
         assertEquals(0, FORMAT.markedMillis(node.stored(KEY)));
     }
@@ -122,7 +121,7 @@ class PurgeScanTest extends PurgeFixture {
         storeTombstones(0, 1);
         node.run(15_000);
         assertNotEquals(0, loggedBytes());
-        node.ring(ring -> ring.next().agreeing(AgreedValues.NONE.with("region", "west")));
+        node.ring(TestRing::next);
         node.run(2_000);
         assertEquals(0, loggedBytes());
     }

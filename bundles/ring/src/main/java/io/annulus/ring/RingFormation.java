@@ -92,7 +92,6 @@ final class RingFormation implements RingService {
     private OptionalLong fetchedNanos = OptionalLong.empty();
     private long persistingEpoch;
     private boolean isEvaluationDue;
-    private List<MemberView> judgedViews = List.of();
     private Optional<String> trouble = Optional.empty();
 
     /** A later ring of another cluster, which was not taken, and when it came. */
@@ -291,9 +290,7 @@ final class RingFormation implements RingService {
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
     private void onMember() {
         if (ring.isPresent()) {
-            if (membership.members() != judgedViews) {
-                evaluate();
-            }
+            evaluate();
         } else if (!isEvaluationDue) {
             isEvaluationDue = true;
             loop.execute(() -> {
@@ -334,7 +331,7 @@ final class RingFormation implements RingService {
             return;
         }
         latest = Optional.of(value);
-        EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));
+        EvenRing next = new EvenRing(value);
         byte[] bytes = RingCodec.encode(value);
         persistingEpoch = value.epoch();
         store.write(NAME, bytes, Completion.of(name -> persisted(next), failure -> notPersisted(next, failure)));
@@ -432,8 +429,8 @@ final class RingFormation implements RingService {
     }
 
     private void publishStanding(EvenRing used) {
-        judgedViews = membership.members();
-        RingState judged = StandingCheck.judge(settings, directory.verdict(), used, judgedViews, foreign, rivals);
+        RingState judged =
+                StandingCheck.judge(settings, directory.verdict(), used, membership.members(), foreign, rivals);
         publish(trouble.or(this::strangerTold)
                 .or(() -> voting.get().map(text -> "A vote on the next ring could not be stored: " + text))
                 .map(text -> new RingState(judged.ring(), judged.standing(), judged.explanation() + " " + text))

@@ -177,13 +177,9 @@ public final class Gateway implements LinkNetwork.Server {
                 shared(asked.candidates().keyspace())
                         .ifPresentOrElse(keyspace -> purge.purge(link, keyspace, asked.candidates(), reply), refuse);
             } else if (request instanceof Request.CheckHints asked) {
-                purge.hints(link, asked, reply);
+                purge.hints(asked, reply);
             } else if (request instanceof Request.AskLag asked) {
-                shared(asked.keyspace())
-                        .filter(any -> asked.isForPurge())
-                        .ifPresentOrElse(
-                                keyspace -> surveys.lagForPurge(link, keyspace.settings(), reply),
-                                () -> surveys.lag(link, asked.keyspace(), reply));
+                surveys.lag(link, asked.keyspace(), reply);
             } else {
                 refuse.run();
             }

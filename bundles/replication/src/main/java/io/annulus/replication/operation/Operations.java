@@ -40,7 +40,6 @@ public final class Operations {
     private final Admission admission;
     private final LongSupplier discarded;
     private final WriteIds writeIds;
-    private final KeySamples samples;
     private final LongAdder answeredLocally = new LongAdder();
 
     private final Map<String, OperationTimes> times = new ConcurrentHashMap<>();
@@ -53,7 +52,6 @@ public final class Operations {
         this.admission = admission;
         this.discarded = discarded;
         this.writeIds = writeIds;
-        this.samples = new KeySamples(node);
         readForIds();
     }
 
@@ -72,10 +70,6 @@ public final class Operations {
                 allReads + answeredLocally.sum(),
                 extraReads,
                 discarded.getAsLong());
-    }
-
-    public KeySamples samples() {
-        return samples;
     }
 
     /** The memory to reserve for the result of a read. */

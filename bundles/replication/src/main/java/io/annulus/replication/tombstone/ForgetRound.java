@@ -1,6 +1,5 @@
 package io.annulus.replication.tombstone;
 
-import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
@@ -14,7 +13,6 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.journal.LoggedKey;
 import io.annulus.replication.replica.PurgeHorizon;
-import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -22,6 +20,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -39,7 +38,7 @@ import java.util.function.IntConsumer;
  *   <li>All owners purge it. One that is not reached keeps it and returns it through anti-entropy, and a later round purges it.
  * </ol>
  *
- * <p>In a linked keyspace each step includes the other regions ({@link LinkedPurge}). Elsewhere {@link LiveKeys} that have grown take the same steps. Each step takes only {@link SettledArcs}. Owned by the event loop.
+ * <p>In a linked keyspace each step includes the other regions ({@link LinkedPurge}). Elsewhere {@link LiveKeys} that have grown take the same steps. Under another ring the round ends, and what was agreed is void. Owned by the event loop.
  */
 final class ForgetRound implements PurgeScan.Round {
     /** Enough for 15 million keys of 24 bytes, which is the quiet time at the full rate. */
@@ -72,9 +71,6 @@ final class ForgetRound implements PurgeScan.Round {
 
         /** @param isComplete whether nothing held it up */
         void ended(boolean isComplete);
-
-        /** The ring has voided the round, or did not allow one. */
-        void interrupted();
     }
 
     /** What outlasts the rounds. */
@@ -103,8 +99,8 @@ final class ForgetRound implements PurgeScan.Round {
     private long groupedNanos;
     private long waiting;
 
-    /** Whether the group that is being purged relies on a horizon. */
-    private boolean hasBypassedHints;
+    /** When the quiet time after the announcement of a horizon ends. From then on the round does not ask for hints. */
+    private OptionalLong unhinderedNanos = OptionalLong.empty();
 
     private boolean isScanned;
     private boolean isWhole;
@@ -118,7 +114,7 @@ final class ForgetRound implements PurgeScan.Round {
         this.means = means;
         this.clearance = clearance;
         this.teller = teller;
-        this.owners = new OwnerPoll(node, SettledArcs.of(node.ring().state()), false, this::hindered);
+        this.owners = new OwnerPoll(node, node.ring().epoch(), false, this::hindered);
         this.regions = new LinkedPurge(node, means.purged(), this::hindered);
         this.scan = new PurgeScan(means, owners, regions, this);
         this.position = means.log().end();
@@ -188,14 +184,14 @@ final class ForgetRound implements PurgeScan.Round {
         if (closed) {
             return;
         }
-        if (!owners.isValid()
+        if (!owners.isSettled()
                 || isScanned
                         && means.log().isWritten()
                         && position >= means.log().end()) {
-            end(isWhole);
+            end(isWhole && owners.isSettled());
         } else if (groups.isEmpty()
                 || groups.getFirst().quietEndNanos() - node.now() > 0
-                || clearance.bypassedNanos(scan.oldMillis()).orElse(node.now()) - node.now() > 0) {
+                || unhinderedNanos.orElse(node.now()) - node.now() > 0) {
             teller.tell(0, waiting, problem);
             timer = node.after(LOOK_MILLIS, this::look);
         } else {
@@ -205,8 +201,7 @@ final class ForgetRound implements PurgeScan.Round {
 
     private void clear(Group group) {
         Set<NodeId> missing = clearance.missing(group.quietEndNanos());
-        if (missing.isEmpty() || clearance.bypassedNanos(scan.oldMillis()).isPresent()) {
-            hasBypassedHints = !missing.isEmpty();
+        if (missing.isEmpty() || unhinderedNanos.isPresent()) {
             read(group);
             return;
         }
@@ -223,6 +218,7 @@ final class ForgetRound implements PurgeScan.Round {
             }
             clearance.bypass(scan.oldMillis(), isAnnounced -> {
                 if (isAnnounced) {
+                    unhinderedNanos = OptionalLong.of(node.now() + quietNanos());
                     look();
                 } else if (!closed) {
                     retry(group, why);
@@ -267,7 +263,7 @@ final class ForgetRound implements PurgeScan.Round {
     }
 
     private void purge(Group group, Deque<LoggedKey> left) {
-        if (closed || left.isEmpty() || !owners.isValid()) {
+        if (closed || left.isEmpty() || !owners.isSettled()) {
             look();
             return;
         }
@@ -289,25 +285,26 @@ final class ForgetRound implements PurgeScan.Round {
             }
         };
         Optional<KeyspaceState> keyspace = node.keyspaces().find(isLive ? name.substring(LIVE.length()) : name);
-        if (keyspace.isEmpty() || isLive && hasBypassedHints && node.ring().featureLevel() < FeatureLevel.THIRD) {
-            // The horizon may not cover what the marks of the second release have replaced.
+        if (keyspace.isEmpty() || isLive && unhinderedNanos.isPresent()) {
+            // A hint that was not waited for may hold a replaced version, which only the retired entries cover.
             ended.accept(0);
         } else if (isLive) {
             retire(keyspace.get(), page, ended);
         } else {
             regions.purge(
                     keyspace.get(),
-                    owners.settled(keyspace.get(), page),
+                    page,
                     group.quietEndNanos(),
-                    agreed -> forgetEverywhere(keyspace.get(), agreed, ended));
+                    agreed -> forgetEverywhere(
+                            keyspace.get(), !closed && owners.isSettled() ? agreed : List.of(), ended));
         }
     }
 
     private void retire(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
         List<Tombstone> finished = new ArrayList<>();
         Steps steps = new Steps();
-        for (Tombstone key : owners.settled(keyspace, page)) {
-            BooleanSupplier isSettled = () -> !closed && owners.isSettled(keyspace, Token.of(key.key()));
+        BooleanSupplier isSettled = () -> !closed && owners.isSettled();
+        for (Tombstone key : page) {
             Runnable advanced = steps.add();
             means.live().advance(keyspace, key.key(), key.digest(), isSettled, drops -> {
                 if (drops) {
@@ -316,11 +313,10 @@ final class ForgetRound implements PurgeScan.Round {
                 advanced.run();
             });
         }
-        steps.then(() -> forgetEverywhere(keyspace, finished, ended));
+        steps.then(() -> forgetEverywhere(keyspace, isSettled.getAsBoolean() ? finished : List.of(), ended));
     }
 
-    private void forgetEverywhere(KeyspaceState keyspace, List<Tombstone> agreed, IntConsumer ended) {
-        List<Tombstone> page = closed ? List.of() : owners.settled(keyspace, agreed);
+    private void forgetEverywhere(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
         owners.ask(keyspace, page, true, purged -> means.handler()
                 .handle(keyspace, true, page, kept -> ended.accept(page.size() - kept.size())));
     }
@@ -334,10 +330,6 @@ final class ForgetRound implements PurgeScan.Round {
             means.log().checkpoint(means.log().end(), new byte[0]);
         }
         teller.tell(0, 0, problem);
-        if (owners.isValid()) {
-            teller.ended(isComplete && problem.isEmpty());
-        } else {
-            teller.interrupted();
-        }
+        teller.ended(isComplete && problem.isEmpty());
     }
 }

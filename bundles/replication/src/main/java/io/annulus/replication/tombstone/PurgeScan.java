@@ -2,6 +2,7 @@ package io.annulus.replication.tombstone;
 
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -11,10 +12,9 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.replication.context.Retention;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +47,7 @@ final class PurgeScan {
 
         void hindered(String problem);
 
-        /** @param isWhole whether every arc was settled and was read */
+        /** @param isWhole whether everything was read under one settled ring */
         void scanned(boolean isWhole);
     }
 
@@ -80,16 +80,14 @@ final class PurgeScan {
         this.owners = owners;
         this.positions = means.positions();
         this.round = round;
-        this.oldMillis = oldMillis(node, means.retention());
-    }
-
-    /** The time of the youngest tombstone that may be purged now. A clock that is ahead must not purge those that stale holders still rely on. */
-    static long oldMillis(NodeContext node, Retention retention) {
-        return node.clock().millis() + Math.min(0, node.clock().offsetMillis()) - retention.keepMillis();
+        // A clock that is ahead must not purge tombstones that stale holders still rely on.
+        this.oldMillis = node.clock().millis()
+                + Math.min(0, node.clock().offsetMillis())
+                - means.retention().keepMillis();
     }
 
     void start() {
-        if (owners.isValid()) {
+        if (owners.isSettled() && node.ring().current().orElseThrow().owningMembers() > 0) {
             node.keyspaces().all().forEach(this::plan);
         }
         next();
@@ -106,18 +104,23 @@ final class PurgeScan {
     }
 
     private void plan(KeyspaceState keyspace) {
-        Token start = positions.computeIfAbsent(
-                keyspace.name(), name -> new Token(node.runtime().random().nextLong(), 0));
-        node.ring().current().orElseThrow().sharesOf(node.self(), keyspace.settings()).stream()
-                .filter(arc -> node.isSelf(
-                        node.ring().place(keyspace, arc.first()).readers().get(0)))
-                .sorted(Comparator.comparing(arc -> arc.last().compareTo(start) < 0))
-                .forEach(arc -> stretches.add(new Stretch(keyspace, arc.first(), arc.last())));
+        int bits = node.ring().current().orElseThrow().arcBits();
+        int start = positions
+                .computeIfAbsent(
+                        keyspace.name(),
+                        name -> new Token(node.runtime().random().nextLong(), 0))
+                .arc(bits);
+        for (int i = 0; i < 1 << bits; i++) {
+            TokenPrefix arc = new TokenPrefix(bits, start + i & (1 << bits) - 1);
+            if (node.isSelf(node.ring().place(keyspace, arc.first()).readers().get(0))) {
+                stretches.add(new Stretch(keyspace, arc.first(), arc.last()));
+            }
+        }
     }
 
     private void next() {
-        if (!owners.isValid() || stretches.isEmpty()) {
-            round.scanned(isWhole && owners.isValid());
+        if (!owners.isSettled() || stretches.isEmpty()) {
+            round.scanned(isWhole && owners.isSettled());
         } else if (round.isFull()) {
             later(TimeUnit.SECONDS.toNanos(1));
         } else {
@@ -142,9 +145,7 @@ final class PurgeScan {
     }
 
     private void take(Stretch stretch, List<Entry> entries, long beganNanos) {
-        if (closed || !owners.isSettled(stretch.keyspace(), stretch.first())) {
-            isWhole = false;
-            endStretch();
+        if (closed || !owners.isSettled()) {
             later(0);
             return;
         }
@@ -160,7 +161,7 @@ final class PurgeScan {
             oldTombstone(entry)
                     .ifPresentOrElse(old::add, () -> dueLiveKey(stretch, entry).ifPresent(grown::add));
         }
-        if (old.isEmpty() && grown.isEmpty() || !owners.areUp(stretch.keyspace(), stretch.first())) {
+        if (old.isEmpty() && grown.isEmpty() || !areOwnersUp(stretch)) {
             later(TimeUnit.MILLISECONDS.toNanos(IDLE_PAUSE_MILLIS) * entries.size() / ForgetRequest.MOST);
             return;
         }
@@ -173,10 +174,9 @@ final class PurgeScan {
             }
         }
         long youngestMillis = grown.isEmpty() ? youngestTombstoneMillis(entries) : oldMillis;
-        // The arc may have been split since the scan began.
         owners.ask(
                 stretch.keyspace(),
-                owners.settled(stretch.keyspace(), old),
+                old,
                 false,
                 here -> regions.confirm(stretch.keyspace(), here, youngestMillis, agreed -> {
                     if (!closed) {
@@ -220,6 +220,14 @@ final class PurgeScan {
         long largest =
                 entries.stream().mapToLong(entry -> entry.record().length).max().orElse(PAGE_BYTES / limit);
         return (int) Math.max(1, Math.min(Math.min(ForgetRequest.MOST, 4L * limit), PAGE_BYTES / largest));
+    }
+
+    private boolean areOwnersUp(Stretch stretch) {
+        Optional<RingMember> down = node.ring().place(stretch.keyspace(), stretch.first()).readers().stream()
+                .filter(owner -> !node.isReachable(owner))
+                .findFirst();
+        down.ifPresent(owner -> round.hindered(owner.node() + " is down and may still hold the deleted values"));
+        return down.isEmpty();
     }
 
     private long youngestTombstoneMillis(List<Entry> entries) {
