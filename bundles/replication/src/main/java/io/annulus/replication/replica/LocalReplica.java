@@ -343,7 +343,19 @@ public final class LocalReplica {
             return !isOutdated();
         }
         return mayUse(keyspace, token, record.get())
-                && (ringEpoch - node.ring().epoch() <= MOST_EPOCHS_AHEAD || !hasSuspects(record.get()));
+                && (!mayHaveLost(keyspace, token, ringEpoch) || !hasSuspects(record.get()));
+    }
+
+    /** Whether a key may have been purged without this node before a coordinator's ring. */
+    private boolean mayHaveLost(KeyspaceState keyspace, Token token, long ringEpoch) {
+        long ahead = ringEpoch - node.ring().epoch();
+        return ahead > MOST_EPOCHS_AHEAD
+                || ahead > 1
+                        && node.ring()
+                                .placeAgain(keyspace, token)
+                                .filter(now -> now.isMoving()
+                                        && !now.replicas().write().get(1).isOwner(node.self()))
+                                .isPresent();
     }
 
     /**
