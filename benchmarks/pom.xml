@@ -21,6 +21,18 @@
       <groupId>io.annulus</groupId>
       <artifactId>annulus-simulator</artifactId>
     </dependency>
+    <!-- For the checks of kv:doctor, which need no Karaf. -->
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-shell</artifactId>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Measured directly. At run time their classes come from annulus-embedded. -->
     <dependency>
       <groupId>io.annulus</groupId>

@@ -340,6 +340,29 @@
     </group>
   </sbe:message>
 
+  <sbe:message name="ViewDiffRequest" id="92" description="A node is asked where its view differs from the sender's; from feature level 3 on">
+    <field name="requestId" id="1" type="int64"/>
+    <group name="digests" id="2" dimensionType="groupSizeEncoding">
+      <field name="digest" id="3" type="int32"/>
+    </group>
+  </sbe:message>
+
+  <sbe:message name="ViewDiffReply" id="93" description="As ViewReply, with only the buckets that differ">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="buckets" id="2" type="int64"/>
+    <field name="ringEpoch" id="3" type="int64"/>
+    <field name="ringHash" id="4" type="int64"/>
+    <field name="hints" id="5" type="int64"/>
+    <field name="hintBytes" id="6" type="int64"/>
+    <field name="oldestHintMillis" id="7" type="int64"/>
+    <field name="standing" id="8" type="StandingCode"/>
+    <field name="serving" id="9" type="Flag"/>
+    <group name="beliefs" id="10" dimensionType="groupSizeEncoding">
+      <field name="status" id="11" type="BeliefCode"/>
+      <data name="node" id="12" type="Text"/>
+    </group>
+  </sbe:message>
+
   <sbe:message name="HintOffer" id="22" description="A node offers an owner records that it has kept for it">
     <field name="requestId" id="1" type="int64"/>
     <field name="bytes" id="2" type="int32"/>
@@ -582,6 +605,23 @@
     <field name="requestId" id="1" type="int64"/>
     <field name="from" id="2" type="int64"/>
     <data name="keyspace" id="3" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="FeedSliceRequest" id="90" description="A node is asked for some keys of its change log, or to wait for one; from feature level 3 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="from" id="2" type="int64"/>
+    <field name="firstHigh" id="3" type="int64"/>
+    <field name="lastHigh" id="4" type="int64"/>
+    <field name="mostKeys" id="5" type="int32"/>
+    <field name="waitMillis" id="6" type="int32"/>
+    <data name="keyspace" id="7" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="FeedPositionReply" id="91" description="The node sends only a position">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="storeId" id="2" type="int64"/>
+    <field name="nextPosition" id="3" type="int64"/>
+    <field name="more" id="4" type="Flag"/>
   </sbe:message>
 
   <sbe:message name="PageReply" id="58" description="The node sends the page">

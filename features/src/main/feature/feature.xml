@@ -102,6 +102,7 @@ put = admin
 delete = admin
 keys = admin
 count = admin
+hot-keys = admin
 watch = admin
 export = admin
 export-verify = admin

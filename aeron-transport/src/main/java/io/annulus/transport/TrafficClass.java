@@ -50,7 +50,15 @@ public enum TrafficClass {
 
     /** The least flow-control window. It is small because all classes share one socket, where datagrams queue. */
     public int windowBytes(int termBytes) {
-        return Math.min(termBytes / 2, windowBytes);
+        return Math.min(maxWindowBytes(termBytes), windowBytes);
+    }
+
+    /**
+     * The widest window. Aeron ignores a heartbeat more than half a term ahead, and padding can take a sender an eighth of a term beyond its
+     * window. The window of the shortest terms is easily lost as a whole, so it leaves room for that.
+     */
+    public int maxWindowBytes(int termBytes) {
+        return this != CONTROL && termBytes == CONTROL.mostTermBytes ? termBytes / 16 * 5 : termBytes / 2;
     }
 
     /** This class's part of a configured queue limit. {@code MemoryLimit.TRANSPORT} counts the sum of all parts. */

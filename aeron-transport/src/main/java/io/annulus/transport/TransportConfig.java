@@ -22,6 +22,7 @@ import java.util.Optional;
  * @param queueMillis a message that could not be sent for so long is dropped
  * @param idleMillis a peer that nothing was sent to for so long loses its publication until the next message
  * @param allowUnsealed whether an address other than a loopback one may be bound although nothing is sealed
+ * @param expectedPeers for how many peers Aeron has counters
  */
 public record TransportConfig(
         String clusterName,
@@ -32,7 +33,8 @@ public record TransportConfig(
         int totalBytes,
         int queueMillis,
         int idleMillis,
-        boolean allowUnsealed) {
+        boolean allowUnsealed,
+        int expectedPeers) {
 
     /** The default length of a datagram, which fits an MTU of 1,500 bytes. */
     public static final int USUAL_DATAGRAM = TransportKeys.DATAGRAM_BYTES.defaultValue();
@@ -63,6 +65,7 @@ public record TransportConfig(
                 .with(TransportKeys.TOTAL_BYTES, Integer.toString(totalBytes))
                 .with(TransportKeys.QUEUE_MILLIS, Integer.toString(queueMillis))
                 .with(TransportKeys.IDLE_MILLIS, Integer.toString(idleMillis))
+                .with(TransportKeys.EXPECTED_PEERS, Integer.toString(expectedPeers))
                 .validated();
     }
 
@@ -93,7 +96,8 @@ public record TransportConfig(
                 totalBytes,
                 values.get(TransportKeys.QUEUE_MILLIS),
                 values.get(TransportKeys.IDLE_MILLIS),
-                values.get(TransportKeys.INSECURE_BIND_ANYWHERE));
+                values.get(TransportKeys.INSECURE_BIND_ANYWHERE),
+                values.get(TransportKeys.EXPECTED_PEERS));
     }
 
     /** The local address to listen on. */

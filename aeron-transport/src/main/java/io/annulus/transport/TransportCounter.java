@@ -32,6 +32,8 @@ public enum TransportCounter {
     DROPPED_FORGED("transport.dropped.forged.datagrams"),
     /** Not answered: a call of one that does not have the cluster key, or has the name of another member. */
     DROPPED_CALL("transport.dropped.calls"),
+    /** Those of them that were valid but came too many at once. The peers repeat them. */
+    DEFERRED_CALL("transport.deferred.calls"),
     /** Calls of peers that were answered. */
     SESSIONS("transport.sessions"),
     /** Dropped on arrival: a part was lost, or the rest did not come in time. */

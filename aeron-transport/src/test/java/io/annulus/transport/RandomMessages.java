@@ -86,6 +86,7 @@ public final class RandomMessages {
         generators.put(NodeId.class, this::node);
         generators.put(Endpoint.class, this::endpoint);
         generators.put(KeyspaceRange.class, this::range);
+        generators.put(NodeOpinion.class, this::opinion);
         generators.put(Dot.class, this::dot);
     }
 

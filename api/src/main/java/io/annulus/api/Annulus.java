@@ -142,6 +142,16 @@ public interface Annulus {
         return List.of();
     }
 
+    /**
+     * Counts the calls of this node's clients by key for a time, whether they succeed or not. Nothing is counted outside a sample.
+     *
+     * @param sampleMillis 1 to 600,000
+     * @return up to 20 keys that were used more than once, the hottest first; fails with an {@link OverloadedException} if four samples are running
+     */
+    default CompletionStage<List<HotKey>> hotKeys(int sampleMillis) {
+        throw new UnsupportedOperationException("This implementation of Annulus cannot sample keys.");
+    }
+
     /** The hints that this node stores, by the owner that missed the writes. */
     Map<NodeId, HintStatus> hints();
 

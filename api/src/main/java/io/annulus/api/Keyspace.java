@@ -70,7 +70,8 @@ public interface Keyspace {
 
     /**
      * Reads a key, applies a function to its values and replaces them with the result. It repeats while the coordinator sees siblings after
-     * the write, up to four attempts in all. It is not a compare-and-set: concurrent updates may still leave siblings, and in a
+     * the write, up to four attempts in all. An attempt that the sibling limit refuses does not count, and is repeated until the write's
+     * timeout. It is not a compare-and-set: concurrent updates may still leave siblings, and in a
      * last-write-wins keyspace the later one wins. The write options must have no context, because the read supplies it, and no write id.
      *
      * <p>Concurrent updates of one causal key with equal options and no session may share a read and a write. Each function then receives

@@ -32,7 +32,11 @@ final class Batch {
     /** What is in doubt is carried along only when it is small: then it may wait for long. */
     private static final int MOST_IN_DOUBT_BYTES = 1024;
 
+    /** So many concurrent whole states cost less than a pause would. */
+    private static final int HARMLESS_SIBLINGS = 4;
+
     final List<WaitingChange> changes;
+    final long beginNanos;
 
     private final DeltaStore store;
     private final NodeRuntime runtime;
@@ -63,6 +67,7 @@ final class Batch {
         this.folds = new OldFolds(Token.of(key));
         this.spareId = folds.newId(runtime.random().nextLong());
         this.changes = changes;
+        this.beginNanos = runtime.time().nanos();
     }
 
     /** Begins from an outline, from what the last write left, or from a read; {@code ended} is called on the loop. */
@@ -183,6 +188,11 @@ final class Batch {
     private byte[] deltaWithCarried() {
         carried.map(StateCodec::decode).ifPresent(composition.delta::join);
         return StateCodec.encode(composition.delta);
+    }
+
+    /** The number of concurrent writes that were too many. The siblings of a delta are earlier deltas. */
+    int rivals(WriteResult result) {
+        return whole.isPresent() ? Math.max(0, result.siblings() - HARMLESS_SIBLINGS) : 0;
     }
 
     /** What one change fails with: its own refusal, or else the failure of the write, which is null when that succeeded. */

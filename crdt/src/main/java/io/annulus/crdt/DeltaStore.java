@@ -22,4 +22,13 @@ public interface DeltaStore {
 
     /** Adds a delta as one more sibling, without sending the others. Fails with a {@link LimitExceededException}, and without effect, if the key's owner wants the whole state instead. */
     CompletionStage<WriteResult> putDelta(byte[] key, byte[] delta, WriteOptions options);
+
+    /** Whether a write failed, without effect, because concurrent writes had filled the key with siblings. */
+    boolean isCrowdedOut(Throwable failure);
+
+    /** Draws the pause after a batch that took {@code batchNanos} and met {@code rivals} concurrent writes too many. Event loop only. */
+    long pauseMillis(int rivals, long batchNanos, long timeoutMillis);
+
+    /** Runs a task after a time, or earlier if the node closes. Event loop only. */
+    void pause(long millis, Runnable task);
 }

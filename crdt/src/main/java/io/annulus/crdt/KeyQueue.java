@@ -19,6 +19,9 @@ final class KeyQueue {
      */
     record Latest(TypedState state, Context context, DeltaBudget size) {}
 
+    /** @param rivals the number of concurrent writes that were too many */
+    record Collision(int rivals, long beginNanos, long endNanos) {}
+
     private static final int MOST_AT_ONCE = 1024;
 
     final byte[] key;
@@ -32,6 +35,9 @@ final class KeyQueue {
 
     Optional<Latest> latest = Optional.empty();
     boolean isBusy;
+
+    /** The last batch, if it met too many concurrent writes. */
+    Optional<Collision> collision = Optional.empty();
 
     /** Whether the {@link WriterStore} has an entry for the key. */
     boolean isStored;

@@ -81,7 +81,7 @@ public final class TypedChanges {
                     Receipt.none(0)));
             return;
         }
-        long millis = write.timeoutMillis() == 0 ? store.settings().timeoutMillis() : write.timeoutMillis();
+        long millis = timeoutMillis(write);
         boolean mayBeStored = hasStored && !keys.containsKey(ByteBuffer.wrap(key));
         KeyQueue queue = keys.computeIfAbsent(
                 ByteBuffer.wrap(key),
@@ -113,7 +113,27 @@ public final class TypedChanges {
         });
     }
 
+    /** After a collision, the next batch waits for what is left of a pause. */
     private void begin(KeyQueue queue) {
+        long millis = 0;
+        if (queue.collision.isPresent() && !queue.waiting.isEmpty()) {
+            KeyQueue.Collision last = queue.collision.get();
+            long now = runtime.time().nanos();
+            WaitingChange first = queue.waiting.element();
+            millis = store.pauseMillis(last.rivals(), last.endNanos() - last.beginNanos(), timeoutMillis(first.write()))
+                    - (now - last.endNanos()) / 1_000_000;
+            millis = Math.min(millis, spareMillis(first));
+            queue.collision = Optional.empty();
+        }
+        if (millis > 0) {
+            queue.isBusy = true;
+            store.pause(millis, () -> startBatch(queue));
+        } else {
+            startBatch(queue);
+        }
+    }
+
+    private void startBatch(KeyQueue queue) {
         List<WaitingChange> changes = nextInTime(queue);
         queue.isBusy = !changes.isEmpty();
         if (queue.isBusy) {
@@ -146,14 +166,38 @@ public final class TypedChanges {
     private void ended(KeyQueue queue, Batch batch, WriteResult result, Throwable failure) {
         if (failure == null) {
             batch.applied(queue, result).ifPresent(outline -> outlines.put(queue.key, outline));
+            noteRivals(queue, batch, batch.rivals(result));
         } else {
             batch.failed(queue, failure);
         }
-        waiting -= batch.changes.size();
-        for (int i = 0; i < batch.changes.size(); i++) {
+        int finished = batch.changes.size();
+        if (failure != null && store.isCrowdedOut(failure)) {
+            noteRivals(queue, batch, store.settings().maxSiblings());
+            while (finished > 0 && spareMillis(batch.changes.get(finished - 1)) > 0) {
+                queue.waiting.addFirst(batch.changes.get(--finished));
+            }
+        }
+        waiting -= finished;
+        for (int i = 0; i < finished; i++) {
             end(batch.changes.get(i).done(), result, batch.failureOf(i, failure));
         }
         begin(queue);
+    }
+
+    private long timeoutMillis(WriteOptions write) {
+        return write.timeoutMillis() == 0 ? store.settings().timeoutMillis() : write.timeoutMillis();
+    }
+
+    /** How long a change may still wait. A quarter of its timeout is kept, because a hurried write would end with an unknown outcome. */
+    private long spareMillis(WaitingChange change) {
+        return (change.deadlineNanos() - runtime.time().nanos()) / 1_000_000 - timeoutMillis(change.write()) / 4;
+    }
+
+    private void noteRivals(KeyQueue queue, Batch batch, int rivals) {
+        if (rivals > 0) {
+            queue.collision = Optional.of(new KeyQueue.Collision(
+                    rivals, batch.beginNanos, runtime.time().nanos()));
+        }
     }
 
     private static void end(Completion<WriteResult> done, WriteResult result, Throwable failure) {

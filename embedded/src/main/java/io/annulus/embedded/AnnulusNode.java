@@ -5,6 +5,8 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.net.Network;
+import io.annulus.api.net.PeerTraffic;
 import io.annulus.api.region.Regions;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.repair.RepairStatus;
@@ -64,6 +66,7 @@ import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -95,6 +98,7 @@ public final class AnnulusNode implements AutoCloseable {
     private final Configuration keys;
     private final SystemRuntime runtime;
     private final LoopThread loop;
+    private Network traffic;
     private GossipMembership membership;
     private NodeRing rings;
     private Replication replication;
@@ -210,6 +214,7 @@ public final class AnnulusNode implements AutoCloseable {
                 runtime.loop(),
                 runtime.time());
         parts.push(messenger);
+        traffic = messenger;
         parts.push(runtime.problems().add(messenger::problems)::cancel);
         NodeHistory.record(runtime.loop(), storage.system(), settings.rack(), messenger.clusterName());
         keyring.ifPresent(ring -> {
@@ -313,6 +318,16 @@ public final class AnnulusNode implements AutoCloseable {
     /** The queues and counters of repair, as {@code kv:stages} lists them. */
     public List<Stage> repairStages() {
         return loop.call(repair::stages);
+    }
+
+    /** The traffic of each recently active peer, as {@code kv:net} lists it. */
+    public List<PeerTraffic> peerTraffic() {
+        return loop.call(traffic::peers);
+    }
+
+    /** The transport's counters since the start, by names such as {@code transport.sent.bytes}. */
+    public Map<String, Long> networkCounters() {
+        return traffic.counters();
     }
 
     /** Accepts the possible loss in all ranges in doubt, as {@code kv:repair --accept-loss} does; waits a few seconds at most. */

@@ -17,7 +17,7 @@ import java.nio.file.Path;
  * @param reserveBytes the free disk space below which writes are rejected
  * @param maxInFlight the maximum number of operations that this node coordinates at a time, 1 to 1000000; further ones are rejected
  * @param maxInFlightBytes the same limit for the size of their keys, values and contexts; at least 8 MiB
- * @param maxHintBytes the disk space for hints; the journal or anti-entropy repairs the writes beyond it
+ * @param maxHintBytes the disk space for all hints, as {@code max.hint.bytes}
  */
 public record NodeLimits(
         long memtableBytes,

@@ -117,11 +117,11 @@ class RegionWireTest {
         assertEquals(new Request.ConfirmTombstones(none, OptionalLong.of(1700000028000L)), request("confirm-time"));
         assertEquals(OptionalLong.empty(), ((Request.ConfirmTombstones) request("confirm")).purgedMillis());
         assertEquals(new Reply.Purgeable(5, List.of(0L)), reply("purge"));
-        assertEquals(new Request.CheckHints(4, 0), request("hints"));
+        assertEquals(new Request.CheckHints(4, 0, 0), request("hints"));
         assertEquals(new Lag(0, 1139966233302870685L), reply("lag"));
         assertEquals(new Request.RollCall(6193185575745996851L, true), request("roll-level-2"));
         assertEquals(new Presence(1444888107670417242L, 3, false), reply("roll"));
-        assertEquals(new Request.AskProgress("west", ""), request("progress"));
+        assertEquals(new Request.AskProgress("west", "", false), request("progress"));
         assertEquals(
                 new Unsent(0, -7752766773209048447L, List.of(new Unsent.Period(Unsent.UNKNOWN, 13813))),
                 ((Progress) reply("progress")).unsent());

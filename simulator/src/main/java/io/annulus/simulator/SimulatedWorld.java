@@ -52,7 +52,7 @@ public final class SimulatedWorld {
      * of them as founders.
      */
     public List<SimulatedNode> addNodes(int count) {
-        return addRing("n", count, 0, 0);
+        return addRing("n", count, 0, 0, 0);
     }
 
     /**
@@ -61,10 +61,15 @@ public final class SimulatedWorld {
      * @param prefix their names are this and their numbers from 1 on
      */
     public List<SimulatedNode> addRing(String prefix, int founders, int spares) {
-        return addRing(prefix, founders, spares, nodes.size());
+        return addZonedRing(prefix, founders, spares, 0);
     }
 
-    private List<SimulatedNode> addRing(String prefix, int founders, int spares, int first) {
+    /** The same with the nodes in the zones z0, z1 and so on in turn. With 0 zones, each rack is its own zone. */
+    public List<SimulatedNode> addZonedRing(String prefix, int founders, int spares, int zones) {
+        return addRing(prefix, founders, spares, zones, nodes.size());
+    }
+
+    private List<SimulatedNode> addRing(String prefix, int founders, int spares, int zones, int first) {
         List<Endpoint> seeds = IntStream.rangeClosed(1, founders)
                 .mapToObj(i -> endpoint(first + i))
                 .toList();
@@ -72,7 +77,7 @@ public final class SimulatedWorld {
                 .mapToObj(i -> addNode(new NodeSettings(
                         new NodeId(prefix + i),
                         endpoint(first + i),
-                        "r" + i,
+                        (zones == 0 ? "" : "z" + (i - 1) % zones + "/") + "r" + i,
                         100,
                         seeds,
                         Path.of("/simulated/" + prefix + i))))

@@ -79,7 +79,10 @@ final class TableLeaves implements MerkleLeaves {
             requestedBits = bits;
             onStoreThread(() -> {
                 if (leaves.filter(kept -> kept.bits() >= bits).isEmpty()) {
-                    leaves = Optional.of(table.view().sstables().isEmpty() ? Leaves.empty(bits) : Leaves.stale(bits));
+                    leaves = Optional.of(
+                            table.view().sstables().isEmpty()
+                                    ? Leaves.empty(bits)
+                                    : leaves.map(kept -> kept.refined(bits)).orElseGet(() -> Leaves.stale(bits)));
                 }
             });
         }
@@ -155,11 +158,16 @@ final class TableLeaves implements MerkleLeaves {
         Leaves kept = leaves.orElseThrow();
         TableView view = table.view();
         RecordHashing hashing = hashing(view);
+        long first = kept.leafOf(prefix.first());
+        int groupBits = kept.bits() - prefix.bits() - PART_BITS;
+        for (long part = 0; part <= 1 << PART_BITS; part++) {
+            kept.separateAt(first + (part << groupBits));
+        }
         if (!rebuild(kept, prefix, hashing, maxBytes)) {
             return new PartSums(List.of(), hashing.bytesRead());
         }
         long[] sums = new long[1 << PART_BITS];
-        kept.addTo(sums, kept.leafOf(prefix.first()), kept.bits() - prefix.bits() - PART_BITS);
+        kept.addTo(sums, first, groupBits);
         MergeCursor unflushed = new MergeCursor(
                 LsmTable.runs(view, List.of(), EntryKey.first(prefix.first()), prefix.last()), table.join());
         while (unflushed.next() && unflushed.place().token().compareTo(prefix.last()) <= 0) {

@@ -68,6 +68,7 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
     private final SelfQueue self;
     private final Optional<SealedChannels> sealed;
     private final EmbeddedAeron aeron;
+    private final PeerCapacity capacity;
 
     /** By the number of their class: control first. */
     private final List<Lane> lanes;
@@ -99,6 +100,7 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
         this.config = Objects.requireNonNull(config, "config");
         this.identity = Objects.requireNonNull(identity, "identity");
         this.time = Objects.requireNonNull(time, "time");
+        capacity = PeerCapacity.ofProcess(config.expectedPeers());
         faults = new FaultLog(time);
         handlers = new Handlers(stats, faults);
         writer = new FrameWriter(config.clusterName(), identity);
@@ -204,6 +206,11 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
                 lanes.stream().mapToLong(Lane::windowBytes).sum(),
                 "transport.socket.buffer.bytes",
                 (long) aeron.socketBufferBytes());
+    }
+
+    @Override
+    public List<String> shortagesFor(int members) {
+        return capacity.shortagesFor(members);
     }
 
     /** Reports a messenger that can no longer send or receive. Any thread. */

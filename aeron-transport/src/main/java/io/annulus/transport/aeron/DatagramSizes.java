@@ -20,7 +20,7 @@ import org.slf4j.LoggerFactory;
  */
 record DatagramSizes(int controlBytes, int shortBytes, int longBytes, boolean isSegmented) {
 
-    /** The tag on the status messages of a node that joins segments. Earlier releases send no tag and ignore it. */
+    /** The tag on the status messages of a node that joins segments and acknowledges sparse streams. Earlier releases send no tag and ignore it. */
     static final long JOINS_SEGMENTS = 1;
 
     private static final Logger LOG = LoggerFactory.getLogger(DatagramSizes.class);

@@ -49,9 +49,6 @@ final class EmbeddedAeron implements AutoCloseable {
     /** How often a stream tells that it is still received, where nothing comes by it: with many peers that is most of what goes. */
     private static final long STATUS_NANOS = TimeUnit.MILLISECONDS.toNanos(500);
 
-    /** 32 thousand counters: each peer takes up to 32 of them. */
-    private static final int COUNTERS_BYTES = 4 << 20;
-
     /** Of the driver, for what it maps of each stream. */
     private static final List<String> FOLDERS = List.of("publications", "images");
 
@@ -132,7 +129,7 @@ final class EmbeddedAeron implements AutoCloseable {
                 new EmbeddedAeron(directory, endpoint, address, config.lengths(), sealed, new Sockets(time), stats);
         embedded.names.know(endpoint.host(), address);
         try {
-            embedded.start(time, errors);
+            embedded.start(config.expectedPeers(), time, errors);
             return embedded;
         } catch (IOException | RuntimeException e) {
             embedded.close();
@@ -140,11 +137,14 @@ final class EmbeddedAeron implements AutoCloseable {
         }
     }
 
-    private void start(TimeSource time, ErrorHandler errors) throws IOException {
-        createDirectory();
+    private void start(int expectedPeers, TimeSource time, ErrorHandler errors) throws IOException {
+        createDirectory(expectedPeers);
         socketBufferBytes = SocketBuffer.grantedBytes();
         SteadyClock clock = new SteadyClock(time);
-        driver = MediaDriver.launch(driverContext(errors).epochClock(clock).nanoClock(time::nanos));
+        driver = MediaDriver.launch(driverContext(errors)
+                .counterValuesBufferLength(FileSpace.counterBytes(expectedPeers))
+                .epochClock(clock)
+                .nanoClock(time::nanos));
         FileSpace.allocate(LossReportUtil.file(driver.aeronDirectoryName()).toPath());
         aeron = Aeron.connect(new Aeron.Context()
                 .aeronDirectoryName(driver.aeronDirectoryName())
@@ -186,7 +186,6 @@ final class EmbeddedAeron implements AutoCloseable {
                 .socketRcvbufLength(Math.max(socketBufferBytes, context.initialWindowLength()))
                 .mtuLength(sizes.controlBytes())
                 .receiverGroupTag(DatagramSizes.JOINS_SEGMENTS)
-                .counterValuesBufferLength(COUNTERS_BYTES)
                 .errorBufferLength(ERRORS_BYTES)
                 .driverTimeoutMs(LIVENESS_MILLIS)
                 .statusMessageTimeoutNs(STATUS_NANOS)
@@ -208,11 +207,11 @@ final class EmbeddedAeron implements AutoCloseable {
     }
 
     /** The port is ours and the store is locked, so whatever has our name is what a killed process left. */
-    private void createDirectory() throws IOException {
+    private void createDirectory(int expectedPeers) throws IOException {
         IoUtil.delete(directory.toFile(), false);
         Path parent = directory.getParent();
         Files.createDirectories(parent);
-        FileSpace.require(parent, Files.getFileStore(parent).getUsableSpace(), lengths.termBytes());
+        FileSpace.require(parent, Files.getFileStore(parent).getUsableSpace(), lengths.termBytes(), expectedPeers);
         makeOwn(directory);
     }
 
@@ -230,14 +229,30 @@ final class EmbeddedAeron implements AutoCloseable {
         sockets.beginTurn();
         int idleCycles = 0;
         for (int i = 0; i < CYCLES_PER_TURN; i++) {
-            int work = driver.sharedAgentInvoker().invoke()
-                    + aeron.conductorAgentInvoker().invoke();
+            int work = sockets.flows().isSelective() ? selectiveCycle() : sweep();
             int needed = roundTrips.takeGap() ? GAP_CYCLES : 1;
             if (work == 0 && ++idleCycles >= needed) {
                 return sockets.hasRead();
             }
         }
         return true;
+    }
+
+    private int selectiveCycle() {
+        Flows flows = sockets.flows();
+        long now = driver.context().nanoClock().nanoTime();
+        int work = flows.runWoken(now);
+        if (flows.takeSweep(now) && sweep() > 0) {
+            // The driver takes one command per sweep.
+            flows.sweepSoon();
+            work++;
+        }
+        return work;
+    }
+
+    private int sweep() {
+        return driver.sharedAgentInvoker().invoke()
+                + aeron.conductorAgentInvoker().invoke();
     }
 
     Sockets sockets() {
@@ -306,8 +321,8 @@ final class EmbeddedAeron implements AutoCloseable {
 
     /** The channel by which a peer is reached. */
     String channelTo(Endpoint peer, TrafficClass traffic, int termBytes) {
-        return "aeron:udp?endpoint=" + peer + "|term-length=" + termBytes + "|mtu=" + sizes.frameBytes(traffic)
-                + channelSuffix;
+        int mtu = Math.min(sizes.frameBytes(traffic), FrameDescriptor.computeMaxMessageLength(termBytes));
+        return "aeron:udp?endpoint=" + peer + "|term-length=" + termBytes + "|mtu=" + mtu + channelSuffix;
     }
 
     /** The length of a class's terms for a nearby peer. */

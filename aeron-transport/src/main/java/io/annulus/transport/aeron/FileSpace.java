@@ -18,8 +18,11 @@ import java.util.Arrays;
  */
 final class FileSpace {
 
-    /** The driver's own files: counters, their labels, error log, command buffers and loss report. */
-    static final long DRIVER_BYTES = 28 << 20;
+    /** The driver's error log, command buffers and loss report. */
+    private static final long FIXED_BYTES = 8 << 20;
+
+    /** 32 counters of 128 bytes: two for the socket, six for each outgoing stream and four for each incoming one. */
+    private static final int COUNTER_BYTES_PER_PEER = 4 << 10;
 
     private static final int PAGE_BYTES = 4 << 10;
     private static final String ADVICE =
@@ -27,6 +30,15 @@ final class FileSpace {
                     + " a location with enough space";
 
     private FileSpace() {}
+
+    static int counterBytes(int expectedPeers) {
+        return expectedPeers * COUNTER_BYTES_PER_PEER;
+    }
+
+    /** The driver's own files. The label of a counter is four times as long as the counter. */
+    static long driverBytes(int expectedPeers) {
+        return FIXED_BYTES + 5L * counterBytes(expectedPeers);
+    }
 
     /** The files of one peer with which messages of all classes are exchanged, both nodes having that term length. */
     static long peerBytes(int termBytes) {
@@ -37,11 +49,12 @@ final class FileSpace {
     }
 
     /** Refuses a directory without room for the driver. */
-    static void require(Path parent, long usableBytes, int termBytes) throws IOException {
-        if (usableBytes < DRIVER_BYTES) {
+    static void require(Path parent, long usableBytes, int termBytes, int expectedPeers) throws IOException {
+        long needed = driverBytes(expectedPeers);
+        if (usableBytes < needed) {
             throw new IOException(
                     "cannot create the shared memory files in " + parent + ": " + usableBytes + " bytes are free, but "
-                            + DRIVER_BYTES + " are needed, plus " + peerBytes(termBytes) + " for each peer; " + ADVICE);
+                            + needed + " are needed, plus " + peerBytes(termBytes) + " for each peer; " + ADVICE);
         }
     }
 

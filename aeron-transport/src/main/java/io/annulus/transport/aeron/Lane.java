@@ -15,11 +15,13 @@ import io.annulus.transport.frame.Frame;
 import io.annulus.transport.frame.FrameReader;
 import io.annulus.transport.frame.Reassembly;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
@@ -46,6 +48,9 @@ final class Lane {
 
     /** Who is at the other end of each stream. */
     private final Int2ObjectHashMap<Source> sources = new Int2ObjectHashMap<>();
+
+    /** The streams that may have messages. The first one has waited longest. */
+    private final Queue<Inflow> unread = new ArrayDeque<>();
 
     private final Predicate<Endpoint> isFar = this::isFar;
     private byte[] incoming = new byte[SCRATCH_BYTES];
@@ -76,32 +81,16 @@ final class Lane {
         return peers.at(endpoint, nowNanos);
     }
 
-    /**
-     * Hands over what has come, and returns 0 only if nothing was consumed. A poll stops at the end of a term and does not count the
-     * padding there, so progress is judged by position: the loop must not sleep on messages in the next term.
-     */
+    /** Hands over what has come, and returns 0 only if nothing was consumed. */
     int receive() {
-        long before = position();
         messagesLeft = traffic.turnMessages();
         bytesLeft = TURN_BYTES;
-        int fragments = 0;
-        boolean hasMore = true;
+        int work = 0;
         // Aeron counts fragments, whose length depends on the sender's MTU.
-        while (hasMore && messagesLeft > 0 && bytesLeft > 0) {
-            int limit = messagesLeft;
-            int polled = subscription.poll(assembler, limit);
-            fragments += polled;
-            hasMore = polled == limit;
+        while (!unread.isEmpty() && messagesLeft > 0 && bytesLeft > 0) {
+            work += unread.remove().poll(assembler, messagesLeft) ? 1 : 0;
         }
-        return fragments == 0 && position() != before ? 1 : fragments;
-    }
-
-    private long position() {
-        long sum = 0;
-        for (int i = 0; i < subscription.imageCount(); i++) {
-            sum += subscription.imageAtIndex(i).position();
-        }
-        return sum;
+        return work;
     }
 
     int send(long nowNanos) {
@@ -124,7 +113,7 @@ final class Lane {
     /** Lets go of what nobody has used or completed for long. */
     void tidy(long nowNanos) {
         reassembly.expire(nowNanos);
-        peers.closeIdle(nowNanos);
+        peers.tidy(nowNanos);
     }
 
     /** Adds what went to and came from each peer. */
@@ -186,20 +175,37 @@ final class Lane {
     }
 
     private void onStream(Image image) {
+        // A stream that has timed out can return before Aeron has announced its end.
+        if (sources.containsKey(image.sessionId())) {
+            forget(image.sessionId());
+        }
         String address = image.sourceIdentity();
-        sources.put(image.sessionId(), new Source(means.aeron().callerAt(address), address));
+        Inflow inflow = new Inflow(means.aeron().sockets().flows(), image, traffic.streamId(), unread);
+        sources.put(image.sessionId(), new Source(means.aeron().callerAt(address), address, inflow));
     }
 
     private void onStreamEnd(Image image) {
-        assembler.freeSessionBuffer(image.sessionId());
-        reassembly.end(image.sessionId());
-        sources.remove(image.sessionId());
-        means.aeron().roundTrips().forget(image.sourceIdentity());
+        Source source = sources.get(image.sessionId());
+        if (source != null && source.inflow.isOf(image)) {
+            forget(image.sessionId());
+        }
+    }
+
+    private void forget(int stream) {
+        assembler.freeSessionBuffer(stream);
+        reassembly.end(stream);
+        Source source = sources.remove(stream);
+        source.inflow.close();
+        peers.forgetOpposite(source.inflow);
+        means.aeron().roundTrips().forget(source.address);
     }
 
     private void onMessage(DirectBuffer buffer, int offset, int length, Header header) {
         messagesLeft--;
         bytesLeft -= length;
+        if (SparseFormat.isSparse(header.reservedValue())) {
+            sources.get(header.sessionId()).inflow.onSparseMessage(header.reservedValue(), header.position());
+        }
         means.outgoing().stats().add(TransportCounter.BYTES_RECEIVED, length);
         if (length > means.config().lengths().messageBytes()) {
             means.outgoing().stats().count(TransportCounter.DROPPED_MALFORMED);
@@ -247,6 +253,9 @@ final class Lane {
                     TransportCounter.DROPPED_FORGED,
                     source.caller.orElseThrow().node() + " sent a frame that claims to be from "
                             + frame.sender().node());
+        }
+        if (source.messages == 0 && source.inflow.isSparse) {
+            peers.setOpposite(frame.sender().endpoint(), source.inflow);
         }
         source.count(frame.sender(), length);
         means.handlers().deliver(frame.sender(), frame.message(), TransportCounter.FRAMES_RECEIVED);

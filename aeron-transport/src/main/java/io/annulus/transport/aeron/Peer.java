@@ -3,6 +3,7 @@ package io.annulus.transport.aeron;
 import io.aeron.Aeron;
 import io.aeron.ExclusivePublication;
 import io.aeron.Publication;
+import io.aeron.ReservedValueSupplier;
 import io.aeron.exceptions.RegistrationException;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.runtime.TimeSource;
@@ -36,6 +37,9 @@ final class Peer {
      */
     private static final long STUCK_NANOS = TimeUnit.SECONDS.toNanos(20);
 
+    /** The same for a stream that replaces a sparse one, which then returns before the queued messages expire. */
+    private static final long TRIAL_NANOS = TimeUnit.SECONDS.toNanos(3);
+
     /** Most bytes that go in one turn of the loop, so that the next one comes soon. */
     private static final int TURN_BYTES = 64 << 10;
 
@@ -44,6 +48,12 @@ final class Peer {
 
     /** The terms of a bulk stream to a distant peer. Half of one is in flight, which is 30 MB/s at a round trip of 70 ms. */
     private static final int WIDE_TERM_BYTES = 4 << 20;
+
+    /** A sparse stream gets the configured terms when this much is sent in a second, or waits. */
+    private static final int BUSY_BYTES = 256 << 10;
+
+    /** It may become sparse again after this long without a second of an eighth of that. */
+    private static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** What all peers of a messenger share. */
     record Shared(EmbeddedAeron aeron, FrameWriter writer, TimeSource time, TransportStats stats, FaultLog faults) {}
@@ -57,7 +67,8 @@ final class Peer {
     private final Endpoint endpoint;
     private final TrafficClass traffic;
     private final Shared shared;
-    private final int largestOffer;
+    private final Flows flows;
+    private final ReservedValueSupplier reserved = (term, offset, length) -> reservedValue();
     private final OutgoingQueue queue;
     private final byte[] partHeader = new byte[FrameWriter.PART_HEADER_BYTES];
     private final UnsafeBuffer header = new UnsafeBuffer(partHeader);
@@ -66,12 +77,27 @@ final class Peer {
     /** Whether {@link Peers} will poll this peer. */
     boolean isScheduled;
 
+    /** The peer's sparse stream to this node, or null. */
+    Inflow opposite;
+
+    /** The length of the terms unless the stream is sparse. */
     private int termBytes;
+
+    private boolean isSparse;
+
+    /** Whether the stream has been sparse. It then falls back to that if longer terms cannot be opened. */
+    private boolean wasSparse;
+
+    private long sparseUntilNanos;
+    private long secondBytes;
+    private long busyNanos;
 
     /** Whether wider terms were tried. If a stream cannot be opened with them, it stays with the configured ones. */
     private boolean wasWidened;
 
     private ExclusivePublication publication;
+    private Outflow outflow;
+    private int largestOffer;
     private long registrationId = NONE;
     private long retryNanos;
     private long usedNanos;
@@ -94,7 +120,8 @@ final class Peer {
         this.endpoint = endpoint;
         this.traffic = traffic;
         this.shared = shared;
-        this.largestOffer = shared.aeron.largestOffer(traffic);
+        this.flows = shared.aeron.sockets().flows();
+        this.busyNanos = nowNanos;
         this.termBytes = shared.aeron.termBytes(traffic);
         this.searchedNanos = nowNanos;
         this.queue = queue;
@@ -110,6 +137,34 @@ final class Peer {
         return endpoint;
     }
 
+    boolean isSparse() {
+        return isSparse;
+    }
+
+    /** Uses a sparse stream from the next message on. The peer must have no work. */
+    void makeSparse(long nowNanos) {
+        isSparse = true;
+        wasSparse = true;
+        sparseUntilNanos = nowNanos;
+        reopen(nowNanos);
+    }
+
+    /** Restarts the measurement of the rate, and returns whether the stream could now be replaced by a sparse one. */
+    boolean endSecond(long nowNanos) {
+        if (secondBytes >= BUSY_BYTES / 8 || hasWork()) {
+            busyNanos = nowNanos;
+        }
+        secondBytes = 0;
+        return !isSparse && nowNanos - busyNanos > CALM_NANOS;
+    }
+
+    private long reservedValue() {
+        if (!isSparse) {
+            return 0;
+        }
+        return opposite == null || opposite.isClosed ? SparseFormat.SPARSE : opposite.carryAck();
+    }
+
     /** Whether the address failed a moment ago. */
     boolean isShunned(long nowNanos) {
         return publication == null && registrationId == NONE && retryNanos - nowNanos > 0;
@@ -117,7 +172,7 @@ final class Peer {
 
     /** Whether a message needs not wait; bulk always does, because each turn sends a limited amount of it. */
     private boolean mayPass() {
-        return publication != null && queue.isEmpty() && traffic != TrafficClass.BULK;
+        return publication != null && queue.isEmpty() && traffic != TrafficClass.BULK && !outflow.isUnanswered();
     }
 
     /** Whether a message may go past the queue or has room in it; peers that are down fill no other peer's way. */
@@ -141,8 +196,8 @@ final class Peer {
      */
     boolean send(DirectBuffer frame, int length, long expiresNanos, long nowNanos) {
         usedNanos = nowNanos;
-        boolean cut = length > largestOffer;
-        if (!cut && mayPass() && offerWhole(frame, length)) {
+        secondBytes += length;
+        if (length <= largestOffer && mayPass() && offerWhole(frame, length)) {
             countSent(length);
             return true;
         }
@@ -151,14 +206,14 @@ final class Peer {
         }
         byte[] copy = new byte[length];
         frame.getBytes(0, copy);
-        queue.add(new Outgoing(copy, ++frames, cut, expiresNanos));
+        queue.add(new Outgoing(copy, ++frames, expiresNanos));
         return true;
     }
 
     /** Tries again at the end of a term, because otherwise all further messages of the turn would be copied into the queue. */
     private boolean offerWhole(DirectBuffer frame, int length) {
-        long result = publication.offer(frame, 0, length);
-        return offered(result == Publication.ADMIN_ACTION ? publication.offer(frame, 0, length) : result);
+        long result = publication.offer(frame, 0, length, reserved);
+        return offered(result == Publication.ADMIN_ACTION ? publication.offer(frame, 0, length, reserved) : result);
     }
 
     /** Whether messages are queued or a stream is being opened. */
@@ -176,8 +231,8 @@ final class Peer {
         if (!hasWork()) {
             return 0;
         }
-        if (isStuck && nowNanos - stuckNanos > STUCK_NANOS) {
-            giveUpStream();
+        if (isStuck && nowNanos - stuckNanos > (isOnTrial() ? TRIAL_NANOS : STUCK_NANOS)) {
+            giveUpStream(nowNanos);
         }
         if (publication == null) {
             connect(nowNanos);
@@ -190,7 +245,7 @@ final class Peer {
         long bytes = 0;
         for (int i = 0; i < BATCH && publication != null && bytes < TURN_BYTES && !queue.isEmpty(); i++) {
             if (wantsWiderTerms() && isFar.test(endpoint)) {
-                widen();
+                widen(nowNanos);
                 break;
             }
             int pushed = push(queue.next(), nowNanos);
@@ -205,6 +260,7 @@ final class Peer {
     /** Whether more than a window waits, and the stream can be replaced without cutting a frame. */
     private boolean wantsWiderTerms() {
         return traffic == TrafficClass.BULK
+                && !isSparse
                 && !wasWidened
                 && termBytes < WIDE_TERM_BYTES
                 && publication != null
@@ -212,11 +268,54 @@ final class Peer {
                 && queue.next().sent() == 0;
     }
 
-    /** Opens a new stream with longer terms. Aeron still delivers what the old one has taken. */
-    private void widen() {
+    /** Leaves the sparse stream if there is room for an ordinary one, and otherwise stays with it for a second. */
+    void outgrow(boolean hasRoom, long nowNanos) {
+        sparseUntilNanos = nowNanos + RETRY_NANOS;
+        if (hasRoom) {
+            isSparse = false;
+            busyNanos = nowNanos;
+            reopen(nowNanos);
+        }
+    }
+
+    /** Whether the stream is sparse but busy, and can be replaced without cutting a frame. */
+    boolean hasOutgrownSparse(long nowNanos) {
+        return isSparse
+                && Math.max(secondBytes, queue.bytes()) >= BUSY_BYTES
+                && nowNanos - sparseUntilNanos >= 0
+                && registrationId == NONE
+                && (queue.isEmpty() || queue.next().sent() == 0);
+    }
+
+    /** Whether the stream replaces a sparse one, and the peer has not accepted it yet. */
+    private boolean isOnTrial() {
+        return wasSparse && !isSparse && publication != null && publication.position() == 0;
+    }
+
+    private void widen(long nowNanos) {
         wasWidened = true;
         termBytes = WIDE_TERM_BYTES;
-        closePublication();
+        reopen(nowNanos);
+    }
+
+    /** Has the next message open a new stream. Aeron still delivers what the old one has taken. */
+    private void reopen(long nowNanos) {
+        if (publication != null) {
+            retryNanos = nowNanos;
+            isStuck = false;
+            closePublication();
+        }
+    }
+
+    /** Returns to shorter terms, because either node may lack the room for long ones. True if the stream becomes sparse. */
+    private boolean fallBack(long nowNanos) {
+        termBytes = shared.aeron.termBytes(traffic);
+        if (wasSparse && !isSparse) {
+            isSparse = true;
+            sparseUntilNanos = nowNanos + CALM_NANOS;
+            return true;
+        }
+        return false;
     }
 
     private void connect(long nowNanos) {
@@ -228,7 +327,10 @@ final class Peer {
                 registrationId = shared.aeron
                         .client()
                         .asyncAddExclusivePublication(
-                                shared.aeron.channelTo(endpoint, traffic, termBytes), traffic.streamId());
+                                shared.aeron.channelTo(
+                                        endpoint, traffic, isSparse ? SparseFormat.TERM_BYTES : termBytes),
+                                traffic.streamId());
+                flows.sweepSoon();
             }
             return;
         }
@@ -236,12 +338,24 @@ final class Peer {
             publication = shared.aeron.client().getExclusivePublication(registrationId);
             if (publication != null) {
                 registrationId = NONE;
+                onOpened();
             }
         } catch (RegistrationException e) {
-            termBytes = shared.aeron.termBytes(traffic);
             registrationId = NONE;
+            if (fallBack(nowNanos)) {
+                retryNanos = nowNanos;
+                return;
+            }
             retryNanos = nowNanos + RETRY_NANOS;
             dropped(queue.clear(), e.getMessage());
+        }
+    }
+
+    private void onOpened() {
+        largestOffer = Math.min(publication.maxMessageLength(), shared.aeron.largestOffer(traffic));
+        outflow = flows.outflows.get(publication.sessionId());
+        if (isSparse) {
+            outflow.makeSparse(publication.initialTermId());
         }
     }
 
@@ -252,8 +366,8 @@ final class Peer {
         }
     }
 
-    private void giveUpStream() {
-        termBytes = shared.aeron.termBytes(traffic);
+    private void giveUpStream(long nowNanos) {
+        fallBack(nowNanos);
         isStuck = false;
         if (registrationId != NONE) {
             shared.aeron.client().asyncRemovePublication(registrationId);
@@ -268,14 +382,16 @@ final class Peer {
         byte[] frame = outgoing.frame();
         int size = frame.length;
         long result;
-        if (outgoing.isCut()) {
+        if (outflow.isUnanswered()) {
+            result = Publication.NOT_CONNECTED;
+        } else if (size > largestOffer || outgoing.sent() > 0) {
             size = Math.min(frame.length - outgoing.sent(), largestOffer - partHeader.length);
             shared.writer.writePartHeader(partHeader, outgoing.frameId(), frame.length, outgoing.sent());
             body.wrap(frame, outgoing.sent(), size);
-            result = publication.offer(header, 0, partHeader.length, body, 0, size);
+            result = publication.offer(header, 0, partHeader.length, body, 0, size, reserved);
         } else {
             body.wrap(frame);
-            result = publication.offer(body, 0, size);
+            result = publication.offer(body, 0, size, reserved);
         }
         if (!offered(result)) {
             return 0;
@@ -295,8 +411,10 @@ final class Peer {
         if (result == Publication.ADMIN_ACTION) {
             // Aeron has rotated its term. No datagram will announce that the stream accepts messages again.
             shared.aeron.sockets().retryNow();
+            outflow.onOffered(publication.position());
         }
         if (result > 0) {
+            outflow.onOffered(result);
             isStuck = false;
         } else {
             stuckSince(shared.time.nanos());
@@ -329,6 +447,7 @@ final class Peer {
     private void closePublication() {
         publication.close();
         publication = null;
+        outflow = null;
     }
 
     void close() {

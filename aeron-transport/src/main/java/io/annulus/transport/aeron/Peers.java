@@ -1,6 +1,7 @@
 package io.annulus.transport.aeron;
 
 import io.annulus.api.cluster.Endpoint;
+import io.annulus.support.config.keys.TransportKeys;
 import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.frame.ByteBudget;
@@ -19,14 +20,20 @@ import java.util.function.Predicate;
 /** The peers that messages of one class were sent to lately. Loop only. */
 final class Peers {
 
-    /** Far above the members of any cluster; addresses made up by a stranger do not fill the memory. */
-    static final int MAX_PEERS = 2048;
+    /** Further peers get sparse streams unless they are busy. */
+    static final int STEADY_PEERS = 16;
+
+    /** Beyond this, even busy peers keep their sparse streams. */
+    private static final int MAX_STEADY_PEERS = 128;
 
     /** A turn stops sending bulk traffic after this many bytes for all peers together, so that requests get the next turn soon. */
     private static final long BULK_TURN_BYTES = 64 << 10;
 
     private final Map<Endpoint, Peer> byEndpoint = new HashMap<>();
     private final List<Peer> peers = new ArrayList<>();
+
+    /** The newest sparse stream from each address, which messages to that address acknowledge. */
+    private final Map<Endpoint, Inflow> opposites = new HashMap<>();
 
     /** The peers that may have work, each at most once. The first one has waited longest. */
     private final Deque<Peer> scheduled = new ArrayDeque<>();
@@ -46,10 +53,14 @@ final class Peers {
     /** The peer at an address, which the next turn will poll; empty when there are too many. */
     Optional<Peer> at(Endpoint endpoint, long nowNanos) {
         Peer peer = byEndpoint.get(endpoint);
-        if (peer == null && peers.size() < MAX_PEERS) {
+        if (peer == null && peers.size() < TransportKeys.MAX_PEERS) {
             OutgoingQueue queue =
                     new OutgoingQueue(config.peerQueueMessages(), traffic.queueBytes(config.peerQueueBytes()), budget);
             peer = new Peer(endpoint, traffic, shared, queue, nowNanos);
+            peer.opposite = opposites.get(endpoint);
+            if (steadyPeers() >= STEADY_PEERS) {
+                peer.makeSparse(nowNanos);
+            }
             byEndpoint.put(endpoint, peer);
             peers.add(peer);
         }
@@ -57,6 +68,22 @@ final class Peers {
             schedule(peer);
         }
         return Optional.ofNullable(peer);
+    }
+
+    private long steadyPeers() {
+        return peers.stream().filter(peer -> !peer.isSparse()).count();
+    }
+
+    void setOpposite(Endpoint endpoint, Inflow inflow) {
+        opposites.put(endpoint, inflow);
+        Peer peer = byEndpoint.get(endpoint);
+        if (peer != null) {
+            peer.opposite = inflow;
+        }
+    }
+
+    void forgetOpposite(Inflow inflow) {
+        opposites.values().remove(inflow);
     }
 
     private void schedule(Peer peer) {
@@ -74,6 +101,9 @@ final class Peers {
             // Rotated first, so that a peer whose poll throws stays scheduled and does not block the others.
             Peer peer = scheduled.remove();
             scheduled.add(peer);
+            if (peer.hasOutgrownSparse(nowNanos)) {
+                peer.outgrow(steadyPeers() < MAX_STEADY_PEERS, nowNanos);
+            }
             long bytes = peer.poll(nowNanos, isFar);
             bytesLeft -= bytes;
             work += bytes > 0 ? 1 : 0;
@@ -85,8 +115,9 @@ final class Peers {
         return work;
     }
 
-    /** Lets go of peers that nothing was sent to for long. */
-    void closeIdle(long nowNanos) {
+    /** Lets go of peers that nothing was sent to for long, and of the long terms of those that are no longer busy. Once a second. */
+    void tidy(long nowNanos) {
+        long surplus = steadyPeers() - STEADY_PEERS;
         long idleNanos = TimeUnit.MILLISECONDS.toNanos(config.idleMillis());
         for (int i = peers.size() - 1; i >= 0; i--) {
             Peer peer = peers.get(i);
@@ -94,6 +125,8 @@ final class Peers {
                 peers.remove(i);
                 byEndpoint.remove(peer.endpoint());
                 peer.close();
+            } else if (peer.endSecond(nowNanos) && surplus-- > 0) {
+                peer.makeSparse(nowNanos);
             }
         }
     }

@@ -25,6 +25,7 @@ import org.agrona.concurrent.status.AtomicCounter;
 class ReceiveEndpoint extends ReceiveChannelEndpoint {
 
     private final Sockets sockets;
+    private final Flows flows;
     private final Sockets.Readiness readiness = new Sockets.Readiness();
     private final AtomicCounter receivedBytes;
     private final ByteBuffer read = ByteBuffer.allocateDirect(IncomingSeal.MAX_READ_BYTES);
@@ -41,6 +42,7 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
             Sockets sockets) {
         super(channel, dispatcher, status, context);
         this.sockets = sockets;
+        this.flows = sockets.flows();
         this.receivedBytes = context.systemCounters().get(SystemCounterDescriptor.BYTES_RECEIVED);
     }
 
@@ -48,10 +50,16 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
     public void openChannel() {
         super.openChannel();
         sockets.register(receiveDatagramChannel, readiness);
+        flows.attach(context, this);
     }
 
     @Override
     public final InetSocketAddress receive(ByteBuffer unused) {
+        drain();
+        return null;
+    }
+
+    final void drain() {
         while (readiness.isReadable && sockets.mayRead()) {
             InetSocketAddress from = super.receive(read);
             readiness.isReadable = from != null;
@@ -60,7 +68,6 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
                 onRead(read, read.position(), from);
             }
         }
-        return null;
     }
 
     /** Handles the bytes of one read, which lie at the start of the buffer. */
@@ -78,12 +85,30 @@ class ReceiveEndpoint extends ReceiveChannelEndpoint {
         if (type == HeaderFlyweight.HDR_TYPE_DATA || type == HeaderFlyweight.HDR_TYPE_PAD) {
             data.wrap(datagram);
             onDataPacket(data, datagram, length, from, 0);
+            wakeStream(length);
         } else if (type == HeaderFlyweight.HDR_TYPE_SETUP) {
             setup.wrap(datagram);
+            flows.sweepSoon();
             onSetupMessage(setup, datagram, length, from, 0);
         } else if (type == HeaderFlyweight.HDR_TYPE_RTTM) {
             roundTrip.wrap(datagram);
             onRttMeasurement(roundTrip, datagram, length, from, 0);
+            Inflow inflow = flows.inflows.get(Flows.key(roundTrip.streamId(), roundTrip.sessionId()));
+            if (inflow != null) {
+                flows.wake(inflow);
+            }
+        }
+    }
+
+    private void wakeStream(int length) {
+        Inflow inflow = flows.inflows.get(Flows.key(data.streamId(), data.sessionId()));
+        if (inflow == null) {
+            return;
+        }
+        if (DataHeaderFlyweight.isHeartbeat(data, length)) {
+            inflow.onHeartbeat(data.reservedValue());
+        } else {
+            inflow.onData();
         }
     }
 }

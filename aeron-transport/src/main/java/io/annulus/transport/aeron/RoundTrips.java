@@ -80,12 +80,12 @@ final class RoundTrips {
         int least = traffic.windowBytes(termBytes);
         int most = traffic == TrafficClass.CONTROL
                 ? least
-                : Math.max(least, Math.min(termBytes / 2, socketBufferBytes / 4));
+                : Math.max(least, Math.min(traffic.maxWindowBytes(termBytes), socketBufferBytes / 4));
         return new Window(least, most, traffic, socketBufferBytes);
     }
 
     /** A window that follows the shortest round trip of its stream. Longer ones come from queues, which a wider window would lengthen. */
-    private final class Window implements CongestionControl {
+    final class Window implements CongestionControl {
         private final int leastBytes;
         private final int mostBytes;
         private final boolean isReported;
@@ -99,6 +99,7 @@ final class RoundTrips {
         private boolean hasAsked;
         private long lossNanos;
         private boolean hasLost;
+        private long requiredPosition;
 
         Window(int leastBytes, int mostBytes, TrafficClass traffic, int socketBufferBytes) {
             this.leastBytes = leastBytes;
@@ -111,10 +112,18 @@ final class RoundTrips {
             bulkStreams += isBulk ? 1 : 0;
         }
 
+        /** Has the next cycle send a status message, unless the last one has reached this position. */
+        void requireStatus(long position) {
+            requiredPosition = position;
+        }
+
         /** A stream that is known to be near needs no further measurement. */
         @Override
         public boolean shouldMeasureRtt(long nowNs) {
-            boolean isNeeded = isReported || shortestMicros == Long.MAX_VALUE || bytes > leastBytes;
+            boolean isNeeded = isReported
+                    || shortestMicros == Long.MAX_VALUE
+                    || bytes > leastBytes
+                    || isBulk && samples < SAMPLES && shortestMicros * BYTES_PER_MICRO > leastBytes;
             return isNeeded && (!hasAsked || nowNs - askedNanos > PAUSE_NANOS);
         }
 
@@ -162,7 +171,9 @@ final class RoundTrips {
             if (repeats.isPending()) {
                 retrySoon.run();
             }
-            return CongestionControl.packOutcome(window, isRepeated);
+            boolean isRequired = requiredPosition > lastSmPosition;
+            requiredPosition = 0;
+            return CongestionControl.packOutcome(window, isRepeated || isRequired);
         }
 
         /** A power of two, because each change costs a status message. */

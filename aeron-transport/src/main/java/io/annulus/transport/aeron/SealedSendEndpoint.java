@@ -45,6 +45,11 @@ final class SealedSendEndpoint extends SendEndpoint {
     }
 
     @Override
+    void expectSilence() {
+        seal.expectSilence();
+    }
+
+    @Override
     public InetSocketAddress receive(ByteBuffer buffer) {
         InetSocketAddress from = super.receive(buffer);
         if (from == null) {

@@ -18,6 +18,7 @@ import java.net.InetSocketAddress;
 import java.net.PortUnreachableException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
 import org.agrona.concurrent.status.AtomicCounter;
@@ -42,7 +43,9 @@ class SendEndpoint extends SendChannelEndpoint {
     private final LossBackoff backoff;
     private final NanoClock clock;
     private final Sockets.Readiness readiness = new Sockets.Readiness();
-    private final Heartbeats heartbeats = new Heartbeats();
+
+    /** The streams to this peer, by session id. */
+    private final Int2ObjectHashMap<Outflow> outflows = new Int2ObjectHashMap<>();
 
     /** Setup frames have their session and stream ids at the same offsets as data frames. */
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
@@ -72,19 +75,21 @@ class SendEndpoint extends SendChannelEndpoint {
     @Override
     public void openChannel() {
         super.openChannel();
+        readiness.isOfPeer = true;
         sockets.register(receiveDatagramChannel, readiness);
-        sockets.add(heartbeats);
     }
 
     @Override
     public void registerForSend(NetworkPublication publication) {
         super.registerForSend(publication);
         limit.add(publication);
+        outflows.put(publication.sessionId(), new Outflow(sockets.flows(), publication, this::expectSilence));
     }
 
     @Override
     public void unregisterForSend(NetworkPublication publication) {
         limit.remove(publication);
+        outflows.remove(publication.sessionId()).close();
         super.unregisterForSend(publication);
     }
 
@@ -93,22 +98,52 @@ class SendEndpoint extends SendChannelEndpoint {
         int length = buffer.remaining();
         header.wrap(buffer, buffer.position(), length);
         if (header.headerType() == HeaderFlyweight.HDR_TYPE_RTTM) {
-            return transmit(buffer);
+            int sent = transmit(buffer);
+            onHeard();
+            return sent;
         }
-        if (DataHeaderFlyweight.isHeartbeat(header, length) && !DataHeaderFlyweight.isEndOfStream(header)) {
-            return heartbeats.admit(header.streamId(), header.sessionId(), clock.nanoTime()) ? transmit(buffer) : 0;
+        Outflow outflow = outflows.get(header.sessionId());
+        if (DataHeaderFlyweight.isHeartbeat(header, length)) {
+            // All streams share the buffer of heartbeats.
+            header.reservedValue(outflow.isSparse ? SparseFormat.SPARSE : 0);
+            if (!DataHeaderFlyweight.isEndOfStream(header)) {
+                return outflow.admitHeartbeat(clock.nanoTime()) ? transmit(buffer) : 0;
+            }
+            if (outflow.hasEnded()) {
+                return 0;
+            }
         }
         if (header.headerType() == HeaderFlyweight.HDR_TYPE_SETUP) {
             // Aeron announces the current datagram limit, and a receiver refuses one above its window.
             SetupFlyweight setup = new SetupFlyweight(header);
             setup.mtuLength(Math.min(setup.mtuLength(), sizes.shortBytes()));
         }
-        heartbeats.onActivity(header.streamId(), header.sessionId(), clock.nanoTime());
+        outflow.onActivity(clock.nanoTime());
         int sent = transmit(buffer);
         if (sent != length) {
             sockets.retrySoon();
         }
         return sent;
+    }
+
+    private void onHeard() {
+        if (isResting()) {
+            expectSilence();
+        }
+    }
+
+    private boolean isResting() {
+        for (Outflow outflow : outflows.values()) {
+            if (outflow.isResting(clock.nanoTime())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** Called when the peer has answered, and may send nothing more until it gets another datagram. */
+    void expectSilence() {
+        // Only an encrypted session has to know.
     }
 
     /** Sends one of Aeron's datagrams, and returns its length, or 0 if the socket did not accept it. */
@@ -192,7 +227,11 @@ class SendEndpoint extends SendChannelEndpoint {
             int length,
             InetSocketAddress from,
             DriverConductorProxy conductor) {
-        heartbeats.onStatusMessage(message.streamId(), message.sessionId(), clock.nanoTime());
+        Outflow outflow = outflows.get(message.sessionId());
+        if (outflow != null) {
+            outflow.onStatusMessage(message, clock.nanoTime());
+        }
+        onHeard();
         boolean peerTakesLong = !sizes.isSegmented() || message.groupTag() == DatagramSizes.JOINS_SEGMENTS;
         limit.set(peerTakesLong && backoff.allowsLong(clock.nanoTime()) ? sizes.longBytes() : sizes.shortBytes());
         super.onStatusMessage(message, buffer, length, from, conductor);
@@ -202,18 +241,18 @@ class SendEndpoint extends SendChannelEndpoint {
     @Override
     public void onNakMessage(NakFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress from) {
         pause(TransportCounter.PAUSES_FOR_LOSS);
+        Outflow outflow = outflows.get(message.sessionId());
+        if (outflow != null) {
+            outflow.beforeNak(clock.nanoTime());
+        }
         super.onNakMessage(message, buffer, length, from);
     }
 
     @Override
     public void checkForReResolution(long nowNanos, DriverConductorProxy conductor) {
-        super.checkForReResolution(nowNanos, conductor);
-        sockets.resolver().wakeUp();
-    }
-
-    @Override
-    public void close() {
-        sockets.remove(heartbeats);
-        super.close();
+        if (!isResting()) {
+            super.checkForReResolution(nowNanos, conductor);
+            sockets.resolver().wakeUp();
+        }
     }
 }

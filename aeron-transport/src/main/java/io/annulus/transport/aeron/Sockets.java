@@ -7,8 +7,6 @@ import java.nio.channels.ClosedSelectorException;
 import java.nio.channels.DatagramChannel;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.Selector;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -19,7 +17,7 @@ import java.util.function.Consumer;
  * <ul>
  *   <li>A datagram wakes the selector. That includes the status messages that connect a stream or open its window.
  *   <li>A gap in a stream, a failed send and a stream being opened call {@link #retrySoon}.
- *   <li>Heartbeats and setup frames are due at the times that {@link Heartbeats} computes.
+ *   <li>Heartbeats, setup frames and acknowledgements are due at the times that {@link Flows} computes.
  *   <li>A resolved host name wakes the selector through {@link ResolverIdle}.
  *   <li>All other timers are 500 ms or longer, and run at most {@link #MAX_SLEEP_NANOS} late.
  * </ul>
@@ -43,28 +41,33 @@ final class Sockets implements AutoCloseable {
 
     private static final int READ_BYTES_PER_TURN = 256 << 10;
 
-    private static final Consumer<SelectionKey> MARK_READABLE = key -> ((Readiness) key.attachment()).isReadable = true;
-
+    private final Consumer<SelectionKey> markReadable = key -> onReadable((Readiness) key.attachment());
     private final TimeSource time;
     private final Selector selector;
-    private final ResolverIdle resolver = new ResolverIdle(this::wakeUp);
-    private final List<Heartbeats> heartbeats = new ArrayList<>();
+    private final ResolverIdle resolver = new ResolverIdle(this::onResolved);
+    private final Flows flows;
     private long selectedNanos;
     private long turnNanos;
     private long sleepLimitNanos;
     private int reads;
     private int readBytes;
+    private int retries;
+    private boolean hasStatus;
 
     /** Whether a socket may hold a datagram. Aeron reads every socket in every duty cycle, and this flag saves the system calls. */
     static final class Readiness {
 
         /** Set by the selector, and cleared by the socket's reader. */
         boolean isReadable;
+
+        /** Whether the socket sends to a peer, and so receives its status messages. */
+        boolean isOfPeer;
     }
 
     Sockets(TimeSource time) throws IOException {
         this.time = time;
         selectedNanos = time.nanos();
+        flows = new Flows(this, selectedNanos);
         selector = Selector.open();
     }
 
@@ -77,12 +80,25 @@ final class Sockets implements AutoCloseable {
         }
     }
 
-    void add(Heartbeats ofPeer) {
-        heartbeats.add(ofPeer);
+    private void onReadable(Readiness readiness) {
+        readiness.isReadable = true;
+        hasStatus |= readiness.isOfPeer;
     }
 
-    void remove(Heartbeats ofPeer) {
-        heartbeats.remove(ofPeer);
+    /** Whether the socket of any peer has become readable since the last call. */
+    boolean takeStatus() {
+        boolean hadStatus = hasStatus;
+        hasStatus = false;
+        return hadStatus;
+    }
+
+    private void onResolved() {
+        flows.sweepSoon();
+        wakeUp();
+    }
+
+    Flows flows() {
+        return flows;
     }
 
     ResolverIdle resolver() {
@@ -102,7 +118,7 @@ final class Sockets implements AutoCloseable {
         if (turnNanos - selectedNanos >= SELECT_INTERVAL_NANOS) {
             selectedNanos = turnNanos;
             try {
-                selector.selectNow(MARK_READABLE);
+                selector.selectNow(markReadable);
             } catch (IOException e) {
                 throw new UncheckedIOException("cannot poll the transport's sockets", e);
             }
@@ -126,6 +142,12 @@ final class Sockets implements AutoCloseable {
     /** Limits the sleep after this turn to a millisecond. */
     void retrySoon() {
         sleepLimitNanos = Math.min(sleepLimitNanos, RETRY_NANOS);
+        retries++;
+    }
+
+    /** Changes with each call of {@link #retrySoon}. */
+    int retries() {
+        return retries;
     }
 
     /** Prevents the sleep after this turn. */
@@ -135,17 +157,13 @@ final class Sockets implements AutoCloseable {
 
     /** How long the loop may sleep after this turn if no datagram arrives. */
     long sleepNanos(long nowNanos) {
-        long nanos = sleepLimitNanos;
-        for (Heartbeats ofPeer : heartbeats) {
-            nanos = Math.min(nanos, ofPeer.nanosToNext(turnNanos) - (nowNanos - turnNanos));
-        }
-        return Math.max(0, nanos);
+        return Math.max(0, Math.min(sleepLimitNanos, flows.nanosToNext(turnNanos) - (nowNanos - turnNanos)));
     }
 
     /** Blocks until a socket is readable, {@link #wakeUp} or {@link #close} is called, or the positive timeout has passed. */
     void await(long timeoutNanos) {
         try {
-            selector.select(MARK_READABLE, TimeUnit.NANOSECONDS.toMillis(timeoutNanos - 1) + 1);
+            selector.select(markReadable, TimeUnit.NANOSECONDS.toMillis(timeoutNanos - 1) + 1);
             selectedNanos = time.nanos();
         } catch (ClosedSelectorException e) {
             // Another thread is closing the messenger, and has already removed it from the loop.

@@ -15,10 +15,13 @@ final class Source {
     /** By its own account. */
     Optional<Sender> sender;
 
+    final Inflow inflow;
+
     long messages;
     long bytes;
 
-    Source(Optional<Sender> caller, String address) {
+    Source(Optional<Sender> caller, String address, Inflow inflow) {
+        this.inflow = inflow;
         this.caller = caller;
         this.address = address;
         this.sender = caller;

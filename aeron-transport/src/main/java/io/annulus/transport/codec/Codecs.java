@@ -36,6 +36,8 @@ final class Codecs {
             case COPY_REPLY -> new MovementCodec.OfCopyReply();
             case VIEW_REQUEST -> new ViewCodec.OfViewRequest();
             case VIEW_REPLY -> new ViewCodec.OfViewReply();
+            case VIEW_DIFF_REQUEST -> new ViewCodec.OfViewDiffRequest();
+            case VIEW_DIFF_REPLY -> new ViewCodec.OfViewDiffReply();
             case HINT_OFFER -> new HintCodec.OfHintOffer();
             case HINT_GRANT -> new HintCodec.OfHintGrant();
             case CLOCK_REQUEST -> new ClockCodec.OfClockRequest();
@@ -67,6 +69,8 @@ final class Codecs {
             case OUTLINE_REQUEST -> new ScanCodec.OfOutlineRequest();
             case SCAN_REQUEST -> new ScanCodec.OfScanRequest();
             case FEED_REQUEST -> new ScanCodec.OfFeedRequest();
+            case FEED_SLICE_REQUEST -> new ScanCodec.OfFeedSliceRequest();
+            case FEED_POSITION_REPLY -> new ScanCodec.OfFeedPositionReply();
             case PAGE_REPLY -> new ScanCodec.OfPageReply();
             case REGION_REQUEST -> new RegionCodec.OfRegionRequest();
             case REGION_REPLY -> new RegionCodec.OfRegionReply();

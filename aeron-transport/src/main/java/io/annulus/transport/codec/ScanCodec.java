@@ -3,12 +3,18 @@ package io.annulus.transport.codec;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Entry;
+import io.annulus.spi.scan.FeedPositionReply;
 import io.annulus.spi.scan.FeedRequest;
+import io.annulus.spi.scan.FeedSliceRequest;
 import io.annulus.spi.scan.OutlineRequest;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
+import io.annulus.transport.sbe.FeedPositionReplyDecoder;
+import io.annulus.transport.sbe.FeedPositionReplyEncoder;
 import io.annulus.transport.sbe.FeedRequestDecoder;
 import io.annulus.transport.sbe.FeedRequestEncoder;
+import io.annulus.transport.sbe.FeedSliceRequestDecoder;
+import io.annulus.transport.sbe.FeedSliceRequestEncoder;
 import io.annulus.transport.sbe.OutlineRequestDecoder;
 import io.annulus.transport.sbe.OutlineRequestEncoder;
 import io.annulus.transport.sbe.PageReplyDecoder;
@@ -214,6 +220,83 @@ final class ScanCodec {
                     payload.isSet(decoder.more()),
                     payload.isSet(decoder.gap()),
                     entries);
+        }
+    }
+
+    static final class OfFeedSliceRequest extends Codec<FeedSliceRequest> {
+        private final FeedSliceRequestEncoder encoder = new FeedSliceRequestEncoder();
+        private final FeedSliceRequestDecoder decoder = new FeedSliceRequestDecoder();
+        private final RepeatedText keyspaces = new RepeatedText("keyspace");
+
+        OfFeedSliceRequest() {
+            super(FeedSliceRequest.class, FeedSliceRequestDecoder.TEMPLATE_ID, FeedSliceRequestDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(FeedSliceRequest message) {
+            return 0;
+        }
+
+        @Override
+        int encode(FeedSliceRequest message, MutableDirectBuffer buffer, int offset) {
+            byte[] keyspace = keyspaces.utf8(message.keyspace());
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(message.requestId())
+                    .from(message.from())
+                    .firstHigh(message.firstHigh())
+                    .lastHigh(message.lastHigh())
+                    .mostKeys(message.mostKeys())
+                    .waitMillis(message.waitMillis())
+                    .putKeyspace(keyspace, 0, keyspace.length);
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        FeedSliceRequest decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, FeedSliceRequestDecoder.BLOCK_LENGTH, VERSION);
+            decoder.wrapKeyspace(payload.part());
+            String keyspace = keyspaces.read(payload);
+            payload.end(decoder.limit());
+            return new FeedSliceRequest(
+                    decoder.requestId(),
+                    keyspace,
+                    decoder.from(),
+                    decoder.firstHigh(),
+                    decoder.lastHigh(),
+                    decoder.mostKeys(),
+                    decoder.waitMillis());
+        }
+    }
+
+    static final class OfFeedPositionReply extends Codec<FeedPositionReply> {
+        private final FeedPositionReplyEncoder encoder = new FeedPositionReplyEncoder();
+        private final FeedPositionReplyDecoder decoder = new FeedPositionReplyDecoder();
+
+        OfFeedPositionReply() {
+            super(FeedPositionReply.class, FeedPositionReplyDecoder.TEMPLATE_ID, FeedPositionReplyDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(FeedPositionReply message) {
+            return 0;
+        }
+
+        @Override
+        int encode(FeedPositionReply message, MutableDirectBuffer buffer, int offset) {
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(message.requestId())
+                    .storeId(message.storeId())
+                    .nextPosition(message.next())
+                    .more(Texts.flag(message.more()));
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        FeedPositionReply decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, FeedPositionReplyDecoder.BLOCK_LENGTH, VERSION);
+            payload.end(decoder.limit());
+            return new FeedPositionReply(
+                    decoder.requestId(), decoder.storeId(), decoder.nextPosition(), payload.isSet(decoder.more()));
         }
     }
 }

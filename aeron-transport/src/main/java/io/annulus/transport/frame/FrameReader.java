@@ -17,7 +17,7 @@ import org.agrona.concurrent.UnsafeBuffer;
 /** Reads frames of one cluster. Owned by one thread. */
 public final class FrameReader {
 
-    private static final int KNOWN_SENDERS = 256;
+    private static final int KNOWN_SENDERS = 4_096;
 
     /** Fields of a frame from which a sender is made, and the sender, so that not every frame makes one anew. */
     private record Known(byte[] header, Sender sender) {}

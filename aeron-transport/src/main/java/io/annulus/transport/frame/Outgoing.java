@@ -7,20 +7,17 @@ public final class Outgoing {
 
     private final byte[] frame;
     private final long frameId;
-    private final boolean cut;
     private long expiresNanos;
     private int sent;
 
     /**
      * @param frame handed over, not copied
      * @param frameId number of the frame for its parts
-     * @param cut whether it is too long for one Aeron message
      * @param expiresNanos from when on nobody has a use for it
      */
-    public Outgoing(byte[] frame, long frameId, boolean cut, long expiresNanos) {
+    public Outgoing(byte[] frame, long frameId, long expiresNanos) {
         this.frame = Objects.requireNonNull(frame, "frame");
         this.frameId = frameId;
-        this.cut = cut;
         this.expiresNanos = expiresNanos;
     }
 
@@ -32,11 +29,6 @@ public final class Outgoing {
     /** Its number. */
     public long frameId() {
         return frameId;
-    }
-
-    /** Whether it goes in parts. */
-    public boolean isCut() {
-        return cut;
     }
 
     /** How many of its bytes have gone. */

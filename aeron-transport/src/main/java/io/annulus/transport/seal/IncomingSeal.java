@@ -33,7 +33,7 @@ public final class IncomingSeal {
     /** No read of a UDP socket returns more. */
     public static final int MAX_READ_BYTES = 1 << 16;
 
-    /** Peers send a heartbeat about once a second while they have a channel open. */
+    /** Peers send a heartbeat at least every 8 s while they have a channel open. */
     private static final long GONE_NANOS = TimeUnit.SECONDS.toNanos(30);
 
     /** For so long after its last datagram a node keeps its name from others. */
@@ -203,6 +203,7 @@ public final class IncomingSeal {
             answered = 0;
         }
         if (++answered > ANSWERS_PER_SECOND || bySession.size() >= MOST_CALLERS) {
+            stats.count(TransportCounter.DEFERRED_CALL);
             throw refused(from, "was rejected because of too many handshakes or sessions");
         }
     }

@@ -51,6 +51,11 @@ public final class OutgoingSeal {
 
     private long nextCallNanos;
 
+    /** Whether the peer owes no reply, and otherwise since when it does. */
+    private boolean expectsSilence;
+
+    private long askedNanos;
+
     /** A call that waits for its answer. */
     private record Call(ClusterKey key, Handshake handshake, byte[] datagram, long sinceNanos) {
 
@@ -63,10 +68,24 @@ public final class OutgoingSeal {
     public OutgoingSeal(Sealing sealing, long nowNanos) {
         this.sealing = Objects.requireNonNull(sealing, "sealing");
         this.nextCallNanos = nowNanos;
+        this.askedNanos = nowNanos;
+    }
+
+    /** Counts the peer's silence only from the next datagram that is sent to it. */
+    public void expectSilence() {
+        expectsSilence = true;
+    }
+
+    private long silentNanos(long heardNanos, long nowNanos) {
+        return expectsSilence ? 0 : Math.min(nowNanos - heardNanos, nowNanos - askedNanos);
     }
 
     /** The call that is due before anything else is sent. */
     public Optional<ByteBuffer> call(long nowNanos) {
+        if (expectsSilence) {
+            expectsSilence = false;
+            askedNanos = nowNanos;
+        }
         if (nextCallNanos - nowNanos > 0 || !needsSession(nowNanos)) {
             return Optional.empty();
         }
@@ -77,7 +96,7 @@ public final class OutgoingSeal {
 
     private boolean needsSession(long nowNanos) {
         return session.isEmpty()
-                || nowNanos - session.get().heardNanos() > silenceNanos
+                || silentNanos(session.get().heardNanos(), nowNanos) > silenceNanos
                 || session.get().isOld(nowNanos, AGE_NANOS)
                 || !session.get().clusterKey().equals(sealing.keyring().keys().get(0))
                         && session.get().isOld(nowNanos, SECOND_KEY_NANOS);
@@ -146,7 +165,7 @@ public final class OutgoingSeal {
         }
         isHeard = true;
         // A peer that was only slow to say something is given more time: calling all who are slow makes them slower.
-        silenceNanos = Math.max(silenceNanos, Math.min(MOST_SILENCE_NANOS, 2 * (nowNanos - heardNanos)));
+        silenceNanos = Math.max(silenceNanos, Math.min(MOST_SILENCE_NANOS, 2 * silentNanos(heardNanos, nowNanos)));
         return opened;
     }
 

@@ -205,7 +205,8 @@ class AeronMessengerTest {
                 24 << 20,
                 60_000,
                 60_000,
-                false);
+                false,
+                1_024);
         TestNode three = new TestNode(tight, TestNode.identity("three", TestNode.freePort()), keyring(), time);
         open.add(three);
         assertTrue(three.send(two.messenger.local(), write(60_000)));

@@ -30,7 +30,8 @@ final class FullDirectoryRun {
         try (TestNode tight = node("tight", small);
                 TestNode roomy = node("roomy", Path.of(arguments[1]))) {
             long withoutPeers = store.getUsableSpace();
-            assertTrue(store.getTotalSpace() - withoutPeers <= FileSpace.DRIVER_BYTES);
+            assertTrue(store.getTotalSpace() - withoutPeers
+                    <= FileSpace.driverBytes(TransportKeys.EXPECTED_PEERS.defaultValue()));
             exchange(tight, roomy, List.of(CONTROL, REQUEST));
 
             Path filler = Files.write(small.resolve("filler"), new byte[(int) store.getUsableSpace()]);

@@ -15,19 +15,18 @@ class HeartbeatsTest {
 
     private static final long STEP = Heartbeats.INTERVAL_NANOS;
     private static final int STREAM = 2;
-    private static final int SESSION = 77;
 
-    private final Heartbeats heartbeats = new Heartbeats();
+    private final Heartbeats heartbeats = new Heartbeats(STREAM, 0);
 
     /** The steps at which a heartbeat is sent, after data at step 0 and with status messages up to the given step. */
     private List<Integer> sentUntil(int lastStep, int lastStatusStep) {
-        heartbeats.onActivity(STREAM, SESSION, 0);
+        heartbeats.onActivity(0);
         List<Integer> sent = new ArrayList<>();
         for (int step = 1; step <= lastStep; step++) {
             if (step <= lastStatusStep) {
-                heartbeats.onStatusMessage(STREAM, SESSION, step * STEP);
+                heartbeats.onStatusMessage(step * STEP);
             }
-            if (heartbeats.admit(STREAM, SESSION, step * STEP)) {
+            if (heartbeats.admit(step * STEP)) {
                 sent.add(step);
             }
         }
@@ -37,24 +36,24 @@ class HeartbeatsTest {
     @Test
     void anIdleStreamSendsItsProbesAndThenOneHeartbeatPerSecond() {
         assertEquals(List.of(1, 2, 3, 13, 23), sentUntil(30, 30));
-        assertEquals(Long.MAX_VALUE, heartbeats.nanosToNext(30 * STEP));
+        assertTrue(heartbeats.isIdle());
     }
 
     @Test
     void theControlStreamSendsOneProbe() {
-        int control = TrafficClass.CONTROL.streamId();
-        heartbeats.onActivity(control, SESSION, 0);
-        heartbeats.onStatusMessage(control, SESSION, 0);
+        Heartbeats control = new Heartbeats(TrafficClass.CONTROL.streamId(), 0);
+        control.onStatusMessage(0);
 
-        assertTrue(heartbeats.admit(control, SESSION, STEP));
-        assertEquals(Long.MAX_VALUE, heartbeats.nanosToNext(STEP));
-        assertFalse(heartbeats.admit(control, SESSION, 2 * STEP));
+        assertTrue(control.admit(STEP));
+        assertTrue(control.isIdle());
+        assertFalse(control.admit(2 * STEP));
     }
 
     @Test
     void aPeerThatSendsNoStatusGetsEveryHeartbeat() {
         assertEquals(IntStream.rangeClosed(1, 30).boxed().toList(), sentUntil(30, 0));
-        assertEquals(STEP + 1, heartbeats.nanosToNext(30 * STEP));
+        assertFalse(heartbeats.isIdle());
+        assertEquals(31 * STEP + 1, heartbeats.dueNanos());
     }
 
     @Test
@@ -65,24 +64,10 @@ class HeartbeatsTest {
     @Test
     void newDataWakesTheLoopForTheNextProbe() {
         sentUntil(5, 5);
-        heartbeats.onActivity(STREAM, SESSION, 5 * STEP);
+        heartbeats.onActivity(5 * STEP);
 
-        assertEquals(STEP + 1, heartbeats.nanosToNext(5 * STEP));
-        assertTrue(heartbeats.admit(STREAM, SESSION, 6 * STEP));
-    }
-
-    @Test
-    void aNewSessionDoesNotInheritTheIdleState() {
-        sentUntil(5, 5);
-
-        assertTrue(heartbeats.admit(STREAM, SESSION + 1, 6 * STEP));
-    }
-
-    @Test
-    void aClosedStreamStopsWakingTheLoop() {
-        heartbeats.onActivity(STREAM, SESSION, 0);
-
-        assertEquals(1, heartbeats.nanosToNext(STEP));
-        assertEquals(Long.MAX_VALUE, heartbeats.nanosToNext(STEP + 1));
+        assertFalse(heartbeats.isIdle());
+        assertEquals(6 * STEP + 1, heartbeats.dueNanos());
+        assertTrue(heartbeats.admit(6 * STEP));
     }
 }

@@ -291,7 +291,8 @@ class HostileNetworkTest {
                 64 << 20,
                 30_000,
                 60_000,
-                false);
+                false,
+                1_024);
         int port = TestNode.freePort();
         NodeIdentity identity = TestNode.identity(name, port);
         TestNode node = new TestNode(

@@ -105,10 +105,11 @@ class LifecycleTest {
 
     @Test
     void wantOfSpaceForSharedMemoryIsNamedWithTheMend() throws IOException {
-        FileSpace.require(directory, FileSpace.DRIVER_BYTES, TransportKeys.TERM_LENGTH_BYTES.defaultValue());
+        FileSpace.require(directory, 28 << 20, TransportKeys.TERM_LENGTH_BYTES.defaultValue(), 1_024);
         String message = assertThrows(
                         IOException.class,
-                        () -> FileSpace.require(directory, 4_000_000, TransportKeys.TERM_LENGTH_BYTES.defaultValue()))
+                        () -> FileSpace.require(
+                                directory, 4_000_000, TransportKeys.TERM_LENGTH_BYTES.defaultValue(), 1_024))
                 .getMessage();
         assertTrue(message.contains("4000000") && message.contains(directory.toString()), message);
         assertTrue(message.contains("set directory in annulus.transport"), message);
@@ -230,7 +231,8 @@ class LifecycleTest {
                         64 << 20,
                         5_000,
                         60_000,
-                        false));
+                        false,
+                        1_024));
         assertTrue(refusal.getMessage().contains("term.length.bytes = '3145728'"), refusal.getMessage());
     }
 

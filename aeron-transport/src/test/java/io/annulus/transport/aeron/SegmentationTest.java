@@ -164,7 +164,8 @@ class SegmentationTest {
     private TestNode node(String name, int port, int datagramBytes, int termBytes) throws Exception {
         TransportConfig.Lengths lengths = new TransportConfig.Lengths(termBytes, datagramBytes, 1 << 20);
         TestNode node = new TestNode(
-                new TransportConfig("test", directory, lengths, 1_000, 24 << 20, 64 << 20, 30_000, 60_000, false),
+                new TransportConfig(
+                        "test", directory, lengths, 1_000, 24 << 20, 64 << 20, 30_000, 60_000, false, 1_024),
                 TestNode.identity(name, port),
                 Optional.of(new Keyring(List.of(new ClusterKey(new byte[ClusterKey.BYTES])))),
                 time);

@@ -110,7 +110,8 @@ final class TestNode implements AutoCloseable {
                 64 << 20,
                 5_000,
                 60_000,
-                allowUnsealed);
+                allowUnsealed,
+                1_024);
     }
 
     static NodeIdentity identity(String node, int port) {

@@ -54,7 +54,7 @@ class OutgoingQueueTest {
     }
 
     private Outgoing add(int size, long expiresNanos) {
-        Outgoing outgoing = new Outgoing(new byte[size], 1, false, expiresNanos);
+        Outgoing outgoing = new Outgoing(new byte[size], 1, expiresNanos);
         queue.add(outgoing);
         return outgoing;
     }

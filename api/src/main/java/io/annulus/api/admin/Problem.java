@@ -37,6 +37,8 @@ public record Problem(String kind, Impact impact, String message) {
     public static final String JOB = "job";
     /** No majority of the voters can be reached, so the ring cannot change. */
     public static final String VOTERS = "voters";
+    /** The node has too few file descriptors or transport counters for the size of its ring. */
+    public static final String RING_SIZE = "ring-size";
     /** Gossip has found a fault, such as a duplicate node name or a wrong clock. */
     public static final String MEMBERSHIP = "membership";
 

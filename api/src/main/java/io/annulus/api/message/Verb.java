@@ -118,6 +118,14 @@ public enum Verb {
     PURGED_REQUEST(TrafficKind.CONTROL),
     /** The node answers with the times that it knows. */
     PURGED_REPLY(TrafficKind.CONTROL),
+    /** A node is asked for some keys of its change log, or to wait for one. */
+    FEED_SLICE_REQUEST(TrafficKind.REQUEST),
+    /** The node sends only a position. */
+    FEED_POSITION_REPLY(TrafficKind.REQUEST),
+    /** A node is asked for its state, and where its view differs from the sender's. */
+    VIEW_DIFF_REQUEST(TrafficKind.CONTROL),
+    /** The node answers. */
+    VIEW_DIFF_REPLY(TrafficKind.CONTROL),
     /** A coordinator gives an owner several records. */
     WRITE_BATCH(TrafficKind.REQUEST),
     /** A replica replies to several writes. */

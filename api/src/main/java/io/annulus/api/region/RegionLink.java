@@ -14,14 +14,19 @@ import java.util.TreeMap;
  * This region's side of a link. The other region needs the matching one. Immutable.
  *
  * @param region the name of the other region
- * @param gateways where its gateways listen; 1 to {@value #MOST_GATEWAYS}
+ * @param gateways where its gateways listen; 1 to {@value #MOST_LISTED_GATEWAYS}
  * @param keyspaces 1 to {@value #MOST_KEYSPACES}
  * @param direction that of all keyspaces which have none of their own
  * @param bytesPerSecond the rate limit for all that this region sends, before compression; 0 for none
  */
 public record RegionLink(
         String region, List<Endpoint> gateways, Set<String> keyspaces, Direction direction, long bytesPerSecond) {
+    /** A link with more gateways needs feature level 3 in this region. */
     public static final int MOST_GATEWAYS = 16;
+
+    /** Enough for every node of a ring. */
+    public static final int MOST_LISTED_GATEWAYS = 2_048;
+
     public static final int MOST_KEYSPACES = 256;
 
     private static final long LEAST_BYTES_PER_SECOND = 1_024;
@@ -57,7 +62,7 @@ public record RegionLink(
         gateways = List.copyOf(gateways);
         keyspaces = DirectedKeyspaces.of(
                 keyspaces, differing(DirectedKeyspaces.directionsOf(keyspaces), keyspaces, direction));
-        checkCount(gateways.size(), MOST_GATEWAYS, "gateways");
+        checkCount(gateways.size(), MOST_LISTED_GATEWAYS, "gateways");
         checkCount(keyspaces.size(), MOST_KEYSPACES, "keyspaces");
         for (Endpoint gateway : gateways) {
             if (!gateway.host().matches("[\\w.:%-]+")) {

@@ -36,6 +36,16 @@ public interface Ring {
     /** The members, in order of name. */
     List<RingMember> members();
 
+    /** The members once the running topology change has ended; the same as {@link #members} if there is none. */
+    default List<RingMember> targetMembers() {
+        return members();
+    }
+
+    /** Whether a job has made way for a replacement, and will resume after it. */
+    default boolean hasInterruptedJob() {
+        return false;
+    }
+
     /** Whether a member was declared dead, and is being replaced or removed. */
     default boolean isDead(RingMember member) {
         return false;

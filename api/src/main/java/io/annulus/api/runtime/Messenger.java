@@ -4,6 +4,7 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
 import io.annulus.spi.region.MessageFormat;
+import java.util.List;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -37,6 +38,11 @@ public interface Messenger extends Reporting {
     /** Names another data directory as the sender of all further messages. */
     default void changeStoreId(long storeId) {
         throw new UnsupportedOperationException(getClass() + " does not support changing the store id.");
+    }
+
+    /** The resources that this messenger lacks for a ring of that size, each described with its fix. */
+    default List<String> shortagesFor(int members) {
+        return List.of();
     }
 
     /** Where this node is reached. */

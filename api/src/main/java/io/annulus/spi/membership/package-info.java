@@ -1,4 +1,4 @@
-/** Lets the request path announce a clean stop through gossip. For the bundles of Annulus, not for consumers. */
+/** Lets the request path announce a clean stop through gossip, and compare views with other nodes. For the bundles of Annulus, not for consumers. */
 @Version("0.2.0")
 package io.annulus.spi.membership;
 

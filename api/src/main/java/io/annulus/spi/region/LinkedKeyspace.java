@@ -66,7 +66,7 @@ public interface LinkedKeyspace {
     void decided(byte[] key, byte[] record, Completion<Optional<byte[]>> completion);
 
     /**
-     * Asks all owners whether they hold tombstones, or has them purged. Fails unless the ring is at rest and has that epoch.
+     * Asks all owners whether they hold tombstones, or has them purged. Leaves out arcs that move or have an owner down. Fails unless the ring has that epoch.
      *
      * @param completion gets those that all owners hold, or have purged
      */

@@ -11,8 +11,11 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
@@ -20,7 +23,8 @@ import java.util.stream.Stream;
  *
  * <p>Agreed values: {@code region} is the name. {@code link/NAME} has, separated by spaces, the id, the number of requested syncs, whether the link
  * is paused, its direction, its rate limit, its gateways and its keyspaces; the last two are separated by commas. {@code directions/NAME}
- * has {@code KEYSPACE=DIRECTION}, separated by commas, for the keyspaces with another direction. {@code home/KEYSPACE} has
+ * has {@code KEYSPACE=DIRECTION}, separated by commas, for the keyspaces with another direction. Gateways after the 16th are in
+ * {@code gateways/NAME/0}, {@code gateways/NAME/1} and so on, 128 to each. {@code home/KEYSPACE} has
  * the region from which a linearizable keyspace came, and the epoch of its generation here.
  */
 public final class Links {
@@ -71,9 +75,10 @@ public final class Links {
             String directions = settings.keyspaceDirections().entrySet().stream()
                     .map(entry -> entry.getKey() + "=" + entry.getValue().name())
                     .collect(Collectors.joining(","));
+            AgreedValues listed = withFurtherGateways(agreed, settings.gateways());
             return (directions.isEmpty()
-                            ? agreed.without(DIRECTIONS + region())
-                            : agreed.with(DIRECTIONS + region(), directions))
+                            ? listed.without(DIRECTIONS + region())
+                            : listed.with(DIRECTIONS + region(), directions))
                     .with(NAME, ownName)
                     .with(
                             PREFIX + region(),
@@ -84,27 +89,53 @@ public final class Links {
                                     Boolean.toString(isPaused),
                                     settings.direction().name(),
                                     Long.toString(settings.bytesPerSecond()),
-                                    settings.gateways().stream()
-                                            .map(Endpoint::toString)
-                                            .collect(Collectors.joining(",")),
+                                    text(settings.gateways(), 0, RegionLink.MOST_GATEWAYS),
                                     String.join(",", settings.keyspaces())));
         }
 
         /** A region without links may take another name. */
         public AgreedValues removeFrom(AgreedValues agreed) {
-            AgreedValues rest = agreed.without(PREFIX + region()).without(DIRECTIONS + region());
+            AgreedValues rest = withFurtherGateways(agreed, List.of())
+                    .without(PREFIX + region())
+                    .without(DIRECTIONS + region());
             return rest.under(PREFIX).isEmpty() ? rest.without(NAME) : rest;
         }
 
-        private static Link parse(String region, String text, Optional<String> directions) {
+        private AgreedValues withFurtherGateways(AgreedValues agreed, List<Endpoint> gateways) {
+            String prefix = GATEWAYS + region() + "/";
+            SortedMap<String, String> all = new TreeMap<>(agreed.all());
+            all.keySet().removeIf(name -> name.startsWith(prefix));
+            for (int first = RegionLink.MOST_GATEWAYS; first < gateways.size(); first += GATEWAYS_PER_VALUE) {
+                all.put(prefix + first / GATEWAYS_PER_VALUE, text(gateways, first, GATEWAYS_PER_VALUE));
+            }
+            return new AgreedValues(all);
+        }
+
+        private static String text(List<Endpoint> gateways, int first, int most) {
+            return gateways.stream()
+                    .skip(first)
+                    .limit(most)
+                    .map(Endpoint::toString)
+                    .collect(Collectors.joining(","));
+        }
+
+        private static Link parse(String region, String text, AgreedValues agreed) {
             String[] parts = text.split(" ");
+            SortedMap<String, String> further = agreed.under(GATEWAYS + region + "/");
+            Stream<String> gateways = Stream.concat(
+                    Stream.of(parts[5]),
+                    IntStream.range(0, further.size())
+                            .mapToObj(Integer::toString)
+                            .map(further::get));
             RegionLink settings = new RegionLink(
                     region,
-                    Stream.of(parts[5].split(",")).map(Endpoint::parse).toList(),
+                    gateways.flatMap(some -> Stream.of(some.split(",")))
+                            .map(Endpoint::parse)
+                            .toList(),
                     Set.of(parts[6].split(",")),
                     RegionLink.Direction.valueOf(parts[3]),
                     Long.parseLong(parts[4]),
-                    directions.stream()
+                    agreed.get(DIRECTIONS + region).stream()
                             .flatMap(all -> Stream.of(all.split(",")))
                             .map(pair -> pair.split("="))
                             .collect(Collectors.toMap(pair -> pair[0], pair -> RegionLink.Direction.valueOf(pair[1]))));
@@ -119,6 +150,10 @@ public final class Links {
     private static final String PREFIX = "link/";
     private static final String DIRECTIONS = "directions/";
     private static final String HOME = "home/";
+    private static final String GATEWAYS = "gateways/";
+
+    /** An agreed value has at most 64 KiB. */
+    private static final int GATEWAYS_PER_VALUE = 128;
 
     private final String name;
     private final List<Link> all;
@@ -128,7 +163,7 @@ public final class Links {
         this.agreed = agreed;
         this.name = agreed.get(NAME).orElse("");
         this.all = agreed.under(PREFIX).entrySet().stream()
-                .map(link -> Link.parse(link.getKey(), link.getValue(), agreed.get(DIRECTIONS + link.getKey())))
+                .map(link -> Link.parse(link.getKey(), link.getValue(), agreed))
                 .toList();
     }
 

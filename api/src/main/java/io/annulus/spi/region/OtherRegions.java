@@ -14,7 +14,7 @@ public interface OtherRegions {
      */
     record Agreed(List<Tombstone> tombstones, String problem) {}
 
-    /** One round of purge. Once the ring of another region has changed, it agrees to nothing more. */
+    /** One round of purge. Another region agrees only for the arcs that have stayed settled there. */
     interface Purge {
         /**
          * Finds the tombstones that every owner in every linked region holds.
@@ -26,7 +26,7 @@ public interface OtherRegions {
         /**
          * Purges confirmed tombstones in the other regions.
          *
-         * @param quietEndNanos every node there must have been without hints at some moment since then
+         * @param quietEndNanos every node there must have been without hints at some moment since then, unless a horizon is in force
          * @param receiver gets those that this region may purge too
          */
         void purge(String keyspace, List<Tombstone> tombstones, long quietEndNanos, Consumer<Agreed> receiver);

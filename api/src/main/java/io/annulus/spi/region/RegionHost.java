@@ -34,6 +34,16 @@ public interface RegionHost {
     /** Finds the nodes that have not been without hints at any moment since a time. */
     void hintHolders(long sinceNanos, Consumer<Set<NodeId>> receiver);
 
+    /** If a node is down or has hints, tries to announce a horizon for the tombstones that are old by this node's clock. */
+    default void bypassHints(Runnable ended) {
+        ended.run();
+    }
+
+    /** Whether a horizon is in force that covers a {@link PurgedTime}, so that a purge need not wait for hints. */
+    default boolean areHintsBypassed(long purgedMillis) {
+        return false;
+    }
+
     /** Whether this node may store hints, including held ones. */
     boolean mayHoldHints();
 

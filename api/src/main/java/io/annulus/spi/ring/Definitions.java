@@ -23,6 +23,14 @@ public final class Definitions {
                 && ring.agreed().get(ADOPTING).isEmpty();
     }
 
+    /** False only if the ring defines the keyspace without {@code maxVersionsBehind}, which ends the first part of a definition. */
+    public static boolean mayHaveVersionBound(Ring ring, String keyspace) {
+        return ring.agreed()
+                .get(KEYSPACE + keyspace)
+                .filter(text -> text.split(";", 2)[0].endsWith(" 0"))
+                .isEmpty();
+    }
+
     /** Whether an agreed value is one of these. */
     public static boolean includes(String name) {
         return name.startsWith(KEYSPACE) || name.equals(RETENTION) || name.equals(ADOPTING);

@@ -25,11 +25,18 @@ public final class SealedText {
      * @throws IllegalArgumentException if the text is corrupt or has another format
      */
     public static byte[] open(String what, String text, byte format) {
+        return open(what, text, format, format);
+    }
+
+    /** The same for a range of formats. */
+    public static byte[] open(String what, String text, byte firstFormat, byte lastFormat) {
         String bare = text.strip();
         if (bare.matches("[A-Za-z0-9_-]{7,}") && bare.length() % 4 != 1) {
             byte[] sealed = Base64.getUrlDecoder().decode(bare);
             byte[] bytes = Arrays.copyOf(sealed, sealed.length - Integer.BYTES);
-            if (bytes[0] == format && ByteBuffer.wrap(sealed).getInt(bytes.length) == crc(bytes)) {
+            if (bytes[0] >= firstFormat
+                    && bytes[0] <= lastFormat
+                    && ByteBuffer.wrap(sealed).getInt(bytes.length) == crc(bytes)) {
                 return bytes;
             }
         }

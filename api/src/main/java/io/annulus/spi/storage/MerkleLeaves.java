@@ -25,7 +25,7 @@ public interface MerkleLeaves {
         }
     }
 
-    /** Keeps leaves of at least so many bits from now on. If the table has records and coarser leaves or none, all leaves are stale. */
+    /** Keeps leaves of at least so many bits from now on. Coarser ones serve until finer parts are read. If the table has records and no leaves, all are stale. */
     void keepLeaves(int bits);
 
     /**

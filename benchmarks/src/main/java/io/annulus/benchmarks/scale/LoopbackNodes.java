@@ -20,7 +20,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 
-/** Nodes with default settings and a cluster key in this JVM. The first three form the ring. Closing deletes their data. */
+/** Nodes with default settings and a cluster key in this JVM. The first three form the ring, or all. Closing deletes their data. */
 final class LoopbackNodes implements AutoCloseable {
 
     static final int LIMIT_SECONDS = 120;
@@ -33,6 +33,7 @@ final class LoopbackNodes implements AutoCloseable {
     private final List<Integer> advertisedPorts = new ArrayList<>();
     private final List<String> settings = new ArrayList<>();
     private final List<AnnulusNode> nodes = new ArrayList<>();
+    private int founders = FOUNDERS;
     private KeyspaceSettings keyspace = KeyspaceSettings.of("bench", KeyspaceMode.LAST_WRITE_WINS, FOUNDERS);
 
     /** Maps the port that a node binds to the port at which other nodes reach it. */
@@ -52,13 +53,19 @@ final class LoopbackNodes implements AutoCloseable {
         AnnulusConfig.createClusterKey(directory.resolve("cluster.key"));
     }
 
-    /** Starts the first three nodes, and returns the first one. */
+    /** Starts the founders, and returns the first one. */
     AnnulusNode startRing() {
-        for (int i = 0; i < FOUNDERS; i++) {
+        for (int i = 0; i < founders; i++) {
             startNext();
         }
         awaitAll();
         return nodes.get(0);
+    }
+
+    /** Starts all nodes as the members of one new ring. */
+    void startAll() {
+        founders = boundPorts.size();
+        startRing();
     }
 
     AnnulusNode startNext() {
@@ -100,7 +107,7 @@ final class LoopbackNodes implements AutoCloseable {
                 .withAddress(HOST, advertisedPorts.get(number))
                 .withName(nameOf(number))
                 .withSeeds(advertisedPorts.stream()
-                        .limit(FOUNDERS)
+                        .limit(founders)
                         .map(port -> HOST + ":" + port)
                         .toArray(String[]::new))
                 .withClusterKey(directory.resolve("cluster.key"))

@@ -34,7 +34,8 @@ final class Mesh implements AutoCloseable {
                 usual.totalBytes(),
                 PATIENCE_MILLIS,
                 PATIENCE_MILLIS,
-                false);
+                false,
+                usual.expectedPeers());
         for (int i = 0; i < size; i++) {
             Station station = new Station(config, Machine.freePort(), true);
             station.messenger.listen(EnumSet.of(Verb.RING_REQUEST), (from, message) -> received.incrementAndGet());

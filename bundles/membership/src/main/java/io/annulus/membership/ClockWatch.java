@@ -21,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /**
  * Compares this node's clock with those of others: asks one after the other, chosen at random, and tells the hybrid clock what most say
@@ -99,7 +100,7 @@ final class ClockWatch {
     private void ask() {
         timer = runtime.loop().schedule(intervalNanos(), this::ask);
         HybridClock clock = runtime.clock();
-        List<Endpoint> others = others();
+        List<Endpoint> others = others().toList();
         isOneAgainstOne &= others.size() == 1;
         if (!others.isEmpty()) {
             questions++;
@@ -124,12 +125,11 @@ final class ClockWatch {
         return runtime.clock().jumpMillis() != 0 || isContradicted() ? MOST_ROUND_TRIP_NANOS : INTERVAL_NANOS;
     }
 
-    private List<Endpoint> others() {
+    private Stream<Endpoint> others() {
         return members.get().stream()
                 .filter(view -> view.status() == MemberStatus.UP)
                 .map(view -> view.member().endpoint())
-                .filter(endpoint -> !endpoint.equals(messenger.local()))
-                .toList();
+                .filter(endpoint -> !endpoint.equals(messenger.local()));
     }
 
     private boolean isContradicted() {
@@ -174,7 +174,7 @@ final class ClockWatch {
                 .toList();
         long most = ahead.get((ahead.size() - 1) / 2);
         clock.compare(most, ahead.size() > 1 || known && !clock.isTrusted());
-        isOneAgainstOne = known && others().size() == 1;
+        isOneAgainstOne = known && others().limit(2).count() == 1;
         problem.accept(problem());
     }
 

@@ -323,7 +323,7 @@ public final class GossipMembership implements Membership, Presence, AutoCloseab
         publishedVersion = protocol.peers().version();
         publishedNanos = now();
         List<MemberView> all = protocol.peers().views(publishedNanos);
-        publishedSilence = all.stream().anyMatch(view -> view.status() != MemberStatus.UP);
+        publishedSilence = !protocol.peers().notUp().isEmpty();
         all.add(-1 - Collections.binarySearch(all, selfView(), BY_NAME), selfView());
         snapshot = Collections.unmodifiableList(all);
     }

@@ -54,6 +54,7 @@ public final class TestRegion {
     public final Link link;
     public Channel channel;
     public CatchUps catchUps;
+    public long intactMillis;
     public final JointPurges purges = new JointPurges(
             local, host, this::channel, (region, keyspace) -> channel(region).map(any -> catchUps));
 
@@ -76,7 +77,13 @@ public final class TestRegion {
             UncheckedRestore restore =
                     new UncheckedRestore(local, host, node.storage().system());
             channel = new Channel(local, host, west, new Terms(local, host), restore, "east", link);
-            catchUps = new CatchUps(local, channel, new Roll(local, members), name -> Optional.empty(), "carts");
+            catchUps = new CatchUps(
+                    local,
+                    channel,
+                    new Roll(local, members),
+                    name -> Optional.empty(),
+                    new Request.AskLag("carts", true),
+                    () -> intactMillis);
             repeat(channel::tick);
         });
     }

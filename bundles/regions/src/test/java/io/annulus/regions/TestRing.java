@@ -112,7 +112,7 @@ public final class TestRing implements Ring, RingService {
 
     @Override
     public int arcBits() {
-        throw new UnsupportedOperationException();
+        return 0;
     }
 
     @Override
@@ -132,7 +132,7 @@ public final class TestRing implements Ring, RingService {
 
     @Override
     public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
-        throw new UnsupportedOperationException();
+        return List.of(new RangeCopy(new Token(0, 0), new Token(-1, -1), List.of(), 0));
     }
 
     final class Gossip implements Membership {

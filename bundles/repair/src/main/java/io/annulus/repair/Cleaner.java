@@ -87,7 +87,8 @@ final class Cleaner {
             running.get().close();
             running = Optional.empty();
         }
-        Optional<Ring> ring = environment.settledRing();
+        // An interrupted job will reuse what it has streamed.
+        Optional<Ring> ring = environment.handoverRing().filter(now -> !now.hasInterruptedJob());
         Collection<Served> keyspaces = served.all();
         Set<String> names = keyspaces.stream().map(Served::name).collect(Collectors.toSet());
         attempts.entrySet()
@@ -95,7 +96,9 @@ final class Cleaner {
                         || last.getValue().epoch() != ring.get().epoch()
                         || !names.contains(last.getKey()));
         if (running.isEmpty() && ring.isPresent()) {
+            // Leftovers of the arcs that a job brings back are not searched for.
             if (!names.isEmpty()
+                    && ring.get().movement().isEmpty()
                     && attempts.keySet().containsAll(names)
                     && attempts.values().stream().allMatch(Attempt::isFinal)) {
                 HandedOver.note(environment.storage().system(), ring.get());

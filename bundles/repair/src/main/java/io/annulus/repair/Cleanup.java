@@ -8,6 +8,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.RangeDrop;
+import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
@@ -20,7 +21,7 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /**
- * One attempt to drop the leftover arcs of a keyspace under one settled ring. The order is what makes it safe:
+ * One attempt to drop the leftover arcs of a keyspace under one ring. The order is what makes it safe:
  *
  * <ol>
  *   <li>The drop is prepared. It can never remove a record that arrives later, as from a coordinator with a newer ring.
@@ -80,7 +81,8 @@ final class Cleanup {
 
     /** @param foreign the ranges that this node does not own */
     void start(List<KeyspaceRange> foreign) {
-        new LeftoverSearch(environment, ring.arcBits(), foreign, Completion.of(this::prepare, this::fail)).start();
+        new LeftoverSearch(environment, ring.finestArcBits(), foreign, Completion.of(this::prepare, this::fail))
+                .start();
     }
 
     void close() {
@@ -101,7 +103,7 @@ final class Cleanup {
     /** Whether the ring and this node's place in it are still the same. */
     boolean isCurrent() {
         return environment
-                .settledRing()
+                .handoverRing()
                 .filter(now -> now.epoch() == ring.epoch())
                 .isPresent();
     }
@@ -182,6 +184,10 @@ final class Cleanup {
     }
 
     private boolean mayBeHandedOver(KeyspaceRange arc) {
+        if (!new SettledArcs(ring).include(arc.first(), keyspace.settings())) {
+            problem = "They are kept until the job that moves them has ended.";
+            return false;
+        }
         List<RingMember> owners = ownersOf(arc);
         owners.stream().filter(owner -> !environment.isReachable(owner)).forEach(owner -> waitFor(owner, "is down"));
         return owners.stream().noneMatch(owner -> failed.contains(owner.node()));

@@ -228,7 +228,7 @@ final class CopySource {
     private boolean isHandover(CopyRequest request, Served keyspace) {
         return request.movement() != Copier.UPKEEP
                 && environment
-                        .settledRing()
+                        .handoverRing()
                         .filter(ring -> !ring.replicas(request.first(), keyspace.settings())
                                 .takesWrites(environment.self()))
                         .isPresent();

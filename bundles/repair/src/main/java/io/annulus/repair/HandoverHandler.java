@@ -47,6 +47,10 @@ final class HandoverHandler {
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);
         } else if (!isCurrent(request)
+                || !environment
+                        .settledArcs()
+                        .orElseThrow()
+                        .include(range.first(), keyspace.get().settings())
                 || !environment.isAdmitted(keyspace.get().settings(), range.first(), range.last())) {
             reply(from, request, ReplicaStatus.WRONG_EPOCH);
         } else {
@@ -66,7 +70,7 @@ final class HandoverHandler {
     }
 
     private boolean isCurrent(HandoverRequest request) {
-        return environment.settledRing().map(Ring::epoch).equals(Optional.of(request.ringEpoch()));
+        return environment.handoverRing().map(Ring::epoch).equals(Optional.of(request.ringEpoch()));
     }
 
     private Pull pullFor(Sender from, HandoverRequest request) {

@@ -111,8 +111,10 @@ final class Intake {
 
     private void look() {
         timer = environment.loop().schedule(LOOK_NANOS, this::look);
-        absences.look(ring.members(), environment.now());
         refresh();
+        if (keyspaces.values().stream().anyMatch(keyspace -> keyspace.ranges() > 0)) {
+            absences.look(ring.members(), environment.now());
+        }
         for (KeyspaceIntake keyspace : keyspaces.values()) {
             if (keyspace.settle(absences::isGone)) {
                 store.changed();

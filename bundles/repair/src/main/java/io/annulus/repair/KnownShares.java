@@ -46,7 +46,8 @@ final class KnownShares {
 
     private Map<Integer, List<RingMember>> readArcs(Ring now, KeyspaceSettings settings) {
         Map<Integer, List<RingMember>> read = new TreeMap<>();
-        for (int arc = 0; arc < 1 << now.arcBits(); arc++) {
+        for (RangeCopy share : of(now, settings)) {
+            int arc = share.first().arc(now.arcBits());
             ReplicaSet owners = now.replicas(ArcPair.firstToken(now.arcBits(), arc), settings)
                     .read();
             if (owners.isOwner(self)) {

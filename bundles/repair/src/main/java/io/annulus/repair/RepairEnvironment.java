@@ -7,7 +7,6 @@ import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
-import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
@@ -23,6 +22,7 @@ import io.annulus.spi.repair.Doubts;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.peer.Peers;
 import io.annulus.support.scan.PageReader;
 import java.util.List;
@@ -99,11 +99,14 @@ public record RepairEnvironment(
         return ring().filter(ring -> ring.featureLevel() >= FeatureLevel.SECOND).isPresent();
     }
 
-    /** The ring, if it is at rest and this node has its place in it. */
-    Optional<Ring> settledRing() {
-        RingState state = rings.state();
-        boolean isPlaced = state.standing() == Standing.OWNER || state.standing() == Standing.CLIENT;
-        return state.ring().filter(ring -> isPlaced && ring.movement().isEmpty() && ring.owningMembers() > 0);
+    /** The arcs that may be handed over under the current ring. */
+    Optional<SettledArcs> settledArcs() {
+        return SettledArcs.of(rings.state());
+    }
+
+    /** The current ring, if any of its arcs may be handed over. */
+    Optional<Ring> handoverRing() {
+        return settledArcs().map(SettledArcs::since);
     }
 
     /** Whether a sound record must not be taken from a holder that is not admitted. */

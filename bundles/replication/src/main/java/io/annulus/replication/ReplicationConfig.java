@@ -10,7 +10,8 @@ import java.util.Objects;
  * Settings of the request path.
  *
  * @param load against overload and slow replicas
- * @param maxHintBytes what a node keeps for owners that are down; more is dropped and counted, and left to read repair
+ * @param maxHintBytes the size of all hints at which the node refuses to be a stand-in
+ * @param optionalHintBytes the size above which only the hints that a write needs are stored
  * @param maxHintHours after how long an owner that takes none is left to repair, and no more are kept for it; 0 for never
  * @param hintBytesPerSecond what a node takes of what others have kept for it
  * @param maxRecentBytes what a node keeps of its answers for reads that may be a little old
@@ -22,6 +23,7 @@ import java.util.Objects;
 public record ReplicationConfig(
         LoadConfig load,
         long maxHintBytes,
+        long optionalHintBytes,
         long maxHintHours,
         long hintBytesPerSecond,
         long maxRecentBytes,
@@ -33,6 +35,7 @@ public record ReplicationConfig(
     public ReplicationConfig {
         Objects.requireNonNull(load, "load");
         ReplicationKeys.MAX_HINT_BYTES.check(maxHintBytes);
+        ReplicationKeys.MAX_OPTIONAL_HINT_BYTES.check(optionalHintBytes);
         ReplicationKeys.MAX_HINT_HOURS.check(maxHintHours);
         ReplicationKeys.HINT_BYTES_PER_SECOND.check(hintBytesPerSecond);
         ReplicationKeys.MAX_RECENT_BYTES.check(maxRecentBytes);
@@ -45,6 +48,7 @@ public record ReplicationConfig(
         return new ReplicationConfig(
                 load,
                 maxHintBytes,
+                optionalHintBytes,
                 maxHintHours,
                 hintBytesPerSecond,
                 maxRecentBytes,
@@ -64,6 +68,7 @@ public record ReplicationConfig(
         return new ReplicationConfig(
                 LoadConfig.of(values, heapBytes),
                 values.get(ReplicationKeys.MAX_HINT_BYTES),
+                values.get(ReplicationKeys.MAX_OPTIONAL_HINT_BYTES),
                 values.get(ReplicationKeys.MAX_HINT_HOURS),
                 values.get(ReplicationKeys.HINT_BYTES_PER_SECOND),
                 values.get(ReplicationKeys.MAX_RECENT_BYTES).orElse(MemoryLimit.RECENT_READS.defaultBytes(heapBytes)),

@@ -35,6 +35,7 @@ import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.handoff.HintedHandoff;
 import io.annulus.replication.handoff.Leftovers;
 import io.annulus.replication.hint.HintKeeper;
+import io.annulus.replication.hint.HintSpace;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.journal.ChangeLog;
 import io.annulus.replication.journal.Journal;
@@ -155,7 +156,7 @@ final class RequestPath {
         clients = new Clients(runtime, admission);
 
         hints = openHints(HintStore.TABLE, config.maxHintHours() * 3_600_000L);
-        keeper = new HintKeeper(node, hints, versioning);
+        keeper = new HintKeeper(node, hints, limitSpace(hints), versioning);
         horizon = new PurgeHorizon(node, storage.system(), retention);
         purged = new PurgedTimes(node, storage.system(), retention);
         age = new DirectoryAge(node, storage.system(), versioning, retention, new PastPurges(node, horizon, purged));
@@ -175,7 +176,7 @@ final class RequestPath {
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         BallotFloors floors = new BallotFloors(storage.system());
         leases = new NodeLeases(node, environment.rings(), storage);
-        consensus = new Consensus(node, versioning, local, floors, retention, leases);
+        consensus = new Consensus(node, versioning, local, floors, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);
@@ -185,6 +186,7 @@ final class RequestPath {
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
         Forgetter.Records records = newPurgeRecords(floors);
         HintStore held = openHints(HeldHints.TABLE, 0);
+        limitSpace(held);
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
@@ -266,6 +268,13 @@ final class RequestPath {
                 environment.config().maxHintBytes(),
                 keepMillis,
                 environment.runtime().time());
+    }
+
+    private HintSpace limitSpace(HintStore store) {
+        return HintSpace.limit(
+                store,
+                environment.config().optionalHintBytes(),
+                () -> environment.storage().figures().disk().usable());
     }
 
     private CatchUp newCatchUp(Journal journal) {

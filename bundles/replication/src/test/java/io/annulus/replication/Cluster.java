@@ -247,6 +247,7 @@ final class Cluster {
         return new ReplicationConfig(
                 load,
                 hintBytes,
+                usual.optionalHintBytes(),
                 hintHours,
                 hintRate,
                 recentBytes,

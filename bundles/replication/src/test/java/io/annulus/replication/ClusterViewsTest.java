@@ -8,13 +8,16 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.NodeOpinion;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.StoreClosedException;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.spi.membership.ViewDiffReply;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -39,6 +42,28 @@ class ClusterViewsTest {
         assertEquals(1, opinions.get(second).ringEpoch());
         assertTrue(opinions.get(second).serving());
         assertEquals(Standing.CONFLICT, opinions.get(third).standing());
+    }
+
+    @Test
+    void differencesGiveTheSameViewsAsWholeReplies() {
+        first.membership.believe(second, MemberStatus.SUSPECT);
+        cluster.host(2).membership.believe(second, MemberStatus.SUSPECT);
+        cluster.host(1).membership.forget(third);
+        Map<NodeId, NodeOpinion> whole = cluster.await(ask());
+        cluster.adopt(cluster.ringOf(0).next().atLevel(FeatureLevel.THIRD));
+        Map<NodeId, Set<NodeId>> listed = new TreeMap<>();
+        cluster.world.network().deliverOnly((from, message) -> {
+            if (message instanceof ViewDiffReply reply) {
+                listed.put(from.node(), reply.opinion().beliefs().keySet());
+            }
+            return true;
+        });
+
+        Map<NodeId, NodeOpinion> completed = cluster.await(ask());
+
+        whole.forEach((node, opinion) ->
+                assertEquals(opinion.beliefs(), completed.get(node).beliefs()));
+        assertEquals(Map.of(second, Set.of(second), third, Set.of()), listed);
     }
 
     /** After a power cut, a node that comes back first knows of the others from its disk alone. */

@@ -268,6 +268,19 @@ class CombinedUpdatesTest {
     }
 
     @Test
+    void slowReplicasDoNotScatterTheWaitingUpdates() {
+        cluster.world.network().deliverOnly((from, message) -> !(message instanceof WriteReply));
+        updates("ab");
+        cluster.runMillis(150);
+        updates("cd");
+
+        cluster.runMillis(400);
+        assertEquals(List.of("a", "b"), calls);
+        cluster.runMillis(250);
+        assertTrue(calls.containsAll(List.of("c", "d")), calls.toString());
+    }
+
+    @Test
     void updatesThroughAllOwnersAreAllKept() {
         List<CompletionStage<WriteResult>> stages = new ArrayList<>();
         for (int i = 0; i < 26; i++) {

@@ -16,11 +16,13 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.feed.Subscription;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.KeyspaceRules;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -111,6 +113,24 @@ class FeedTest {
         cluster.runMillis(2_000);
         assertEquals(List.of("a=1", "before=2"), followed.stream().distinct().toList());
         assertEquals(List.of("before=0", "before=2"), watched);
+    }
+
+    @Test
+    void slicesDivideTheKeysBelowTheThirdLevelToo() {
+        IntStream.range(0, 2).forEach(slice -> keysOf(slice).forEach(key -> put(key, "")));
+        FeedCursor whole = cursor;
+        for (int slice = 0; slice < 2; slice++) {
+            cursor = whole.slice(slice, 2);
+            assertEquals(keysOf(slice).stream().map(key -> key + "=").toList(), poll());
+            assertEquals(List.of(), poll());
+        }
+    }
+
+    private static List<String> keysOf(int half) {
+        return IntStream.range(10, 30)
+                .mapToObj(number -> "k" + number)
+                .filter(key -> Token.of(bytes(key)).high() >>> 63 == half)
+                .toList();
     }
 
     private void put(String key, String value) {

@@ -101,6 +101,32 @@ final class OverloadTest {
     }
 
     @Test
+    void aBurstOfLargeLinearizableReadsIsServedOrRefusedAsOverload() {
+        Cluster cluster = new Cluster(1, 3, KeyspaceSettings.ofLinearizable("ks", 3), Cluster.CONFIG);
+        cluster.adopt(cluster.ringOf(0).next().atLevel(FeatureLevel.SECOND));
+        cluster.settle();
+        List<byte[]> keys =
+                IntStream.range(0, 48).mapToObj(i -> bytes("key" + i)).toList();
+        keys.forEach(key -> cluster.await(cluster.host(1).keyspace().put(key, new byte[1 << 20])));
+        Keyspace reader = cluster.host(0).keyspace();
+
+        // The first burst is admitted, because the node has seen no large value yet.
+        List<CompletionStage<ReadResult>> first = keys.stream().map(reader::get).toList();
+        cluster.settle();
+        List<CompletionStage<ReadResult>> second =
+                keys.stream().map(reader::get).toList();
+
+        for (List<CompletionStage<ReadResult>> burst : List.of(first, second)) {
+            List<CompletionStage<ReadResult>> refused = burst.stream()
+                    .filter(get -> get.toCompletableFuture().isCompletedExceptionally())
+                    .toList();
+            assertTrue(!refused.isEmpty() && refused.size() < keys.size(), refused.size() + " were refused");
+            refused.forEach(get -> cluster.failure(OverloadedException.class, get));
+        }
+        cluster.settle();
+    }
+
+    @Test
     void aGreedyBundleLeavesRoomForOthers() {
         Cluster cluster = cluster(10);
         Host host = cluster.owner(KEY, 0);

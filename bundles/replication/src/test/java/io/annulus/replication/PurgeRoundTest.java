@@ -151,7 +151,8 @@ class PurgeRoundTest extends PurgeFixture {
     }
 
     @Test
-    void newRingVoidsWhatWasAgreed() {
+    void belowTheThirdLevelANewRingVoidsWhatWasAgreed() {
+        node.ring(ring -> ring.atLevel(FeatureLevel.SECOND));
         node.run(15_000);
         node.ring(TestRing::next);
         node.run(12_000);
@@ -259,8 +260,9 @@ class PurgeRoundTest extends PurgeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"false, 1", "true, 16"})
-    void originsOfALiveKeyRetireUnlessHintsWereBypassed(boolean hasHints, int entries) {
+    @CsvSource({"2, false, 1", "2, true, 16", "3, true, 1"})
+    void originsOfALiveKeyRetireBesideHintsFromTheThirdLevel(int level, boolean hasHints, int entries) {
+        node.ring(ring -> ring.atLevel(level));
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
 
         node.store(KEY, grown());

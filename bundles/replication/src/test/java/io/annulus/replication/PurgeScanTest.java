@@ -14,6 +14,7 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.spi.repair.HintCheckRequest;
+import io.annulus.spi.ring.AgreedValues;
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,13 +82,13 @@ class PurgeScanTest extends PurgeFixture {
     }
 
     @Test
-    void newRingStopsTheMarkingOfALiveKey() {
+    void newAgreedValueStopsTheMarkingOfALiveKey() {
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
         node.store(KEY, grown());
         node.run(19_900);
         node.syncIn(100);
         node.run(150);
-        node.ring(TestRing::next);
+        node.ring(ring -> ring.next().agreeing(AgreedValues.NONE.with("region", "west")));
         node.run(1_000);
         assertEquals(0, FORMAT.markedMillis(node.stored(KEY)));
     }
@@ -121,7 +122,7 @@ class PurgeScanTest extends PurgeFixture {
         storeTombstones(0, 1);
         node.run(15_000);
         assertNotEquals(0, loggedBytes());
-        node.ring(TestRing::next);
+        node.ring(ring -> ring.next().agreeing(AgreedValues.NONE.with("region", "west")));
         node.run(2_000);
         assertEquals(0, loggedBytes());
     }

@@ -12,12 +12,14 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.storage.TokenPrefix;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** A ring of a layout, and of a second one while there is a movement; it says what production's says. */
 final class TestRing implements Ring {
@@ -205,7 +207,21 @@ final class TestRing implements Ring {
 
     @Override
     public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
-        throw new UnsupportedOperationException("the request path copies no ranges");
+        return IntStream.range(0, 1 << Layout.ARC_BITS)
+                .mapToObj(arc -> new TokenPrefix(Layout.ARC_BITS, arc))
+                .filter(arc -> replicas(arc.first(), settings).takesWrites(node))
+                .map(arc -> new RangeCopy(arc.first(), arc.last(), List.of(), 0))
+                .toList();
+    }
+
+    @Override
+    public long settledEpoch() {
+        return writesSince;
+    }
+
+    @Override
+    public List<RingMember> targetMembers() {
+        return move.map(Move::to).orElse(layout).members();
     }
 
     @Override

@@ -88,6 +88,18 @@ final class CopyRule {
         return former;
     }
 
+    /** Whether some old owners of a moving arc, together with its dead ones, could answer a read that promises an overlap. */
+    boolean canAnswerAlone(Set<RingMember> absent, KeyspaceQuorum configured) {
+        int bits = Math.max(settled.layout().arcBits(), target.layout().arcBits());
+        return IntStream.of(movingArcs(configured, bits))
+                .mapToObj(arc -> settled.setOf(Shares.firstOf(arc, bits), configured))
+                .filter(old -> old.list().owners().stream().anyMatch(absent::contains))
+                .anyMatch(old -> old.list().owners().stream()
+                                .filter(owner -> absent.contains(owner) || dead.contains(owner.storeId()))
+                                .count()
+                        >= Math.min(old.majority(), Math.min(old.reads(), old.copies() - old.writes() + 1)));
+    }
+
     /** Takes an arc whose owners or quorums change. */
     private interface MovingArc {
 
@@ -115,16 +127,10 @@ final class CopyRule {
         }
         Arcs arcs = changing[now.copies()];
         if (arcs == null) {
-            arcs = new Arcs(IntStream.range(0, 1 << bits)
-                    .filter(arc -> moves(Shares.firstOf(arc, bits), configured))
-                    .toArray());
+            arcs = new Arcs(settled.arcsChangedIn(target, now.copies(), bits));
             changing[now.copies()] = arcs;
         }
         return arcs.numbers();
-    }
-
-    private boolean moves(Token token, KeyspaceQuorum configured) {
-        return !isSame(settled.setOf(token, configured), target.setOf(token, configured));
     }
 
     private static boolean mustCopy(RingMember nextOwner, ReplicaSet now, ReplicaSet next) {

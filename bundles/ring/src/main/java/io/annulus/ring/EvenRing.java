@@ -11,27 +11,44 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.ring.AgreedValues;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.function.IntPredicate;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** A ring of equal arcs, at rest or in movement. Immutable to its users; any thread. */
 final class EvenRing implements Ring {
 
     private final RingValue value;
     private final long hash;
+    private final Set<Long> dead;
     private final Placements settled;
     private final Optional<Placements> target;
     private final Optional<CopyRule> copyRule;
 
     /** The ring of a value. */
     EvenRing(RingValue value) {
+        this(value, Placements::new);
+    }
+
+    private EvenRing(RingValue value, Function<Layout, Placements> placements) {
         this.value = Objects.requireNonNull(value, "value");
         this.hash = RingCodec.hash(value);
-        this.settled = new Placements(value.layout());
-        this.target = value.move().map(move -> new Placements(move.target()));
-        this.copyRule = target.map(next -> new CopyRule(settled, next, value.dead()));
+        this.dead = value.dead();
+        this.settled = placements.apply(value.layout());
+        this.target = value.move().map(move -> placements.apply(move.target()));
+        this.copyRule = target.map(next -> new CopyRule(settled, next, dead));
+    }
+
+    /** A later ring, which keeps what this one has computed for the layouts that they share. */
+    EvenRing followedBy(RingValue next) {
+        return new EvenRing(next, layout -> Stream.concat(Stream.of(settled), target.stream())
+                .filter(known -> known.layout().equals(layout))
+                .findFirst()
+                .orElseGet(() -> new Placements(layout)));
     }
 
     @Override
@@ -67,8 +84,18 @@ final class EvenRing implements Ring {
     }
 
     @Override
+    public List<RingMember> targetMembers() {
+        return value.move().map(Move::target).orElse(value.layout()).members();
+    }
+
+    @Override
+    public boolean hasInterruptedJob() {
+        return value.ended().stream().anyMatch(job -> job.resumesWith(value.waiting()));
+    }
+
+    @Override
     public boolean isDead(RingMember member) {
-        return value.dead().contains(member.storeId());
+        return dead.contains(member.storeId());
     }
 
     @Override
@@ -137,9 +164,8 @@ final class EvenRing implements Ring {
     public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
         int bits = finestArcBits();
         KeyspaceQuorum configured = configured(settings);
-        IntPredicate now = settled.ownedBy(node, configured, bits);
-        IntPredicate owned =
-                target.map(next -> now.or(next.ownedBy(node, configured, bits))).orElse(now);
+        BitSet owned = settled.ownedBy(node, configured, bits);
+        target.ifPresent(next -> owned.or(next.ownedBy(node, configured, bits)));
         return Shares.of(this, bits, node, settings, owned);
     }
 

@@ -45,6 +45,11 @@ final class FoundersCheck {
     private final List<Endpoint> founders;
     private final Map<Endpoint, FirstHeard> firstHeard = new HashMap<>();
 
+    /** The last snapshot and its outcome; null before the first. */
+    private List<MemberView> judged;
+
+    private Outcome outcome;
+
     FoundersCheck(Endpoint self, List<Endpoint> founders) {
         this.self = self;
         this.founders = founders.stream().distinct().sorted().toList();
@@ -52,6 +57,14 @@ final class FoundersCheck {
 
     /** Judges what membership knows at this moment. */
     Outcome judge(List<MemberView> views) {
+        if (!views.equals(judged)) {
+            judged = views;
+            outcome = outcomeOf(views);
+        }
+        return outcome;
+    }
+
+    private Outcome outcomeOf(List<MemberView> views) {
         Optional<Member> holder = holder(views);
         if (holder.isPresent()) {
             return Outcome.wait("Fetching ring " + holder.get().ringEpoch() + " from "
@@ -74,7 +87,7 @@ final class FoundersCheck {
             }
             if (there.isEmpty()) {
                 missing.add(founder);
-            } else if (isFresh(there.get(0))) {
+            } else if (!self.equals(founders.get(0)) || isFresh(there.get(0))) {
                 present.add(there.get(0));
             } else {
                 unsure.add(founder);

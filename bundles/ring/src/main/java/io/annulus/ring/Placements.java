@@ -1,5 +1,6 @@
 package io.annulus.ring;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.PreferenceList;
@@ -8,8 +9,9 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.ring.LazyList;
 import java.util.BitSet;
+import java.util.HashMap;
 import java.util.List;
-import java.util.function.IntPredicate;
+import java.util.Map;
 
 /**
  * Where the copies go in one layout. Immutable to its users; any thread. Preference lists are computed at first use and kept,
@@ -30,6 +32,12 @@ final class Placements {
     private final PreferenceList[][] kept;
 
     private final boolean keeps;
+
+    /** By number of copies, the arcs of the node that was asked for last. Threads may race here too. */
+    private final Owned[] owned = new Owned[KeyspaceSettings.MAX_COPIES + 1];
+
+    /** The final fields publish the set safely. */
+    private record Owned(NodeId node, BitSet arcs) {}
 
     Placements(Layout layout) {
         this.layout = layout;
@@ -57,10 +65,43 @@ final class Placements {
                 list(token.arc(layout.arcBits()), copies));
     }
 
-    /** Tests whether a node owns an arc of a ring of {@code 2^bits} arcs, which has at least as many arcs as this layout. */
-    IntPredicate ownedBy(NodeId node, KeyspaceQuorum configured, int bits) {
-        BitSet arcs = arcsOf(node, Math.min(layout.quorumOf(configured).copies(), owningMembers()));
-        return arc -> arcs.get(arc >> (bits - layout.arcBits()));
+    /** A new set of the arcs that a node owns in a ring of {@code 2^bits} arcs, which has at least as many arcs as this layout. */
+    BitSet ownedBy(NodeId node, KeyspaceQuorum configured, int bits) {
+        int copies = Math.min(layout.quorumOf(configured).copies(), owningMembers());
+        Owned known = owned[copies];
+        if (known == null || !known.node().equals(node)) {
+            known = new Owned(node, arcsOf(node, copies));
+            owned[copies] = known;
+        }
+        BitSet arcs = new BitSet();
+        int finer = bits - layout.arcBits();
+        known.arcs().stream().forEach(arc -> arcs.set(arc << finer, (arc + 1) << finer));
+        return arcs;
+    }
+
+    /** Which of {@code 2^bits} arcs have other owners in another layout. Builds no preference list. */
+    int[] arcsChangedIn(Placements next, int copies, int bits) {
+        Map<NodeId, Integer> numbers = new HashMap<>();
+        layout.members().forEach(member -> numbers.put(member.node(), numbers.size()));
+        int[] numbersHere = next.layout.members().stream()
+                .mapToInt(member -> {
+                    int number = numbers.getOrDefault(member.node(), -1);
+                    return number >= 0 && layout.members().get(number).storeId() == member.storeId() ? number : -1;
+                })
+                .toArray();
+        int[] before = new int[copies];
+        int[] after = new int[copies];
+        BitSet changed = new BitSet();
+        for (int arc = 0; arc < 1 << bits; arc++) {
+            walk.find(layout.owners(), arc >> (bits - layout.arcBits()), copies, before, 0);
+            next.walk.find(next.layout.owners(), arc >> (bits - next.layout.arcBits()), copies, after, 0);
+            for (int owner : after) {
+                if (!CopyWalk.contains(before, 0, copies, numbersHere[owner])) {
+                    changed.set(arc);
+                }
+            }
+        }
+        return changed.stream().toArray();
     }
 
     private PreferenceList list(int arc, int copies) {

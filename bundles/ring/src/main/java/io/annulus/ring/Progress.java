@@ -1,5 +1,6 @@
 package io.annulus.ring;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
@@ -7,9 +8,13 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.MoveReply;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingMember;
+import io.annulus.spi.ring.Definitions;
 import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -25,6 +30,9 @@ import java.util.TreeSet;
  */
 final class Progress {
 
+    /** A member that only restarts is waited for. */
+    private static final long ABSENT_NANOS = 10_000_000_000L;
+
     private final Whereabouts whereabouts;
     private final Reports reports;
 
@@ -32,6 +40,9 @@ final class Progress {
     private Map<String, KeyspaceQuorum> keyspaces = Map.of();
     private Map<String, Set<NodeId>> copiers = Map.of();
     private Set<RingMember> formerOwners = Set.of();
+
+    /** Since when the judged ring has waited for each former owner that is down. */
+    private final Map<RingMember, Long> downSinceNanos = new HashMap<>();
 
     Progress(Membership membership, Reports reports) {
         this.whereabouts = new Whereabouts(membership);
@@ -79,7 +90,7 @@ final class Progress {
         } catch (IllegalStateException unlikeConfigurations) {
             return Optional.of(unlikeConfigurations.getMessage());
         }
-        return move.isSwitched() ? readersOfOldOwners(ring, move, replies) : lackingCopies(replies);
+        return move.isSwitched() ? readersOfOldOwners(ring, move, replies, nowNanos) : lackingCopies(replies);
     }
 
     /** Whether somebody who was declared dead is to copy something, as far as {@link #obstacle} has worked that out. */
@@ -109,6 +120,7 @@ final class Progress {
         keyspaces = named;
         copiers = copying;
         formerOwners = former;
+        downSinceNanos.clear();
     }
 
     /** A member that is down keeps it from going on, unless it has nothing to copy. */
@@ -144,7 +156,8 @@ final class Progress {
     }
 
     /** A member on another directory than the ring knows answers no read that counts. */
-    private Optional<String> readersOfOldOwners(EvenRing ring, Move move, Map<RingMember, MoveReply> replies) {
+    private Optional<String> readersOfOldOwners(
+            EvenRing ring, Move move, Map<RingMember, MoveReply> replies, long nowNanos) {
         Set<Long> upToDate = new TreeSet<>();
         replies.forEach((member, reply) -> {
             if (reply.ringEpoch() >= move.switchedAt()) {
@@ -165,14 +178,35 @@ final class Progress {
                 behind.add(owner.node());
                 if (!whereabouts.isPresent(owner)) {
                     down.add(owner.node());
+                    downSinceNanos.putIfAbsent(owner, nowNanos);
                 }
             }
         }
-        if (behind.isEmpty()) {
+        downSinceNanos.keySet().removeIf(owner -> !down.contains(owner.node()));
+        boolean areAbsent = behind.equals(down)
+                && downSinceNanos.values().stream().allMatch(since -> nowNanos - since >= ABSENT_NANOS);
+        if (behind.isEmpty() || areAbsent && maySettleWithout(downSinceNanos.keySet(), ring, move)) {
             return Optional.empty();
         }
         String mend = down.isEmpty() ? "" : "; start " + down + ", or replace any node that is permanently lost";
         return Optional.of("the new owners serve requests; writes also go to the old owners until the new ring has"
                 + " reached " + behind + mend);
+    }
+
+    /** See "Absent former owners" in docs/design/ring.md. */
+    private boolean maySettleWithout(Set<RingMember> absent, EvenRing ring, Move move) {
+        // The directory of an owner that runs on another one may be put back.
+        Set<RingMember> unaware = new HashSet<>(absent);
+        formerOwners.stream()
+                .filter(owner -> !ring.isDead(owner) && !whereabouts.isPresent(owner))
+                .forEach(unaware::add);
+        return ring.featureLevel() >= FeatureLevel.THIRD
+                && absent.stream()
+                        .allMatch(owner -> move.target().member(owner.node()).isPresent())
+                && Majority.among(RingSteps.settled(ring.value()).voters().electors(), whereabouts::isPresent)
+                && keyspaces.values().stream()
+                        .noneMatch(quorum -> Definitions.mayHaveVersionBound(ring, quorum.keyspace())
+                                ? !Collections.disjoint(absent, ring.copyRule().formerOwners(quorum))
+                                : ring.copyRule().canAnswerAlone(unaware, quorum));
     }
 }

@@ -92,6 +92,7 @@ final class RingFormation implements RingService {
     private OptionalLong fetchedNanos = OptionalLong.empty();
     private long persistingEpoch;
     private boolean isEvaluationDue;
+    private List<MemberView> judgedViews = List.of();
     private Optional<String> trouble = Optional.empty();
 
     /** A later ring of another cluster, which was not taken, and when it came. */
@@ -290,7 +291,9 @@ final class RingFormation implements RingService {
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
     private void onMember() {
         if (ring.isPresent()) {
-            evaluate();
+            if (membership.members() != judgedViews) {
+                evaluate();
+            }
         } else if (!isEvaluationDue) {
             isEvaluationDue = true;
             loop.execute(() -> {
@@ -331,7 +334,7 @@ final class RingFormation implements RingService {
             return;
         }
         latest = Optional.of(value);
-        EvenRing next = new EvenRing(value);
+        EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));
         byte[] bytes = RingCodec.encode(value);
         persistingEpoch = value.epoch();
         store.write(NAME, bytes, Completion.of(name -> persisted(next), failure -> notPersisted(next, failure)));
@@ -429,8 +432,8 @@ final class RingFormation implements RingService {
     }
 
     private void publishStanding(EvenRing used) {
-        RingState judged =
-                StandingCheck.judge(settings, directory.verdict(), used, membership.members(), foreign, rivals);
+        judgedViews = membership.members();
+        RingState judged = StandingCheck.judge(settings, directory.verdict(), used, judgedViews, foreign, rivals);
         publish(trouble.or(this::strangerTold)
                 .or(() -> voting.get().map(text -> "A vote on the next ring could not be stored: " + text))
                 .map(text -> new RingState(judged.ring(), judged.standing(), judged.explanation() + " " + text))

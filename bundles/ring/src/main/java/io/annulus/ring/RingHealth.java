@@ -5,6 +5,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
+import io.annulus.api.runtime.Messenger;
 import io.annulus.ring.vote.Electorate;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +15,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Reports a job that makes no progress, and a ring that cannot change because no majority of its voters is reachable. Every node
- * checks for itself. The event loop calls {@link #check} once a second; any thread reads {@link #problems}.
+ * Reports a job that makes no progress, a ring that cannot change because no majority of its voters is reachable, and one that
+ * has outgrown the transport. Every node checks for itself. The event loop calls {@link #check} once a second; any thread reads {@link #problems}.
  */
 final class RingHealth {
 
@@ -35,6 +36,7 @@ final class RingHealth {
     /** Following a job takes a message to every member, so in a larger ring only the voters do it. */
     private static final int MOST_FOLLOWERS = 32;
 
+    private final Messenger messenger;
     private final Membership membership;
     private final RingMover mover;
     private final Map<NodeId, List<Long>> copied = new TreeMap<>();
@@ -45,7 +47,8 @@ final class RingHealth {
     private String obstacle = "";
     private volatile List<Problem> problems = List.of();
 
-    RingHealth(Membership membership, RingMover mover) {
+    RingHealth(Messenger messenger, Membership membership, RingMover mover) {
+        this.messenger = messenger;
         this.membership = membership;
         this.mover = mover;
     }
@@ -57,8 +60,11 @@ final class RingHealth {
     void check(EvenRing ring, Electorate voters) {
         boolean followsJobs = ring.members().size() <= MOST_FOLLOWERS
                 || voters.names(membership.self().node());
-        problems = Stream.concat(voters(voters).stream(), followsJobs ? job(ring).stream() : Stream.empty())
-                .toList();
+        Stream<Problem> ofChanges =
+                Stream.concat(voters(voters).stream(), followsJobs ? job(ring).stream() : Stream.empty());
+        Stream<Problem> ofSize = messenger.shortagesFor(ring.members().size()).stream()
+                .map(shortage -> Problem.degraded(Problem.RING_SIZE, shortage));
+        problems = Stream.concat(ofChanges, ofSize).toList();
     }
 
     private Optional<Problem> voters(Electorate electorate) {

@@ -62,7 +62,7 @@ final class RingMover {
         this.formation = formation;
         this.agreement = agreement;
         this.progress = new Progress(membership, reports);
-        this.health = new RingHealth(membership, this);
+        this.health = new RingHealth(messenger, membership, this);
     }
 
     void start() {

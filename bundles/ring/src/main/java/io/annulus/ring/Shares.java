@@ -8,8 +8,8 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import java.util.ArrayList;
+import java.util.BitSet;
 import java.util.List;
-import java.util.function.IntPredicate;
 
 /** The arcs of which a node keeps copies, and who else keeps them. Pure; any thread. */
 final class Shares {
@@ -19,19 +19,17 @@ final class Shares {
     /**
      * Implements {@link Ring#sharesOf} for a ring whose owners change at most every {@code 2^(128 - bits)} tokens.
      *
-     * @param owned selects the arcs that the node owns in the current or the target layout
+     * @param owned the arcs that the node owns in the current or the target layout
      */
-    static List<RangeCopy> of(Ring ring, int bits, NodeId node, KeyspaceSettings settings, IntPredicate owned) {
+    static List<RangeCopy> of(Ring ring, int bits, NodeId node, KeyspaceSettings settings, BitSet owned) {
         List<RangeCopy> shares = new ArrayList<>();
-        for (int arc = 0; arc < 1 << bits; arc++) {
-            if (owned.test(arc)) {
-                Token first = firstOf(arc, bits);
-                shares.add(share(
-                        node,
-                        first,
-                        lastOf(first, bits),
-                        ring.replicas(first, settings).read()));
-            }
+        for (int arc = owned.nextSetBit(0); arc >= 0; arc = owned.nextSetBit(arc + 1)) {
+            Token first = firstOf(arc, bits);
+            shares.add(share(
+                    node,
+                    first,
+                    lastOf(first, bits),
+                    ring.replicas(first, settings).read()));
         }
         return shares;
     }

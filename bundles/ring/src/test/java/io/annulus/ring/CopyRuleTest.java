@@ -1,6 +1,7 @@
 package io.annulus.ring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
@@ -162,6 +163,22 @@ class CopyRuleTest {
             assertEquals(2, copy.enough());
             assertEquals(2, copy.sources().size());
         }
+    }
+
+    @Test
+    void oneAbsentOwnerCannotAnswerAQuorumReadUnlessAnotherIsAbsentOrDead() {
+        RingValue three = Rings.ring(Rings.even(3, 3)).value();
+        List<RingMember> members = three.layout().members();
+        RingMember next = Rings.member(9, "r9", 100);
+        KeyspaceQuorum usual = new KeyspaceQuorum("k", 3, 2, 2);
+        CopyRule join = new EvenRing(RingSteps.committed(three, List.of(new RingChange.Join(next)))).copyRule();
+        CopyRule replacement = new EvenRing(RingSteps.committed(
+                        three, List.of(new RingChange.Replace(members.get(1).node(), next))))
+                .copyRule();
+
+        assertFalse(join.canAnswerAlone(Set.of(members.get(0)), usual));
+        assertTrue(join.canAnswerAlone(Set.of(members.get(0), members.get(1)), usual));
+        assertTrue(replacement.canAnswerAlone(Set.of(members.get(0)), usual));
     }
 
     @Test

@@ -13,18 +13,50 @@ import java.util.TreeMap;
  * The leaf hashes of one table. A leaf is either current or stale. They are held in pages of {@value #PAGE_LEAVES}, so that a node
  * pays only for its own arcs. One thread.
  *
+ * <p>After the arcs have doubled, the leaves that were one are <em>fused</em>: only the sum of their hashes is known. They become stale together.
+ *
  * <p>The encoding is big endian: u8 format 1, i64 log sequence, u8 bits, u8 whether missing pages are stale, i32 pages; then for each
- * page its i64 number, a bitmap of the stale leaves, a bitmap of the leaves that are not 0, and the i64 hashes of the latter.
+ * page its i64 number, a bitmap of the stale leaves, a bitmap of the leaves that are not 0, and the i64 hashes of the latter. While
+ * any leaves are fused the format is 2, in which a bitmap of the leaves that are fused with the one before follows that of the stale ones.
  */
 public final class Leaves {
     private static final byte FORMAT = 1;
+    private static final byte FUSED_FORMAT = 2;
     private static final int PAGE_BITS = 10;
     private static final int PAGE_LEAVES = 1 << PAGE_BITS;
     private static final int BITMAP_BYTES = PAGE_LEAVES / Byte.SIZE;
     private static final int HEADER_BYTES = 15;
 
-    /** A stale leaf has the hash 0. */
-    private record Page(long[] sums, BitSet stale) {}
+    /** Each doubling doubles the pages, until the node has dropped the arcs that it gave away. */
+    private static final int MOST_DOUBLINGS_AT_ONCE = 3;
+
+    /**
+     * A stale leaf has the hash 0, and is not fused.
+     *
+     * @param fused the leaves that are fused with the one before; never the first
+     */
+    private record Page(long[] sums, BitSet stale, BitSet fused) {
+        void invalidate(int first, int last) {
+            int start = fused.previousClearBit(first);
+            int end = fused.nextClearBit(last + 1);
+            Arrays.fill(sums, start, end, 0);
+            stale.set(start, end);
+            fused.clear(start, end);
+        }
+
+        /** The half that begins at a leaf, with each leaf cut in two. */
+        Page doubledFrom(int first) {
+            Page half = new Page(new long[PAGE_LEAVES], new BitSet(PAGE_LEAVES), new BitSet());
+            for (int at = 0; at < PAGE_LEAVES; at += 2) {
+                int old = first + at / 2;
+                half.sums[at] = sums[old];
+                half.stale.set(at, at + 2, stale.get(old));
+                half.fused.set(at, fused.get(old));
+                half.fused.set(at + 1, !stale.get(old));
+            }
+            return half;
+        }
+    }
 
     private final int bits;
     private final boolean areMissingStale;
@@ -45,6 +77,36 @@ public final class Leaves {
         return new Leaves(bits, true);
     }
 
+    /** Finer leaves of the same table, fused where these are current. These must not be used any more. */
+    public Leaves refined(int finerBits) {
+        if (finerBits - bits > MOST_DOUBLINGS_AT_ONCE) {
+            return stale(finerBits);
+        }
+        return finerBits <= bits ? this : doubled().refined(finerBits);
+    }
+
+    /** Pages without a hash are left out, or those of arcs that the node no longer owns would multiply. */
+    private Leaves doubled() {
+        Leaves finer = stale(bits + 1);
+        pages.forEach((number, page) -> {
+            for (int half = 0; half < 2 && !page.fused().get(PAGE_LEAVES / 2); half++) {
+                Page doubled = page.doubledFrom(half * PAGE_LEAVES / 2);
+                if (Arrays.stream(doubled.sums()).anyMatch(sum -> sum != 0)) {
+                    finer.pages.put(2 * number + half, doubled);
+                }
+            }
+        });
+        return finer;
+    }
+
+    /** Makes sure that a sum can begin at a leaf: if it is fused with the one before, they become stale. */
+    public void separateAt(long leaf) {
+        Page page = pages.get(leaf >>> PAGE_BITS);
+        if (page != null && page.fused().get(offset(leaf))) {
+            invalidate(leaf);
+        }
+    }
+
     /** The length of a leaf's prefix. */
     public int bits() {
         return bits;
@@ -61,7 +123,7 @@ public final class Leaves {
         return page == null ? areMissingStale : page.stale().get(offset(leaf));
     }
 
-    /** The hash of a current leaf. */
+    /** The hash of a current leaf, or its share in that of fused ones. */
     public long sum(long leaf) {
         Page page = pages.get(leaf >>> PAGE_BITS);
         return page == null ? 0 : page.sums()[offset(leaf)];
@@ -76,28 +138,26 @@ public final class Leaves {
 
     /** Marks one leaf as stale. */
     public void invalidate(long leaf) {
-        Page page = pageOf(leaf);
-        page.sums()[offset(leaf)] = 0;
-        page.stale().set(offset(leaf));
+        pageOf(leaf).invalidate(offset(leaf), offset(leaf));
     }
 
     /** Marks the leaves of a range as stale, except in pages that never had a record. */
     public void invalidate(Token first, Token last) {
         long from = leafOf(first);
         long to = leafOf(last);
-        pages.subMap(from >>> PAGE_BITS, true, to >>> PAGE_BITS, true).forEach((number, page) -> {
-            int start = offset(Math.max(from, number << PAGE_BITS));
-            int end = offset(Math.min(to, (number + 1 << PAGE_BITS) - 1)) + 1;
-            Arrays.fill(page.sums(), start, end, 0);
-            page.stale().set(start, end);
-        });
+        NavigableMap<Long, Page> touched = pages.subMap(from >>> PAGE_BITS, true, to >>> PAGE_BITS, true);
+        touched.forEach((number, page) -> page.invalidate(
+                offset(Math.max(from, number << PAGE_BITS)), offset(Math.min(to, (number + 1 << PAGE_BITS) - 1))));
+        touched.values().removeIf(page -> areMissingStale && page.stale().cardinality() == PAGE_LEAVES);
     }
 
     /** The leaves as bytes, valid for the SSTables that hold the table's records up to a log sequence. */
     public byte[] encode(long sequence) {
-        int pageBytes = Long.BYTES + 2 * BITMAP_BYTES + PAGE_LEAVES * Long.BYTES;
+        boolean hasFused =
+                pages.values().stream().anyMatch(page -> !page.fused().isEmpty());
+        int pageBytes = Long.BYTES + 3 * BITMAP_BYTES + PAGE_LEAVES * Long.BYTES;
         ByteBuffer out = ByteBuffer.allocate(HEADER_BYTES + pages.size() * pageBytes);
-        out.put(FORMAT)
+        out.put(hasFused ? FUSED_FORMAT : FORMAT)
                 .putLong(sequence)
                 .put((byte) bits)
                 .put((byte) (areMissingStale ? 1 : 0))
@@ -109,6 +169,9 @@ public final class Leaves {
             }
             out.putLong(number);
             out.put(Arrays.copyOf(page.stale().toByteArray(), BITMAP_BYTES));
+            if (hasFused) {
+                out.put(Arrays.copyOf(page.fused().toByteArray(), BITMAP_BYTES));
+            }
             out.put(Arrays.copyOf(used.toByteArray(), BITMAP_BYTES));
             used.stream().forEach(i -> out.putLong(page.sums()[i]));
         });
@@ -122,7 +185,8 @@ public final class Leaves {
      */
     public static Optional<Leaves> decode(byte[] bytes, long sequence) {
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        if (bytes.length < HEADER_BYTES || in.get() != FORMAT) {
+        byte format = bytes.length < HEADER_BYTES ? 0 : in.get();
+        if (format != FORMAT && format != FUSED_FORMAT) {
             return Optional.empty();
         }
         if (in.getLong() != sequence) {
@@ -131,7 +195,7 @@ public final class Leaves {
         Leaves leaves = new Leaves(in.get(), in.get() == 1);
         for (int left = in.getInt(); left > 0; left--) {
             long number = in.getLong();
-            Page page = new Page(new long[PAGE_LEAVES], bitmap(in));
+            Page page = new Page(new long[PAGE_LEAVES], bitmap(in), format == FUSED_FORMAT ? bitmap(in) : new BitSet());
             bitmap(in).stream().forEach(i -> page.sums()[i] = in.getLong());
             leaves.pages.put(number, page);
         }
@@ -148,7 +212,7 @@ public final class Leaves {
         return pages.computeIfAbsent(leaf >>> PAGE_BITS, number -> {
             BitSet stale = new BitSet(PAGE_LEAVES);
             stale.set(0, PAGE_LEAVES, areMissingStale);
-            return new Page(new long[PAGE_LEAVES], stale);
+            return new Page(new long[PAGE_LEAVES], stale, new BitSet());
         });
     }
 

@@ -7,8 +7,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.Problem;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.MessageHandler;
+import io.annulus.api.runtime.Messenger;
+import io.annulus.simulator.SimulatedNode;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -82,6 +88,44 @@ class NodeProblemsTest {
         drop();
         nodes.awaitAllUp();
         nodes.until(() -> nodes.annulus(2).problems().isEmpty());
+    }
+
+    @Test
+    void aTransportThatIsTooSmallForTheRingShowsWhileTheNodeServes() {
+        WholeNodes cramped = new WholeNodes(27, 3, new Seams() {
+            @Override
+            public Messenger messenger(SimulatedNode node, Messenger real) {
+                return new Cramped(real);
+            }
+        });
+        cramped.world.runFor(Duration.ofSeconds(2));
+
+        assertEquals(
+                List.of(Problem.degraded(Problem.RING_SIZE, "no room for 3")),
+                cramped.annulus(1).diagnose());
+        assertTrue(cramped.annulus(1).status().serving());
+    }
+
+    private record Cramped(Messenger real) implements Messenger {
+        @Override
+        public List<String> shortagesFor(int members) {
+            return List.of("no room for " + members);
+        }
+
+        @Override
+        public boolean send(Endpoint to, Message message) {
+            return real.send(to, message);
+        }
+
+        @Override
+        public Cancellable listen(Set<Verb> verbs, MessageHandler handler) {
+            return real.listen(verbs, handler);
+        }
+
+        @Override
+        public Endpoint local() {
+            return real.local();
+        }
     }
 
     private void loseDisk(int i) {

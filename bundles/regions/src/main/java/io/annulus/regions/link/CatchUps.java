@@ -16,11 +16,15 @@ import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongSupplier;
 
 /** Those who wait until this region has all that another one had acknowledged when they began. They share their requests. Owned by the event loop. */
 public final class CatchUps {
     private static final int MOST_WAITING = 65_536;
     private static final long REACH_MILLIS = 5_000;
+
+    /** Longer than a sender can take a silent channel for up. */
+    private static final long NOTICE_MILLIS = 120_000;
 
     private record Waiter(long sinceNanos, long timeoutMillis, Completion<Boolean> completion) {}
 
@@ -28,20 +32,27 @@ public final class CatchUps {
     private final Channel channel;
     private final Roll roll;
     private final Function<String, Optional<String>> missed;
-    private final String keyspace;
+    private final Request.AskLag question;
+    private final LongSupplier intactMillis;
     private final Map<Waiter, Cancellable> waiting = new LinkedHashMap<>();
     private String obstacle = "it has not replied yet";
     private boolean isAsking;
 
     /**
      * @param missed gives why this region may lack deletes of a keyspace
-     * @param keyspace the only one that is waited for; empty for all
+     * @param intactMillis for how long this region has certainly not been restored, nor has its link changed
      */
     public CatchUps(
-            Peers peers, Channel channel, Roll roll, Function<String, Optional<String>> missed, String keyspace) {
+            Peers peers,
+            Channel channel,
+            Roll roll,
+            Function<String, Optional<String>> missed,
+            Request.AskLag question,
+            LongSupplier intactMillis) {
         this.missed = missed;
         this.roll = roll;
-        this.keyspace = keyspace;
+        this.question = question;
+        this.intactMillis = intactMillis;
         this.peers = peers;
         this.channel = channel;
     }
@@ -83,7 +94,7 @@ public final class CatchUps {
         }
         long askedNanos = peers.now();
         isAsking = true;
-        channel.ask(new Request.AskLag(keyspace), reply -> {
+        channel.ask(question, reply -> {
             obstacle = reply instanceof Lag known
                     ? "it is " + known.millis() + " ms behind, in its backlog or in hints"
                     : reply.why();
@@ -99,7 +110,9 @@ public final class CatchUps {
     }
 
     private void complete(long askedNanos, Lag lag) {
-        if (!lag.holdsUnder(roll.idOf(channel.link()))) {
+        String keyspace = question.keyspace();
+        boolean isAnyIdEnough = question.isForPurge() && lag.millis() < intactMillis.getAsLong() - NOTICE_MILLIS;
+        if (!isAnyIdEnough && !lag.holdsUnder(roll.idOf(channel.link()))) {
             obstacle = "a member of this region has started or stopped, and the full sync that follows has not ended";
             return;
         }

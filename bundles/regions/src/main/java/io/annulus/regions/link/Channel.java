@@ -3,13 +3,14 @@ package io.annulus.regions.link;
 import io.annulus.api.KeyspaceKind;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Token;
 import io.annulus.regions.LinkNetwork;
 import io.annulus.regions.message.KeyspacePast;
 import io.annulus.regions.message.RegionMessages;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Reply.Welcome;
 import io.annulus.regions.message.Request;
+import io.annulus.regions.message.Utf8;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
@@ -20,9 +21,11 @@ import io.annulus.support.loop.MachineState;
 import io.annulus.support.peer.Calls;
 import io.annulus.support.peer.Peers;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
@@ -70,7 +73,9 @@ public final class Channel {
     private final UncheckedRestore restore;
     private final String ownName;
     private final Calls<RegionReply> calls;
+    private final int salt;
     private Link link;
+    private List<Endpoint> gateways;
     private State state = State.CLOSED;
     private Optional<LinkNetwork.Connection> connection = Optional.empty();
     private Optional<Welcome> welcome = Optional.empty();
@@ -103,7 +108,8 @@ public final class Channel {
         this.link = link;
         this.calls = new Calls<>(
                 peers, Calls.Unsent.AT_ONCE, () -> peers.runtime().random().nextLong() + 1);
-        this.turn = peers.runtime().random().nextInt(RegionLink.MOST_GATEWAYS);
+        this.salt = peers.runtime().random().nextInt(Integer.MAX_VALUE);
+        this.gateways = shuffledGateways();
         this.greetedNanos = peers.now() - TimeUnit.MILLISECONDS.toNanos(HELLO_MILLIS);
     }
 
@@ -117,6 +123,7 @@ public final class Channel {
                 changed.isPaused() != link.isPaused() || !changed.settings().equals(link.settings());
         link = changed;
         if (reconnects) {
+            gateways = shuffledGateways();
             close("connecting");
         }
     }
@@ -127,7 +134,7 @@ public final class Channel {
             close("gateway " + gateway() + " does not reply; check that node, the network and its bandwidth");
         } else if (failingNanos.isPresent()
                 && peers.millisSince(failingNanos.getAsLong()) > PATIENCE_MILLIS
-                && link.settings().gateways().size() > 1) {
+                && gateways.size() > 1) {
             close(isRefused() ? State.TURNED_AWAY : State.CLOSED, isRefused() ? problem : "connecting");
         }
         if (!link.isPaused() && !isGreeting && peers.millisSince(greetedNanos) >= HELLO_MILLIS) {
@@ -241,9 +248,14 @@ public final class Channel {
     }
 
     private Endpoint gateway() {
-        return link.settings()
-                .gateways()
-                .get(Math.floorMod(turn, link.settings().gateways().size()));
+        return gateways.get(Math.floorMod(turn, gateways.size()));
+    }
+
+    /** Each node has an order of its own. In that of the list, the users of a lost zone would try all its gateways and then meet at the next one. */
+    private List<Endpoint> shuffledGateways() {
+        Map<Token, Endpoint> byHash = new TreeMap<>();
+        link.settings().gateways().forEach(gateway -> byHash.put(Token.of(Utf8.bytes(salt + " " + gateway)), gateway));
+        return List.copyOf(byHash.values());
     }
 
     private void send(Request request, Consumer<Reply> receiver) {

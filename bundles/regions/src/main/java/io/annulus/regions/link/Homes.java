@@ -93,12 +93,9 @@ public final class Homes {
 
     /** Why a copy cannot follow its home in an era. */
     public static Optional<String> objection(AgreedValues agreed, String keyspace, long era) {
-        Links links = new Links(agreed);
-        return links.homeOf(keyspace)
-                .filter(home -> era != 0
-                        && agreed.get(ERA + keyspace)
-                                .filter(own -> Long.parseLong(own) != era)
-                                .isPresent())
+        return agreed.get(ERA + keyspace)
+                .filter(own -> era != 0 && Long.parseLong(own) != era)
+                .flatMap(own -> new Links(agreed).homeOf(keyspace))
                 .map(home -> "keyspace '" + keyspace + "' was truncated, restored or replaced in its home " + home
                         + ", or a loss was accepted there" + strayAdvice(agreed));
     }

@@ -31,11 +31,22 @@ public record Sums(LocalRing local, Pacer reads) {
 
     public void read(
             LinkedKeyspace keyspace, TokenPrefix prefix, Consumer<List<Long>> receiver, Consumer<Throwable> failed) {
+        read(keyspace, prefix, 0, receiver, failed);
+    }
+
+    /** A rebuild pays for its further steps in advance, or all that wait would get their turn together. */
+    private void read(
+            LinkedKeyspace keyspace,
+            TokenPrefix prefix,
+            int advanceBytes,
+            Consumer<List<Long>> receiver,
+            Consumer<Throwable> failed) {
+        reads.charge(advanceBytes);
         MerkleLeaves leaves = keyspace.table().leaves();
         Consumer<MerkleLeaves.PartSums> next = parts -> {
-            reads.charge(parts.bytesRead());
+            reads.charge(parts.bytesRead() - advanceBytes);
             if (parts.sums().isEmpty()) {
-                local.loop().execute(() -> reads.await(() -> read(keyspace, prefix, receiver, failed)));
+                local.loop().execute(() -> reads.await(() -> read(keyspace, prefix, STEP_BYTES, receiver, failed)));
             } else {
                 receiver.accept(parts.sums());
             }

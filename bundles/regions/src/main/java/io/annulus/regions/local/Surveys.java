@@ -1,5 +1,6 @@
 package io.annulus.regions.local;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.ring.RingMember;
@@ -9,12 +10,17 @@ import io.annulus.regions.message.Reply.Progress;
 import io.annulus.regions.message.Request;
 import io.annulus.regions.message.Unsent;
 import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** Asks all members for their progress on a link. Callers share the next survey, so a large ring is asked once at a time. Owned by the event loop. */
 public final class Surveys {
@@ -24,9 +30,35 @@ public final class Surveys {
      * The answers of all members, in their order.
      *
      * @param epoch of this node's ring when it began
-     * @param lagMillis see {@link Unsent#lagMillis}
+     * @param tookMillis the time within which they answered
      */
-    private record Survey(long epoch, List<RingMember> members, List<Progress> answers, long lagMillis) {}
+    private record Survey(long epoch, List<RingMember> members, List<Progress> answers, long tookMillis) {
+
+        long lagMillis() {
+            return Unsent.lagMillis(answers.stream().map(Progress::unsent).toList(), tookMillis);
+        }
+
+        List<Long> receiverIds() {
+            return answers.stream()
+                    .map(answer -> answer.unsent().remoteId())
+                    .filter(id -> id != 0)
+                    .distinct()
+                    .toList();
+        }
+
+        /** Hints and handovers may wait for those members, so only the backlogs of the others count. */
+        Survey without(Set<RingMember> absent) {
+            List<Integer> others = IntStream.range(0, members.size())
+                    .filter(i -> !absent.contains(members.get(i)))
+                    .boxed()
+                    .toList();
+            return new Survey(
+                    epoch,
+                    others.stream().map(members::get).toList(),
+                    others.stream().map(answers::get).map(Progress::ofBacklog).toList(),
+                    tookMillis);
+        }
+    }
 
     private final LocalRing local;
     private final Members members;
@@ -45,7 +77,7 @@ public final class Surveys {
      * @param own this node's, which stands in if no member replies
      */
     public void status(Link link, LinkStatus own, Consumer<LinkStatus> receiver) {
-        ask(new Request.AskProgress(link.region(), ""), survey -> {
+        ask(new Request.AskProgress(link.region(), "", false), survey -> {
             LinkStatus status = survey.answers().stream()
                     .filter(Progress::isKnown)
                     .map(answer -> answer.status().on(link.settings()))
@@ -61,17 +93,44 @@ public final class Surveys {
             reply.accept(new Reply.Refused("the link there does not send keyspace '" + keyspace + "'"));
             return;
         }
-        ask(new Request.AskProgress(link.region(), keyspace), survey -> {
-            List<Long> ids = survey.answers().stream()
-                    .map(answer -> answer.unsent().remoteId())
-                    .filter(id -> id != 0)
-                    .distinct()
-                    .toList();
+        ask(new Request.AskProgress(link.region(), keyspace, false), survey -> {
+            List<Long> ids = survey.receiverIds();
             reply.accept(obstacle(survey)
                     .or(() -> Optional.of(SYNCING).filter(any -> ids.size() > 1))
                     .<Reply>map(Reply.Refused::new)
                     .orElseGet(() -> new Lag(survey.lagMillis(), ids.isEmpty() ? 0 : ids.get(0))));
         });
+    }
+
+    /** The same for a purge, which does without members that are down, and accepts what was confirmed under earlier ids. */
+    public void lagForPurge(Link link, KeyspaceSettings keyspace, Consumer<Reply> reply) {
+        if (!link.sends(keyspace.name())) {
+            lag(link, keyspace.name(), reply);
+            return;
+        }
+        ask(new Request.AskProgress(link.region(), keyspace.name(), true), all -> {
+            Set<RingMember> down = all.members().stream()
+                    .filter(member -> !local.isReachable(member))
+                    .collect(Collectors.toSet());
+            Survey survey = !down.isEmpty() && areDispensable(down, keyspace) ? all.without(down) : all;
+            long id = survey.receiverIds().stream()
+                    .reduce((one, other) -> Lag.EARLIER_IDS)
+                    .orElse(0L);
+            reply.accept(
+                    obstacle(survey).<Reply>map(Reply.Refused::new).orElseGet(() -> new Lag(survey.lagMillis(), id)));
+        });
+    }
+
+    /** Whether the other members are a majority, and include an owner of every arc. One that is being readmitted has sent nothing. */
+    private boolean areDispensable(Set<RingMember> down, KeyspaceSettings keyspace) {
+        return local.ring()
+                .filter(ring -> Majority.among(ring.members(), local::isReachable))
+                .filter(ring -> IntStream.range(0, 1 << ring.arcBits())
+                        .filter(arc -> down.contains(ring.ownerOf(arc)) || ring.isDead(ring.ownerOf(arc)))
+                        .mapToObj(arc -> ring.replicas(new TokenPrefix(ring.arcBits(), arc).first(), keyspace))
+                        .noneMatch(replicas -> replicas.read().list().owners().stream()
+                                .allMatch(owner -> down.contains(owner) || ring.isDead(owner))))
+                .isPresent();
     }
 
     /** Under different rings, a member that has left could be missed with its backlog. */
@@ -133,13 +192,12 @@ public final class Surveys {
         List<RingMember> asked = local.members();
         waiting.put(topic, new ArrayList<>());
         members.askProgress(asked, topic, all -> {
-            long lagMillis =
-                    Unsent.lagMillis(all.stream().map(Progress::unsent).toList(), local.millisSince(askedNanos) + 1);
+            long tookMillis = local.millisSince(askedNanos) + 1;
             List<Consumer<Survey>> next = waiting.remove(topic);
             if (!next.isEmpty()) {
                 begin(topic, next);
             }
-            receivers.forEach(receiver -> receiver.accept(new Survey(epoch, asked, all, lagMillis)));
+            receivers.forEach(receiver -> receiver.accept(new Survey(epoch, asked, all, tookMillis)));
         });
     }
 }

@@ -34,6 +34,9 @@ public final class RegionMessages {
     /** The ticket of a request about tombstones is the time to store, or this. The second release sends 0. */
     private static final long NO_NEW_TIME = 1;
 
+    /** The ticket of a question about lag or progress that a purge asks. The second release ignores it, and gives the strict answer. */
+    private static final long FOR_PURGE = 1;
+
     /** The numbers of a welcome that the second release sends too. */
     private static final int WELCOME_NUMBERS = 3;
 
@@ -54,15 +57,15 @@ public final class RegionMessages {
             TokenPrefix at = ask.prefix().orElseThrow();
             return wire(Kind.SUMS, 0, ask.keyspace(), ask.wireName(), List.of(), at.bits(), at.index(), ask.sum());
         } else if (request instanceof Request.AskLag ask) {
-            return wire(Kind.LAG, 0, ask.keyspace(), "", List.of());
+            return wire(Kind.LAG, ask.isForPurge() ? FOR_PURGE : 0, ask.keyspace(), "", List.of());
         } else if (request instanceof Request.ConfirmTombstones confirm) {
             return wire(Kind.TOMBSTONES, confirm.purgedMillis().orElse(NO_NEW_TIME), confirm.candidates());
         } else if (request instanceof Request.PurgeTombstones purge) {
             return wire(Kind.PURGE, NO_NEW_TIME, purge.candidates());
         } else if (request instanceof Request.CheckHints check) {
-            return wire(Kind.HINTS, 0, "", "", List.of(), check.ringEpoch(), check.ageMillis());
+            return wire(Kind.HINTS, check.purgedMillis(), "", "", List.of(), check.pin(), check.ageMillis());
         } else if (request instanceof Request.AskProgress ask) {
-            return wire(Kind.PROGRESS, 0, ask.region(), ask.keyspace(), List.of());
+            return wire(Kind.PROGRESS, ask.isForPurge() ? FOR_PURGE : 0, ask.region(), ask.keyspace(), List.of());
         } else if (request instanceof Request.RollCall call) {
             Kind kind = call.mayMeetSecondRelease() ? Kind.PROGRESS : Kind.PRESENCE;
             return wire(kind, call.incarnation(), "", "", List.of());
@@ -82,15 +85,17 @@ public final class RegionMessages {
             case HASHES -> new Request.AskHashes(subject, wire.note(), hashes(wire));
             case SUMS ->
                 new Request.CompareSum(subject, wire.note(), prefix(numbers.get(0), numbers.get(1)), numbers.get(2));
-            case LAG -> new Request.AskLag(subject);
+            case LAG -> new Request.AskLag(subject, ticket == FOR_PURGE);
             case TOMBSTONES ->
                 new Request.ConfirmTombstones(
                         candidates(wire),
                         ticket == 0 || ticket == NO_NEW_TIME ? OptionalLong.empty() : OptionalLong.of(ticket));
             case PURGE -> new Request.PurgeTombstones(candidates(wire));
-            case HINTS -> new Request.CheckHints(numbers.get(0), numbers.get(1));
+            case HINTS -> new Request.CheckHints(numbers.get(0), numbers.get(1), ticket);
             case PROGRESS ->
-                subject.isEmpty() ? new Request.RollCall(ticket, true) : new Request.AskProgress(subject, wire.note());
+                subject.isEmpty()
+                        ? new Request.RollCall(ticket, true)
+                        : new Request.AskProgress(subject, wire.note(), ticket == FOR_PURGE);
             case PRESENCE -> new Request.RollCall(ticket, false);
         };
     }
@@ -155,7 +160,7 @@ public final class RegionMessages {
     private static RegionRequest wire(Kind kind, long ticket, Request.Candidates asked) {
         List<Item> items = map(asked.tombstones(), tombstone -> new Item(tombstone.key(), tombstone.digest()));
         String regions = String.join(",", asked.regions());
-        return wire(kind, ticket, asked.keyspace(), regions, items, asked.ringEpoch(), asked.keepMillis());
+        return wire(kind, ticket, asked.keyspace(), regions, items, asked.pin(), asked.keepMillis());
     }
 
     private static Request.Candidates candidates(RegionRequest wire) {
@@ -210,7 +215,7 @@ public final class RegionMessages {
         } else if (reply instanceof Reply.Lag lag) {
             return RegionReply.done(List.of(lag.millis(), lag.receiverId()));
         } else if (reply instanceof Reply.Purgeable agreed) {
-            return RegionReply.done(Stream.concat(Stream.of(agreed.ringEpoch()), agreed.indices().stream())
+            return RegionReply.done(Stream.concat(Stream.of(agreed.pin()), agreed.indices().stream())
                     .toList());
         } else if (reply instanceof Reply.Presence node) {
             return RegionReply.done(List.of(node.incarnation(), node.ringEpoch(), node.holdsUnlogged() ? 1L : 0L));

@@ -75,13 +75,16 @@ public sealed interface Reply {
      * @param receiverId the id of the receiving side under which it was confirmed; 0 if the sender runs the second release, which does not say
      */
     record Lag(long millis, long receiverId) implements Reply {
+        /** In a reply for a purge, it stands for any earlier ids. Real ones are odd. */
+        public static final long EARLIER_IDS = 2;
+
         public boolean holdsUnder(long id) {
             return receiverId == 0 || receiverId == id;
         }
     }
 
-    /** The indices of the tombstones that may be purged, or were, under the ring of that epoch. */
-    record Purgeable(long ringEpoch, List<Long> indices) implements Reply {
+    /** The indices of the tombstones that may be purged, or were, while the pin holds. */
+    record Purgeable(long pin, List<Long> indices) implements Reply {
         public <T> List<T> among(List<T> asked) {
             return select(asked, indices);
         }
@@ -131,6 +134,24 @@ public sealed interface Reply {
         /** That of a node that does not send. */
         public static Progress idle(long ringEpoch, NodeStatus status) {
             return new Progress(ringEpoch, NOT_SENDING, false, false, status, Unsent.NOTHING);
+        }
+
+        /** The same without the writes that are in no backlog. */
+        public Progress ofBacklog() {
+            return with(isComplete, new Unsent(unsent.backlogMillis(), unsent.remoteId(), List.of()));
+        }
+
+        /** That of a node whose writes were all confirmed some time ago, under whichever id. */
+        public Progress completeUntil(long ageMillis) {
+            return with(true, new Unsent(ageMillis, Lag.EARLIER_IDS, unsent.periods()));
+        }
+
+        public Progress incomplete() {
+            return with(false, unsent);
+        }
+
+        private Progress with(boolean isAll, Unsent rest) {
+            return new Progress(ringEpoch, firstLagMillis, isAll, isSyncingFirst, status, rest);
         }
 
         /** Whether the member has replied. */

@@ -25,14 +25,14 @@ public sealed interface Request {
      * The tombstones of a round of purge.
      *
      * @param regions those that take part
-     * @param ringEpoch that of the gateway's earlier reply in this round, or 0
+     * @param pin that of the gateway's earlier reply in this round, or 0
      * @param keepMillis the leader's tombstone retention
      * @param isSecondRelease whether the leader runs the second release, which records no purge
      */
     record Candidates(
             String keyspace,
             List<String> regions,
-            long ringEpoch,
+            long pin,
             long keepMillis,
             List<Tombstone> tombstones,
             boolean isSecondRelease) {}
@@ -84,7 +84,7 @@ public sealed interface Request {
     record CompareSum(String keyspace, String wireName, Optional<TokenPrefix> prefix, long sum) implements ToOwner {}
 
     /** Asks a sending region for the {@link Reply.Lag} of a keyspace, or of all if the name is empty. */
-    record AskLag(String keyspace) implements Request {}
+    record AskLag(String keyspace, boolean isForPurge) implements Request {}
 
     /** Asks which tombstones are {@link Reply.Purgeable}. If there is a time of purge, the region stores it first. */
     record ConfirmTombstones(Candidates candidates, OptionalLong purgedMillis) implements Request {}
@@ -92,8 +92,12 @@ public sealed interface Request {
     /** Has the owners purge tombstones. The reply is {@link Reply.Purgeable}. */
     record PurgeTombstones(Candidates candidates) implements Request {}
 
-    /** It is {@link Reply.Done} if the ring has that epoch, and every node has been without hints at some moment within that age. */
-    record CheckHints(long ringEpoch, long ageMillis) implements Request {}
+    /**
+     * It is {@link Reply.Done} if the pin holds, and every node has been without hints at some moment within that age.
+     *
+     * @param purgedMillis a horizon that covers this time will do instead; 0 if none will
+     */
+    record CheckHints(long pin, long ageMillis, long purgedMillis) implements Request {}
 
     /** Within a ring: asks for the {@link Reply.Hashes} of an owner's records. */
     record AskHashes(String keyspace, String wireName, List<KeyHash> keys) implements ToOwner {}
@@ -103,7 +107,7 @@ public sealed interface Request {
             implements ToOwner {}
 
     /** Within a ring: asks for the {@link Reply.Progress} of a keyspace on a link, or of all if the name is empty. */
-    record AskProgress(String region, String keyspace) implements Request {}
+    record AskProgress(String region, String keyspace, boolean isForPurge) implements Request {}
 
     /**
      * Within a ring: asks for a node's {@link Reply.Presence}.

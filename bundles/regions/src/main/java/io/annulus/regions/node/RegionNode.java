@@ -22,6 +22,7 @@ import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
 import io.annulus.regions.purge.JointPurges;
 import io.annulus.regions.purge.MissedPurges;
+import io.annulus.regions.purge.Pins;
 import io.annulus.regions.purge.PurgeGuest;
 import io.annulus.regions.purge.PurgeLeader;
 import io.annulus.regions.receive.Admission;
@@ -97,8 +98,8 @@ public final class RegionNode {
         this.sums = new Sums(local, new Pacer(runtime.loop(), runtime.time(), syncRate, false));
         this.roll = new Roll(local, members);
         this.departures = new Departures(local, environment.system(), members);
-        this.purges = new JointPurges(
-                local, host, this::channel, (region, keyspace) -> link(region).map(link -> link.catchUps(keyspace)));
+        this.purges = new JointPurges(local, host, this::channel, (region, keyspace) -> link(region)
+                .map(link -> link.catchUps(new Request.AskLag(keyspace, true))));
         this.terms = new Terms(local, host);
         this.owner = new MemberHandler(local, host, environment.versioning(), sums);
         this.restore = new UncheckedRestore(local, host, environment.system());
@@ -160,7 +161,7 @@ public final class RegionNode {
         Holdings holdings = new Holdings(local, members, sums);
         Admission admission = new Admission(local, versioning, purges, this::channel);
         Sink sink = new Sink(local, versioning, members, admission, new Races(host, versioning));
-        PurgeGuest guest = new PurgeGuest(local, host, holdings, purges);
+        PurgeGuest guest = new PurgeGuest(local, host, holdings, purges, new Pins(local, roll));
         return new Gateway(terms, this::link, surveys, holdings, sink, roll, guest);
     }
 
@@ -183,7 +184,7 @@ public final class RegionNode {
             owner.onRequest(asked, reply);
         } else if (request instanceof Request.AskProgress asked) {
             reply.accept(link(asked.region())
-                    .<Reply>map(link -> link.progress(asked.keyspace()))
+                    .<Reply>map(link -> link.progress(asked))
                     .orElseGet(() -> new Reply.NoLink(local.self().name())));
         } else if (request instanceof Request.RollCall call) {
             if (call.incarnation() != 0) {

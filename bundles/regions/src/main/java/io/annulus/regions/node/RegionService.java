@@ -112,6 +112,10 @@ final class RegionService implements Regions {
             if (!link.keyspaceDirections().isEmpty()) {
                 requireThirdLevel("A keyspace with a direction of its own");
             }
+            if (link.gateways().size() > RegionLink.MOST_GATEWAYS) {
+                requireThirdLevel("A link with more than " + RegionLink.MOST_GATEWAYS + " gateways (it has "
+                        + link.gateways().size() + ")");
+            }
             Map<String, LinkedKeyspace> keyspaces = new TreeMap<>();
             link.keyspaces()
                     .forEach(name -> keyspaces.put(

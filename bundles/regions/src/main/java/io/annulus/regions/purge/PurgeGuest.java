@@ -2,6 +2,7 @@ package io.annulus.regions.purge;
 
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.regions.local.Holdings;
 import io.annulus.regions.local.LocalRing;
@@ -17,24 +18,33 @@ import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Predicate;
 import java.util.stream.LongStream;
 
 /** A gateway's answers to a tombstone purge that another region leads. Owned by the event loop. */
-public record PurgeGuest(LocalRing local, RegionHost host, Holdings holdings, JointPurges purges) {
+public record PurgeGuest(LocalRing local, RegionHost host, Holdings holdings, JointPurges purges, Pins pins) {
+    private static final Reply VOID_PIN = new Reply.Refused("its ring or its gateway has changed");
+
     public void confirm(Link link, LinkedKeyspace keyspace, Request.ConfirmTombstones request, Consumer<Reply> reply) {
         Request.Candidates asked = request.candidates();
         Consumer<Optional<String>> next = obstacle -> obstacle.ifPresentOrElse(
                 why -> reply.accept(new Reply.Refused(why)),
-                () -> askOwners(keyspace, asked, false, held -> {
+                () -> askOwners(link, keyspace, asked, false, held -> {
                     if (held instanceof Reply.Purgeable agreed && !link.receives(asked.keyspace())) {
-                        addAbsent(keyspace, asked.tombstones(), agreed, reply);
+                        addAbsent(link, keyspace, asked.tombstones(), agreed, reply);
                     } else {
                         reply.accept(held);
                     }
                 }));
         Optional<String> objection = objection(link, asked);
         if (objection.isEmpty() && request.purgedMillis().isPresent()) {
-            purges.prepare(keyspace, request.purgedMillis().getAsLong(), next);
+            purges.prepare(keyspace, request.purgedMillis().getAsLong(), obstacle -> {
+                if (obstacle.isPresent()) {
+                    next.accept(obstacle);
+                } else {
+                    host.bypassHints(() -> next.accept(obstacle));
+                }
+            });
         } else {
             next.accept(objection);
         }
@@ -43,43 +53,63 @@ public record PurgeGuest(LocalRing local, RegionHost host, Holdings holdings, Jo
     public void purge(Link link, LinkedKeyspace keyspace, Request.Candidates asked, Consumer<Reply> reply) {
         objection(link, asked)
                 .map(Reply.Refused::new)
-                .ifPresentOrElse(reply, () -> askOwners(keyspace, asked, true, reply));
+                .ifPresentOrElse(reply, () -> askOwners(link, keyspace, asked, true, reply));
     }
 
-    private void askOwners(LinkedKeyspace keyspace, Request.Candidates asked, boolean isPurge, Consumer<Reply> reply) {
-        long epoch = asked.ringEpoch() == 0 ? local.epoch() : asked.ringEpoch();
+    private void askOwners(
+            Link link, LinkedKeyspace keyspace, Request.Candidates asked, boolean isPurge, Consumer<Reply> reply) {
+        long pin = asked.pin() == 0 ? pins.current(link) : asked.pin();
+        if (pins.arcs(link, pin).isEmpty()) {
+            reply.accept(VOID_PIN);
+            return;
+        }
         List<Tombstone> all = asked.tombstones();
         Consumer<List<Tombstone>> answer = held -> {
             Set<Tombstone> known = new HashSet<>(held);
-            reply.accept(purgeable(epoch, all.size(), index -> known.contains(all.get((int) index))));
+            reply.accept(purgeable(pin, all.size(), index -> known.contains(all.get((int) index))));
         };
         Consumer<Throwable> failed = failure -> reply.accept(new Reply.Refused(failure.getMessage()));
-        keyspace.tombstones(epoch, all, isPurge, Completion.of(answer, failed));
+        keyspace.tombstones(
+                local.epoch(),
+                all.stream().filter(settled(link, pin, keyspace)).toList(),
+                isPurge,
+                Completion.of(answer, failed));
+    }
+
+    private Predicate<Tombstone> settled(Link link, long pin, LinkedKeyspace keyspace) {
+        Predicate<Token> isSettled = pins.arcs(link, pin)
+                .map(arcs -> arcs.in(local.rings().state(), keyspace.settings()))
+                .orElse(token -> false);
+        return tombstone -> isSettled.test(Token.of(tombstone.key()));
     }
 
     /** The deletes of a leader that does not send never come here, so a key without any record agrees too. */
-    private void addAbsent(LinkedKeyspace keyspace, List<Tombstone> all, Reply.Purgeable held, Consumer<Reply> reply) {
+    private void addAbsent(
+            Link link, LinkedKeyspace keyspace, List<Tombstone> all, Reply.Purgeable held, Consumer<Reply> reply) {
         List<Request.KeyHash> absent = all.stream()
                 .map(tombstone -> new Request.KeyHash(tombstone.key(), Reply.Hashes.ABSENT))
                 .toList();
         Set<Long> known = new HashSet<>(held.indices());
         holdings.lacking(keyspace, absent, true, present -> {
-            LongPredicate agrees = index -> known.contains(index) || !present.contains(index);
-            reply.accept(purgeable(held.ringEpoch(), all.size(), agrees));
+            Predicate<Tombstone> isSettled = settled(link, held.pin(), keyspace);
+            LongPredicate agrees =
+                    index -> known.contains(index) || !present.contains(index) && isSettled.test(all.get((int) index));
+            reply.accept(purgeable(held.pin(), all.size(), agrees));
         });
     }
 
-    private static Reply purgeable(long epoch, int count, LongPredicate agrees) {
+    private static Reply purgeable(long pin, int count, LongPredicate agrees) {
         return new Reply.Purgeable(
-                epoch, LongStream.range(0, count).filter(agrees).boxed().toList());
+                pin, LongStream.range(0, count).filter(agrees).boxed().toList());
     }
 
-    public void hints(Request.CheckHints request, Consumer<Reply> reply) {
+    public void hints(Link link, Request.CheckHints request, Consumer<Reply> reply) {
         long ageMillis = Math.max(0, Math.min(Integer.MAX_VALUE, request.ageMillis()));
         host.hintHolders(local.now() - TimeUnit.MILLISECONDS.toNanos(ageMillis), holders -> {
-            if (local.epoch() != request.ringEpoch()) {
-                reply.accept(new Reply.Refused("its ring has changed"));
-            } else if (holders.isEmpty()) {
+            if (pins.arcs(link, request.pin()).isEmpty()) {
+                reply.accept(VOID_PIN);
+            } else if (holders.isEmpty()
+                    || request.purgedMillis() > 0 && host.areHintsBypassed(request.purgedMillis())) {
                 reply.accept(new Reply.Done());
             } else {
                 reply.accept(new Reply.Refused("nodes " + holders + " may still hold hints or have not replied"));

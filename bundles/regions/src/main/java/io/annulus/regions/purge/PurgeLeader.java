@@ -22,8 +22,6 @@ import java.util.function.Function;
 
 /** The other regions' part in one round of purge that this node leads. Owned by the event loop. */
 public final class PurgeLeader implements OtherRegions.Purge {
-    /** The ring of another region when it first agreed. */
-    private record Pin(long linkId, long ringEpoch) {}
 
     /** One request to one region, which passes on the tombstones that it agrees to. */
     private interface Step {
@@ -38,9 +36,10 @@ public final class PurgeLeader implements OtherRegions.Purge {
     /** By keyspace, the time that all other regions have stored in this round. */
     private final Map<String, Long> prepared = new HashMap<>();
 
-    private final Map<String, Pin> pins = new HashMap<>();
+    /** By region, the pin of its first reply; see {@link Pins}. */
+    private final Map<String, Long> pins = new HashMap<>();
 
-    /** By region, a time since which each of its nodes has been without hints at some moment. */
+    /** By region and keyspace, the end of the last quiet time for which its hints were cleared. */
     private final Map<String, Long> clearNanos = new HashMap<>();
 
     public PurgeLeader(Peers peers, RegionHost host, Function<String, Optional<Channel>> channels, JointPurges purges) {
@@ -67,11 +66,11 @@ public final class PurgeLeader implements OtherRegions.Purge {
                 });
     }
 
-    /** No region purges before all have confirmed again under the same rings. One that then fails to purge returns the tombstone with its next full sync. */
+    /** No region purges before all have confirmed again under the same pins. One that then fails to purge returns the tombstone with its next full sync. */
     @Override
     public void purge(
             String keyspace, List<Tombstone> tombstones, long quietEndNanos, Consumer<OtherRegions.Agreed> receiver) {
-        Step hints = (channel, left, next) -> awaitNoHints(channel, left, quietEndNanos, next);
+        Step hints = (channel, left, next) -> awaitNoHints(channel, keyspace, left, quietEndNanos, next);
         Step purge = (channel, left, next) -> asking(keyspace, Request.PurgeTombstones::new)
                 .run(channel, left, any -> next.accept(new OtherRegions.Agreed(left, "")));
         inEachRegion(
@@ -133,22 +132,18 @@ public final class PurgeLeader implements OtherRegions.Purge {
         return (channel, tombstones, receiver) -> {
             String region = channel.link().region();
             Links all = purges.agreedLinks();
-            Pin pin = pins.getOrDefault(region, new Pin(channel.remoteId(), 0));
-            if (pin.linkId() != channel.remoteId()) {
-                receiver.accept(refusal(region, channel.isUp() ? "its link has changed" : channel.problem()));
-                return;
-            }
+
             if (channel.isToSecondRelease()) {
                 receiver.accept(refusal(region, JointPurges.unrecordedIn(region)));
                 return;
             }
             List<String> regions = new ArrayList<>(List.of(all.name()));
             all.of(keyspace).forEach(link -> regions.add(link.region()));
-            Request.Candidates asked =
-                    new Request.Candidates(keyspace, regions, pin.ringEpoch(), host.keepMillis(), tombstones, false);
+            Request.Candidates asked = new Request.Candidates(
+                    keyspace, regions, pins.getOrDefault(region, 0L), host.keepMillis(), tombstones, false);
             channel.ask(request.apply(asked), reply -> {
                 if (reply instanceof Reply.Purgeable agreed) {
-                    pins.putIfAbsent(region, new Pin(pin.linkId(), agreed.ringEpoch()));
+                    pins.putIfAbsent(region, agreed.pin());
                     receiver.accept(new OtherRegions.Agreed(agreed.among(tombstones), ""));
                 } else {
                     receiver.accept(refusal(region, reply.why()));
@@ -158,17 +153,23 @@ public final class PurgeLeader implements OtherRegions.Purge {
     }
 
     private void awaitNoHints(
-            Channel channel, List<Tombstone> tombstones, long quietEndNanos, Consumer<OtherRegions.Agreed> receiver) {
+            Channel channel,
+            String keyspace,
+            List<Tombstone> tombstones,
+            long quietEndNanos,
+            Consumer<OtherRegions.Agreed> receiver) {
         String region = channel.link().region();
+        String topic = region + " " + keyspace;
         if (!pins.containsKey(region)) {
             receiver.accept(refusal(region, "it has not confirmed them"));
-        } else if (clearNanos.containsKey(region) && clearNanos.get(region) - quietEndNanos >= 0) {
+        } else if (clearNanos.containsKey(topic) && clearNanos.get(topic) - quietEndNanos >= 0) {
             receiver.accept(new OtherRegions.Agreed(tombstones, ""));
         } else {
-            Request check = new Request.CheckHints(pins.get(region).ringEpoch(), peers.millisSince(quietEndNanos));
+            Request check = new Request.CheckHints(
+                    pins.get(region), peers.millisSince(quietEndNanos), prepared.getOrDefault(keyspace, 0L));
             channel.ask(check, reply -> {
                 if (reply instanceof Reply.Done) {
-                    clearNanos.put(region, quietEndNanos);
+                    clearNanos.put(topic, quietEndNanos);
                     receiver.accept(new OtherRegions.Agreed(tombstones, ""));
                 } else {
                     receiver.accept(refusal(region, reply.why()));

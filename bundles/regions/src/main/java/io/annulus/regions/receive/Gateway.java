@@ -177,9 +177,13 @@ public final class Gateway implements LinkNetwork.Server {
                 shared(asked.candidates().keyspace())
                         .ifPresentOrElse(keyspace -> purge.purge(link, keyspace, asked.candidates(), reply), refuse);
             } else if (request instanceof Request.CheckHints asked) {
-                purge.hints(asked, reply);
+                purge.hints(link, asked, reply);
             } else if (request instanceof Request.AskLag asked) {
-                surveys.lag(link, asked.keyspace(), reply);
+                shared(asked.keyspace())
+                        .filter(any -> asked.isForPurge())
+                        .ifPresentOrElse(
+                                keyspace -> surveys.lagForPurge(link, keyspace.settings(), reply),
+                                () -> surveys.lag(link, asked.keyspace(), reply));
             } else {
                 refuse.run();
             }

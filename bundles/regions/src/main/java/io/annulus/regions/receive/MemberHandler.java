@@ -22,6 +22,9 @@ import java.util.function.Consumer;
 public final class MemberHandler {
     private static final int MOST_RUNNING = 256;
 
+    /** Comparisons leave room for writes. */
+    private static final int MOST_FOR_COMPARISON = 192;
+
     private final Peers peers;
     private final RegionHost host;
     private final Versioning versioning;
@@ -39,7 +42,8 @@ public final class MemberHandler {
         String name = request.keyspace();
         Optional<LinkedKeyspace> keyspace =
                 host.keyspace(name).filter(found -> found.wireName().equals(request.wireName()));
-        if (keyspace.isEmpty() || running >= MOST_RUNNING) {
+        int most = request instanceof Request.CompareSum ? MOST_FOR_COMPARISON : MOST_RUNNING;
+        if (keyspace.isEmpty() || running >= most) {
             reply.accept(refusal(keyspace.isEmpty() ? "does not serve keyspace '" + name + "'" : "is overloaded"));
             return;
         }

@@ -4,15 +4,18 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingState;
 import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Roll;
 import io.annulus.regions.message.Reply.NodeStatus;
 import io.annulus.regions.message.Reply.Progress;
+import io.annulus.regions.message.Request;
 import io.annulus.regions.purge.MissedPurges;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -34,12 +37,17 @@ public final class ActiveLink {
     private final Supplier<Shipper> shippers;
     private final Consumer<Link> lostSender;
 
-    /** By keyspace, or under the empty name for all. */
-    private final Map<String, CatchUps> catchUps = new TreeMap<>();
+    private final Map<Request.AskLag, CatchUps> catchUps =
+            new TreeMap<>(Comparator.comparing(Request.AskLag::keyspace).thenComparing(Request.AskLag::isForPurge));
 
     private Optional<Shipper> shipper = Optional.empty();
     private long wellNanos;
     private long senderId;
+
+    /** Since when this node has been an owner and the link has been {@link #intactLink}. A restore of the region restarts every owner. */
+    private long intactNanos;
+
+    private Link intactLink;
 
     /** @param lostSender is called when the other region may have lost writes that it has sent */
     public ActiveLink(
@@ -59,6 +67,8 @@ public final class ActiveLink {
         this.shippers = shippers;
         this.lostSender = lostSender;
         this.wellNanos = local.now();
+        this.intactNanos = local.now();
+        this.intactLink = channel.link();
     }
 
     public Channel channel() {
@@ -75,7 +85,14 @@ public final class ActiveLink {
 
     /** @param keyspace the only one that is waited for; empty for all */
     public CatchUps catchUps(String keyspace) {
-        return catchUps.computeIfAbsent(keyspace, name -> new CatchUps(local, channel, roll, missed::obstacle, name));
+        return catchUps(new Request.AskLag(keyspace, false));
+    }
+
+    public CatchUps catchUps(Request.AskLag question) {
+        return catchUps.computeIfAbsent(
+                question,
+                same -> new CatchUps(
+                        local, channel, roll, missed::obstacle, question, () -> local.millisSince(intactNanos)));
     }
 
     /** Returns the status afterwards. */
@@ -84,6 +101,10 @@ public final class ActiveLink {
         int senders = local.ring().map(Ring::owningMembers).orElse(1);
         outlet.credit().limit((settings.bytesPerSecond() + senders - 1) / senders);
         channel.tick();
+        if (local.standing() != RingState.Standing.OWNER || !channel.link().equals(intactLink)) {
+            intactLink = channel.link();
+            intactNanos = local.now();
+        }
         if (channel.link().sent().isEmpty()) {
             shipper.ifPresent(Shipper::close);
             shipper = Optional.empty();
@@ -134,9 +155,10 @@ public final class ActiveLink {
         return shipper.map(Shipper::holdsUnlogged).orElse(!channel.link().sent().isEmpty());
     }
 
-    /** @param keyspace the only one that must be complete; empty for all */
-    public Progress progress(String keyspace) {
-        return shipper.map(running -> running.progress(status(), keyspace))
+    public Progress progress(Request.AskProgress asked) {
+        return shipper.map(running -> asked.isForPurge()
+                        ? running.progressForPurge(status(), asked.keyspace())
+                        : running.progress(status(), asked.keyspace()))
                 .orElseGet(() -> Progress.idle(local.epoch(), status()));
     }
 

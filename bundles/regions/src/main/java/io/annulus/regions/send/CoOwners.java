@@ -25,7 +25,7 @@ public final class CoOwners {
     }
 
     void askProgress(Link link, Consumer<List<Progress>> receiver) {
-        members.askProgress(of(link.sent()), new Request.AskProgress(link.region(), ""), receiver);
+        members.askProgress(of(link.sent()), new Request.AskProgress(link.region(), "", false), receiver);
     }
 
     private List<RingMember> of(List<String> keyspaces) {

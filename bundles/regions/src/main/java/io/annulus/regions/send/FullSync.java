@@ -5,16 +5,19 @@ import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Entry;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Sums;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
 import io.annulus.regions.send.Outlet.Transfer;
 import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.RegionRequest;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.support.loop.Steps;
 import io.annulus.support.scan.PageReader;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -34,7 +37,15 @@ import java.util.stream.IntStream;
  * usually sent them. Used once, on the event loop.
  */
 final class FullSync {
-    private static final int MOST_STEPS = 16;
+    private static final int MOST_STEPS = 24;
+    private static final int MOST_COMPARING_STEPS = 8;
+    private static final int MOST_WIDTH = 8;
+    private static final int MOST_SPANS = 64;
+
+    /** No comparison begins while so many spans wait. */
+    private static final int ENOUGH_COPIES = 1_024;
+
+    private static final long SLOW_MILLIS = 1_000;
     private static final int PARTS = 1 << MerkleLeaves.PART_BITS;
     private static final long RETRY_MILLIS = 1_000;
 
@@ -65,11 +76,25 @@ final class FullSync {
     private final Sums sums;
     private final BiConsumer<String, String> heldBack;
     private final Set<String> keyspaces;
-    private final Deque<Task> tasks = new ArrayDeque<>();
+    private final Deque<Task> compares = new ArrayDeque<>();
+    private final Deque<Task> copies = new ArrayDeque<>();
+
+    /** The tasks of failed steps, which come last. */
+    private final Deque<Task> retries = new ArrayDeque<>();
+
     private final List<Task> later = new ArrayList<>();
     private Optional<String> problem = Optional.empty();
     private long failedNanos;
     private int running;
+    private int comparing;
+
+    /** The comparisons of a step. It falls to one when they fail or are slow, as while leaves are rebuilt. */
+    private int width = 1;
+
+    /** The retries of a step. It falls to one after a failure, so that a task that keeps failing does not hold up others. */
+    private int retryWidth = 1;
+
+    private boolean isAcquiring;
     private boolean isFirstPart = true;
     private boolean closed;
 
@@ -88,7 +113,7 @@ final class FullSync {
                         keyspace.settings().name(),
                         new TokenPrefix(ring.finestArcBits(), arc.first().arc(ring.finestArcBits())));
                 ReplicaSet set = ring.replicas(arc.first(), keyspace.settings()).read();
-                (local.isSelf(set.list().owners().get(0)) ? tasks : later).add(task);
+                (local.isSelf(set.list().owners().get(0)) ? compares : later).add(task);
             }
         }
     }
@@ -122,7 +147,7 @@ final class FullSync {
 
     void beginOtherArcs() {
         isFirstPart = false;
-        tasks.addAll(later);
+        compares.addAll(later);
         pump();
     }
 
@@ -130,119 +155,200 @@ final class FullSync {
         closed = true;
     }
 
+    /** A step chooses its tasks when it has credit, so that those which have piled up meanwhile share it. */
     void pump() {
-        while (!closed
-                && running < MOST_STEPS
-                && !tasks.isEmpty()
-                && (problem.isEmpty() || local.millisSince(failedNanos) >= RETRY_MILLIS)) {
-            Task task = tasks.removeFirst();
-            running++;
-            sums.reads().await(() -> outlet.credit().acquire(false, release -> run(task, release)));
+        if (!isAcquiring && next().isPresent()) {
+            isAcquiring = true;
+            sums.reads().await(() -> outlet.credit().acquire(false, release -> {
+                isAcquiring = false;
+                next().ifPresentOrElse(queue -> new Step(queue, release).start(), release);
+                pump();
+            }));
         }
+    }
+
+    /** The queue from which a step may begin now. Comparisons and copies share a narrow window evenly. */
+    private Optional<Deque<Task>> next() {
+        if (closed || running >= MOST_STEPS || problem.isPresent() && local.millisSince(failedNanos) < RETRY_MILLIS) {
+            return Optional.empty();
+        }
+        if (compares.isEmpty()) {
+            return Optional.of(copies.isEmpty() ? retries : copies).filter(queue -> !queue.isEmpty());
+        }
+        boolean mayCompare = comparing < MOST_COMPARING_STEPS && copies.size() < ENOUGH_COPIES;
+        return mayCompare && (copies.isEmpty() || 2 * comparing <= running)
+                ? Optional.of(compares)
+                : Optional.of(copies).filter(queue -> !queue.isEmpty());
     }
 
     private boolean isIdle() {
-        return running == 0 && tasks.isEmpty();
+        return running == 0 && compares.isEmpty() && copies.isEmpty() && retries.isEmpty();
     }
 
-    private void run(Task task, Runnable release) {
-        Step step = new Step(task, release);
-        Optional<LinkedKeyspace> keyspace = outlet.host().keyspace(task.keyspace());
-        Optional<String> obstacle = closed ? Optional.of(outlet.channel().problem()) : outlet.obstacle();
-        if (!closed && !outlet.channel().link().sends(task.keyspace())) {
-            missed(task.keyspace());
-            step.end(Optional.empty());
-        } else if (obstacle.isPresent()) {
-            step.end(obstacle);
-        } else if (keyspace.isEmpty()
-                || outlet.channel().refusal(task.keyspace()).isPresent()) {
-            missed(task.keyspace());
-            step.end(Optional.empty());
-        } else if (local.replicas(keyspace.get(), task.first())
-                .filter(replicas -> replicas.takesWrites(local.self()))
-                .isEmpty()) {
-            step.end(Optional.empty());
-        } else if (task instanceof Copy copy) {
-            step.copy(keyspace.get(), copy);
-        } else {
-            step.compare(keyspace.get(), ((Compare) task).prefix());
-        }
-    }
-
-    /** One request's worth of a task. */
+    /** Tasks of one keyspace that share their round trips: concurrent comparisons, or the spans that fill a page. */
     private final class Step {
+        private final Deque<Task> queue;
         private final Runnable release;
+        private final String name;
+        private final long beganNanos = local.now();
 
         /** What is repeated after a failure. */
-        private Task task;
+        private final List<Task> open = new ArrayList<>();
 
-        Step(Task task, Runnable release) {
-            this.task = task;
+        private final List<Entry> entries = new ArrayList<>();
+        private Optional<String> failure = Optional.empty();
+        private long roomBytes = outlet.credit().pageBytes();
+        private boolean needsOffer;
+
+        Step(Deque<Task> queue, Runnable release) {
+            this.queue = queue;
             this.release = release;
+            this.name = queue.element().keyspace();
         }
 
-        void end(Optional<String> failure) {
+        void start() {
+            running++;
+            comparing += queue == compares ? 1 : 0;
+            Task first = queue.remove();
+            open.add(first);
+            Optional<LinkedKeyspace> keyspace = outlet.host().keyspace(name);
+            boolean isSent = outlet.channel().link().sends(name);
+            if (isSent && outlet.obstacle().isPresent()) {
+                end(outlet.obstacle());
+            } else if (!isSent
+                    || keyspace.isEmpty()
+                    || outlet.channel().refusal(name).isPresent()) {
+                missed(name);
+                end(Optional.empty());
+            } else if (!owns(keyspace.get(), first)) {
+                end(Optional.empty());
+            } else if (first instanceof Copy) {
+                readLast(
+                        keyspace.get(),
+                        outlet.new Transfer(keyspace.get(), false, why -> heldBack.accept(name, why), this::end));
+            } else {
+                compareSome(keyspace.get());
+            }
+        }
+
+        private boolean owns(LinkedKeyspace keyspace, Task task) {
+            return local.replicas(keyspace, task.first())
+                    .filter(replicas -> replicas.takesWrites(local.self()))
+                    .isPresent();
+        }
+
+        private boolean mayTakeNext(LinkedKeyspace keyspace, int most) {
+            return !closed
+                    && open.size() < most
+                    && (queue != retries || open.size() < retryWidth)
+                    && !queue.isEmpty()
+                    && queue.element().getClass() == open.get(0).getClass()
+                    && queue.element().keyspace().equals(name)
+                    && owns(keyspace, queue.element());
+        }
+
+        private void end(Optional<String> why) {
             release.run();
             running--;
-            if (failure.isPresent()) {
+            comparing -= queue == compares ? 1 : 0;
+            retryWidth = why.isPresent() ? 1 : Math.min(MOST_SPANS, queue == retries ? 2 * retryWidth : retryWidth);
+            if (why.isPresent()) {
                 failedNanos = local.now();
-                tasks.addLast(task);
-                problem = failure;
+                retries.addAll(open);
+                problem = why;
             } else if (local.millisSince(failedNanos) >= RETRY_MILLIS) {
-                problem = failure;
+                problem = why;
             }
             pump();
         }
 
-        void copy(LinkedKeyspace keyspace, Copy copy) {
-            Transfer transfer =
-                    outlet.new Transfer(keyspace, false, why -> heldBack.accept(copy.keyspace(), why), this::end);
+        private void readLast(LinkedKeyspace keyspace, Transfer transfer) {
+            Copy copy = (Copy) open.get(open.size() - 1);
+            Consumer<Page> read = page -> {
+                sums.reads().charge(Page.bytesOf(page.entries()));
+                if (add(copy, page) && mayTakeNext(keyspace, MOST_SPANS)) {
+                    open.add(queue.remove());
+                    readLast(keyspace, transfer);
+                } else {
+                    transfer.startFromTable(entries, needsOffer);
+                }
+            };
             PageReader.read(
                     local.loop(),
                     keyspace.table()::scan,
                     copy.span(),
-                    outlet.credit().pageBytes(),
-                    Completion.of(
-                            page -> {
-                                sums.reads().charge(Page.bytesOf(page.entries()));
-                                task = new Copy(copy.keyspace(), page.covered(), true);
-                                if (!page.isWhole()) {
-                                    tasks.addFirst(new Copy(
-                                            copy.keyspace(), copy.span().after(page.last()), copy.offers()));
-                                    pump();
-                                }
-                                transfer.startFromTable(page.entries(), copy.offers());
-                            },
-                            transfer::fail));
+                    (int) roomBytes,
+                    Completion.of(read, transfer::fail));
         }
 
-        void compare(LinkedKeyspace keyspace, TokenPrefix prefix) {
+        /** Takes what fits, queues the rest of the span, and returns whether there is room for more. */
+        private boolean add(Copy copy, Page read) {
+            int room = RegionRequest.MOST_ITEMS - entries.size();
+            Page page = read.entries().size() <= room
+                    ? read
+                    : new Page(read.span(), read.entries().subList(0, room), false);
+            entries.addAll(page.entries());
+            roomBytes -= Page.bytesOf(page.entries());
+            needsOffer |= copy.offers();
+            open.set(open.size() - 1, new Copy(name, page.covered(), true));
+            if (!page.isWhole()) {
+                copies.addFirst(new Copy(name, copy.span().after(page.last()), copy.offers()));
+                pump();
+            }
+            return page.isWhole() && roomBytes > 0 && entries.size() < RegionRequest.MOST_ITEMS;
+        }
+
+        private void compareSome(LinkedKeyspace keyspace) {
+            while (mayTakeNext(keyspace, width)) {
+                open.add(queue.remove());
+            }
+            Steps.each(List.copyOf(open), (task, ended) -> compare(keyspace, (Compare) task, ended), () -> {
+                boolean isQuick = failure.isEmpty() && local.millisSince(beganNanos) < SLOW_MILLIS;
+                width = isQuick ? Math.min(MOST_WIDTH, 2 * width) : 1;
+                end(failure);
+            });
+        }
+
+        private void compare(LinkedKeyspace keyspace, Compare task, Runnable ended) {
+            TokenPrefix prefix = task.prefix();
+            Runnable done = () -> {
+                open.remove(task);
+                ended.run();
+            };
+            Consumer<String> failed = why -> {
+                failure = Optional.of(why);
+                ended.run();
+            };
             if (!sums.covers(prefix)) {
                 copyLater(prefix, prefix, true);
-                end(Optional.empty());
+                done.run();
                 return;
             }
             Consumer<List<Long>> ask = own -> {
                 if (own.stream().allMatch(sum -> sum == 0)) {
-                    end(Optional.empty());
-                } else {
-                    Request request = new Request.CompareSum(task.keyspace(), "", Optional.of(prefix), Sums.total(own));
-                    outlet.channel().ask(request, reply -> onSums(prefix, own, reply));
+                    done.run();
+                    return;
                 }
+                outlet.channel().ask(new Request.CompareSum(name, "", Optional.of(prefix), Sums.total(own)), reply -> {
+                    if (reply instanceof Reply.Refused) {
+                        failed.accept(reply.why());
+                    } else {
+                        onSums(prefix, own, reply);
+                        done.run();
+                    }
+                });
             };
-            sums.read(keyspace, prefix, ask, failure -> end(Optional.of(Outlet.unreadable(keyspace, failure))));
+            sums.read(keyspace, prefix, ask, cause -> failed.accept(Outlet.unreadable(keyspace, cause)));
         }
 
         private void onSums(TokenPrefix prefix, List<Long> own, Reply reply) {
             if (reply instanceof Reply.TooWide) {
-                IntStream.range(0, 2)
-                        .forEach(half -> tasks.addFirst(new Compare(task.keyspace(), prefix.part(1, half))));
+                IntStream.range(0, 2).forEach(half -> compares.addFirst(new Compare(name, prefix.part(1, half))));
             } else if (reply instanceof Reply.TooNarrow) {
                 copyLater(prefix, prefix, true);
             } else if (reply instanceof Reply.Parts theirs && theirs.sums().size() == PARTS) {
                 descend(prefix, own, theirs.sums());
             }
-            end(Optional.of(reply.why()).filter(any -> reply instanceof Reply.Refused));
         }
 
         /** Neighbouring parts of which the other region has nothing are copied together, in full pages. So are neighbouring leaves that differ. */
@@ -260,7 +366,7 @@ final class FullSync {
                     }
                     copyLater(first, prefix.part(MerkleLeaves.PART_BITS, next - 1L), false);
                 } else if (sums.covers(first)) {
-                    tasks.addFirst(new Compare(task.keyspace(), first));
+                    compares.addFirst(new Compare(name, first));
                 } else {
                     while (next < PARTS && !own.get(next).equals(theirs.get(next))) {
                         next++;
@@ -271,7 +377,7 @@ final class FullSync {
         }
 
         private void copyLater(TokenPrefix first, TokenPrefix last, boolean offers) {
-            tasks.addFirst(new Copy(task.keyspace(), Span.of(first.first(), last.last()), offers));
+            copies.addLast(new Copy(name, Span.of(first.first(), last.last()), offers));
         }
     }
 }

@@ -15,6 +15,7 @@ import io.annulus.regions.message.Reply.Progress;
 import io.annulus.regions.message.Unsent;
 import io.annulus.spi.region.Backlog;
 import io.annulus.spi.region.LinkedKeyspace;
+import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
 import java.util.List;
 import java.util.Optional;
@@ -36,6 +37,8 @@ public final class Shipper {
     /** The owners of a key log the same write at most about so far apart. */
     private static final long SPREAD_NANOS = TimeUnit.MILLISECONDS.toNanos(100);
 
+    private record Confirmed(Link link, Ring ring, long nanos) {}
+
     private final LocalRing local;
     private final RegionHost host;
     private final Backlog backlog;
@@ -52,6 +55,9 @@ public final class Shipper {
 
     /** Everything before this time was confirmed when no full sync was due last. */
     private long completeNanos;
+
+    /** The same for the last moment at which the channel was up too, with the link and the ring as they were then. */
+    private Optional<Confirmed> confirmed = Optional.empty();
 
     /** The last time at which the other region was not known to have missed a purge. */
     private long sharedNanos;
@@ -114,6 +120,11 @@ public final class Shipper {
         boolean isComplete = isComplete();
         if (isComplete) {
             completeNanos = local.now() - TimeUnit.MILLISECONDS.toNanos(backlogMillis());
+            confirmed = channel.isUp()
+                    ? local.ring()
+                            .filter(any -> !ownsNothing())
+                            .map(ring -> new Confirmed(channel.link(), ring, completeNanos))
+                    : confirmed;
         }
         unlogged.tick(isComplete ? OptionalLong.of(completeNanos) : OptionalLong.empty());
         if (local.millisSince(storedNanos) >= STORE_MILLIS) {
@@ -215,6 +226,28 @@ public final class Shipper {
                 isSyncingFirst,
                 status,
                 new Unsent(backlogMillis(), ownsNothing() ? 0 : ledger.remoteId(), unlogged.periods()));
+    }
+
+    /** In a large ring some node always needs a full sync, so for a purge that counts as lag. */
+    Progress progressForPurge(NodeStatus status, String keyspace) {
+        Progress now = progress(status, keyspace);
+        return now.isComplete() && channel.isUp()
+                ? now
+                : confirmed
+                        .filter(last ->
+                                last.link().equals(channel.link()) && hasGainedNothingSince(last.ring(), keyspace))
+                        .map(last -> now.completeUntil(local.millisSince(last.nanos()) + 1))
+                        .orElseGet(now::incomplete);
+    }
+
+    /** The former owners of a new arc may never have sent it. */
+    private boolean hasGainedNothingSince(Ring then, String keyspace) {
+        return host.keyspace(keyspace)
+                .map(LinkedKeyspace::settings)
+                .flatMap(settings -> local.ring().map(now -> now.sharesOf(local.self(), settings).stream()
+                        .allMatch(arc ->
+                                then.replicas(arc.first(), settings).read().isOwner(local.self()))))
+                .orElse(false);
     }
 
     /** Whether the other region may lack deletes that can no longer be sent; see {@code MissedPurges}. */

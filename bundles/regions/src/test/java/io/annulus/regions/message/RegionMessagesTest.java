@@ -28,7 +28,7 @@ class RegionMessagesTest {
     @Test
     void aReplyThatIsTooShortOrHasAStatusOfAnotherKindIsARefusal() {
         RegionRequest purge = RegionRequest.of(Kind.PURGE, "carts", List.of(1L, 1L), List.of());
-        for (RegionRequest asked : List.of(hello, purge, RegionMessages.encode(new Request.AskLag("")))) {
+        for (RegionRequest asked : List.of(hello, purge, RegionMessages.encode(new Request.AskLag("", false)))) {
             for (Status status : Status.values()) {
                 assertEquals(new Reply.Refused(""), RegionMessages.decode(asked, RegionReply.of(status)));
             }

@@ -1,6 +1,7 @@
 package io.annulus.regions.purge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.ForgetRequest;
@@ -9,6 +10,7 @@ import io.annulus.api.region.RegionLink;
 import io.annulus.regions.TestHost;
 import io.annulus.regions.TestRegion;
 import io.annulus.regions.local.Holdings;
+import io.annulus.regions.local.Roll;
 import io.annulus.regions.local.Sums;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Reply.Lag;
@@ -17,6 +19,7 @@ import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -26,6 +29,7 @@ class PurgeGuestTest {
     private final Tombstone second = new Tombstone(new byte[] {2}, 12);
     private final long oldMillis = east.local.wallMillis() - TestHost.KEEP_MILLIS;
     private final List<Reply> replies = new ArrayList<>();
+    private Pins pins = newPins();
     private Request.Candidates asked = candidates(List.of(first, second), false);
 
     @Test
@@ -34,19 +38,21 @@ class PurgeGuestTest {
         confirm(OptionalLong.empty());
         assertEquals(List.of(second), east.host.tombstones);
         east.run(() -> guest().purge(east.link, east.host, asked, replies::add));
-        assertEquals(Collections.nCopies(2, new Reply.Purgeable(5, List.of(1L))), replies);
+        assertEquals(Collections.nCopies(2, new Reply.Purgeable(pin(), List.of(1L))), replies);
         assertEquals(List.of(), east.host.tombstones);
     }
 
     @Test
     void aSenderAlsoAgreesWhereNoOwnerHasARecord() {
         east = new TestRegion(RegionLink.Direction.SEND);
+        pins = newPins();
         east.allMembersReply(new Reply.Hashes(List.of(Reply.Hashes.ABSENT, Reply.Hashes.ABSENT)));
         east.memberReplies.put(2, new Reply.Hashes(List.of(Reply.Hashes.ABSENT, Reply.Hashes.UNKNOWN)));
         confirm(OptionalLong.empty());
         east.host.tombstones.add(second);
         confirm(OptionalLong.empty());
-        assertEquals(List.of(new Reply.Purgeable(5, List.of(0L)), new Reply.Purgeable(5, List.of(0L, 1L))), replies);
+        assertEquals(
+                List.of(new Reply.Purgeable(pin(), List.of(0L)), new Reply.Purgeable(pin(), List.of(0L, 1L))), replies);
     }
 
     @Test
@@ -85,7 +91,7 @@ class PurgeGuestTest {
         east.answer(Request.AskLag.class, new Lag(TestHost.KEEP_MILLIS / 4, 0));
         assertEquals(oldMillis, east.host.purgedMillis);
         confirm(OptionalLong.of(oldMillis));
-        assertEquals(Collections.nCopies(2, new Reply.Purgeable(5, List.of())), replies);
+        assertEquals(Collections.nCopies(2, new Reply.Purgeable(pin(), List.of())), replies);
     }
 
     @Test
@@ -106,14 +112,44 @@ class PurgeGuestTest {
 
     @Test
     void hintsOrAnotherRingStopThePurge() {
-        guest().hints(new Request.CheckHints(5, 3), replies::add);
+        guest().hints(east.link, new Request.CheckHints(pin(), 3, 0), replies::add);
         assertEquals(TestRegion.DONE, replies.remove(0));
         assertEquals(3, east.local.millisSince(east.host.hintsSinceNanos));
-        guest().hints(new Request.CheckHints(4, 0), replies::add);
-        assertRefused("its ring has changed");
+        guest().hints(east.link, new Request.CheckHints(pin() - 1, 0, 0), replies::add);
+        assertRefused("its ring or its gateway has changed");
         east.host.hintHolders.add(east.local.self());
-        guest().hints(new Request.CheckHints(5, 0), replies::add);
+        guest().hints(east.link, new Request.CheckHints(pin(), 0, oldMillis), replies::add);
         assertRefused("may still hold hints");
+    }
+
+    @Test
+    void aPinOutlastsAnEpochButNeitherAMoveNorTheGateway() {
+        east.host.tombstones.add(first);
+        asked = new Request.Candidates("carts", asked.regions(), pin(), asked.keepMillis(), List.of(first), false);
+        east.ring.epoch++;
+        confirm(OptionalLong.empty());
+        assertEquals(new Reply.Purgeable(asked.pin(), List.of(0L)), replies.remove(0));
+        east.ring.nextOwners = Optional.of(east.ring.members().subList(0, 2));
+        confirm(OptionalLong.empty());
+        assertEquals(new Reply.Purgeable(asked.pin(), List.of()), replies.remove(0));
+        east.ring.epoch--;
+        pins = newPins();
+        pin();
+        confirm(OptionalLong.empty());
+        assertRefused("its gateway has changed");
+    }
+
+    @Test
+    void confirmationsUnderEarlierIdsCountOnlyIfNoRestoreCanHaveFollowed() {
+        east.intactMillis = 121_000;
+        confirm(OptionalLong.of(oldMillis));
+        east.answer(Request.AskLag.class, new Lag(1_000, Lag.EARLIER_IDS));
+        east.seconds(6);
+        assertRefused("has started or stopped");
+        confirm(OptionalLong.of(oldMillis));
+        assertTrue(
+                east.answer(Request.AskLag.class, new Lag(999, Lag.EARLIER_IDS)).isForPurge());
+        assertEquals(oldMillis, east.host.purgedMillis);
     }
 
     private void assertObjects(String why) {
@@ -135,7 +171,15 @@ class PurgeGuestTest {
 
     private PurgeGuest guest() {
         Sums sums = new Sums(east.local, new Pacer(east.node.loop(), east.node.time(), 1, false));
-        return new PurgeGuest(east.local, east.host, new Holdings(east.local, east.members, sums), east.purges);
+        return new PurgeGuest(east.local, east.host, new Holdings(east.local, east.members, sums), east.purges, pins);
+    }
+
+    private Pins newPins() {
+        return new Pins(east.local, new Roll(east.local, east.members));
+    }
+
+    private long pin() {
+        return pins.current(east.link);
     }
 
     private static Request.Candidates candidates(List<Tombstone> tombstones, boolean isSecondRelease) {

@@ -56,8 +56,8 @@ class PurgeLeaderTest {
     void onlyWhatIsConfirmedAgainUnderTheSameRingIsPurged() {
         confirmBoth();
         purge();
-        assertEquals(9, east.answer(Request.CheckHints.class, TestRegion.DONE).ringEpoch());
-        assertEquals(9, agree(1L).candidates().ringEpoch());
+        assertEquals(9, east.answer(Request.CheckHints.class, TestRegion.DONE).pin());
+        assertEquals(9, agree(1L).candidates().pin());
         Request.PurgeTombstones purged = east.answer(Request.PurgeTombstones.class, new Reply.Refused("failed"));
         assertEquals(List.of(second), purged.candidates().tombstones());
         assertEquals(new OtherRegions.Agreed(List.of(second), ""), results.remove(0));
@@ -75,13 +75,20 @@ class PurgeLeaderTest {
     }
 
     @Test
-    void aRestartThereStopsIt() {
+    void afterARestartThereTheGatewayDecidesByThePin() {
         confirmBoth();
         east.west.linkId++;
         east.seconds(2);
         purge();
-        east.answer(Request.CheckHints.class, TestRegion.DONE);
-        assertStopped("its link has changed");
+        assertEquals(
+                oldMillis,
+                east.answer(Request.CheckHints.class, TestRegion.DONE).purgedMillis());
+        assertEquals(
+                9,
+                east.answer(Request.ConfirmTombstones.class, new Reply.Refused("void"))
+                        .candidates()
+                        .pin());
+        assertStopped("void");
     }
 
     @Test

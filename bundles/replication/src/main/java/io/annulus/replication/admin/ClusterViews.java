@@ -1,27 +1,38 @@
 package io.annulus.replication.admin;
 
+import io.annulus.api.HintStatus;
 import io.annulus.api.NodeOpinion;
 import io.annulus.api.NodeStatus;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.ViewReply;
 import io.annulus.api.message.ViewRequest;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
+import io.annulus.spi.membership.ViewDiffReply;
+import io.annulus.spi.membership.ViewDiffRequest;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 
 /** Exchanges node status and membership views with the other nodes. Owned by the event loop. */
 final class ClusterViews {
 
     private final NodeContext node;
     private final Supplier<NodeStatus> status;
-    private final Survey<NodeOpinion> survey;
+    private final Survey<ViewDiffReply> survey;
 
     ClusterViews(NodeContext node, Supplier<NodeStatus> status, long firstId) {
         this.node = node;
@@ -35,12 +46,24 @@ final class ClusterViews {
         routes.on(
                 Verb.VIEW_REQUEST,
                 ViewRequest.class,
-                (from, request) -> node.send(from.endpoint(), new ViewReply(request.requestId(), opinion())));
+                (from, request) -> node.send(from.endpoint(), new ViewReply(request.requestId(), opinion(beliefs()))));
         routes.on(Verb.VIEW_REPLY, ViewReply.class, (from, reply) -> {
             if (!node.requests().answer(from.node(), reply.requestId(), reply)) {
-                survey.answered(from.node(), reply.requestId(), reply.opinion());
+                survey.answered(
+                        from.node(),
+                        reply.requestId(),
+                        new ViewDiffReply(reply.requestId(), BucketedView.ALL, reply.opinion()));
             }
         });
+        routes.on(Verb.VIEW_DIFF_REQUEST, ViewDiffRequest.class, (from, request) -> {
+            BucketedView own = new BucketedView(request.digests().isEmpty() ? Map.of() : beliefs());
+            long differing = own.differingFrom(request.digests());
+            node.send(from.endpoint(), new ViewDiffReply(request.requestId(), differing, opinion(own.part(differing))));
+        });
+        routes.on(
+                Verb.VIEW_DIFF_REPLY,
+                ViewDiffReply.class,
+                (from, reply) -> survey.answered(from.node(), reply.requestId(), reply));
         routes.add(survey::close);
     }
 
@@ -50,14 +73,58 @@ final class ClusterViews {
      * @throws io.annulus.api.AnnulusException when the node is stopping, or too much is asked
      */
     void begin(int timeoutMillis, Consumer<Map<NodeId, NodeOpinion>> receiver) {
-        survey.ask(timeoutMillis, Map.of(node.self(), opinion()), ViewRequest::new, receiver);
+        Map<NodeId, MemberStatus> beliefs = beliefs();
+        BucketedView own = new BucketedView(beliefs);
+        survey.ask(
+                timeoutMillis,
+                Map.of(node.self(), opinion(beliefs)),
+                any -> true,
+                requests(own.digests()),
+                reply -> completed(reply, own),
+                receiver);
     }
 
-    private NodeOpinion opinion() {
-        NodeStatus own = status.get();
-        Optional<Ring> ring = own.ring().ring();
+    /** Asks some nodes and this one only for their hints. Throws as {@link #begin} does. */
+    void askHints(int timeoutMillis, Set<NodeId> nodes, Consumer<Map<NodeId, HintStatus>> receiver) {
+        survey.ask(
+                timeoutMillis,
+                Map.of(node.self(), status.get().hints()),
+                nodes::contains,
+                requests(List.of()),
+                reply -> reply.opinion().hints(),
+                receiver);
+    }
+
+    /** A node that is outside the ring and has none may run a release that is too old for it. */
+    private BiFunction<Member, Long, Message> requests(List<Integer> digests) {
+        boolean hasDiffs = node.ring().featureLevel() >= FeatureLevel.THIRD;
+        Set<NodeId> members =
+                node.ring().members().stream().map(RingMember::node).collect(Collectors.toSet());
+        return (to, id) -> hasDiffs && (to.ringEpoch() > 0 || members.contains(to.node()))
+                ? new ViewDiffRequest(id, digests)
+                : new ViewRequest(id);
+    }
+
+    private static NodeOpinion completed(ViewDiffReply reply, BucketedView own) {
+        NodeOpinion sent = reply.opinion();
+        return new NodeOpinion(
+                sent.ringEpoch(),
+                sent.ringHash(),
+                sent.standing(),
+                sent.serving(),
+                sent.hints(),
+                own.completed(reply.buckets(), sent.beliefs()));
+    }
+
+    private Map<NodeId, MemberStatus> beliefs() {
         Map<NodeId, MemberStatus> beliefs = new TreeMap<>();
         node.membership().members().forEach(view -> beliefs.put(view.member().node(), view.status()));
+        return beliefs;
+    }
+
+    private NodeOpinion opinion(Map<NodeId, MemberStatus> beliefs) {
+        NodeStatus own = status.get();
+        Optional<Ring> ring = own.ring().ring();
         return new NodeOpinion(
                 ring.map(Ring::epoch).orElse(0L),
                 ring.map(Ring::hash).orElse(0L),

@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 
-/** Waits for the delivery of hints by asking all nodes repeatedly for the age of theirs. Owned by the event loop. */
+/** Waits for the delivery of hints by asking nodes repeatedly for the age of theirs. Owned by the event loop. */
 public final class HintWaits {
     private static final int ANSWER_MILLIS = 500;
     private static final int PAUSE_MILLIS = 100;
@@ -47,6 +47,9 @@ public final class HintWaits {
         private final long timeoutMillis;
         private final Completion<Set<NodeId>> done;
 
+        /** These have delivered their hints from before the wait, so they are not asked again. */
+        private final Set<NodeId> cleared = new TreeSet<>();
+
         Wait(long ageNanos, long timeoutMillis, Completion<Set<NodeId>> done) {
             this.ageNanos = ageNanos;
             this.timeoutMillis = timeoutMillis;
@@ -55,11 +58,17 @@ public final class HintWaits {
 
         void askForAll() {
             int patience = (int) Math.max(1, Math.min(ANSWER_MILLIS, leftMillis()));
-            askDelivered(patience, delivered -> {
-                Set<NodeId> owing = node.hintHolders();
-                owing.removeAll(delivered);
-                endOrRepeat(owing, this::askForAll);
+            askDelivered(patience, owing(), delivered -> {
+                cleared.addAll(delivered);
+                Set<NodeId> owing = owing();
+                endOrRepeat(owing, owing.size(), this::askForAll);
             });
+        }
+
+        private Set<NodeId> owing() {
+            Set<NodeId> owing = node.hintHolders();
+            owing.removeAll(cleared);
+            return owing;
         }
 
         void askForStandIns(int writes) {
@@ -78,7 +87,7 @@ public final class HintWaits {
                 };
                 // A node of an earlier release counts as silent while it has old hints for any owner.
                 if (hiding.stream().anyMatch(answers::containsKey)) {
-                    askDelivered(ANSWER_MILLIS, finish);
+                    askDelivered(ANSWER_MILLIS, hiding, finish);
                 } else {
                     finish.accept(Set.of());
                 }
@@ -93,16 +102,16 @@ public final class HintWaits {
             } else if (node.hintHolders().containsAll(hiding) && hiding.stream().allMatch(isDown)) {
                 done.onResult(hiding);
             } else {
-                endOrRepeat(hiding, () -> askForStandIns(writes));
+                endOrRepeat(hiding, answered.size(), () -> askForStandIns(writes));
             }
         }
 
         /** Finds the nodes that have only younger hints. What a node says may be as old as its last look. */
-        private void askDelivered(int patienceMillis, Consumer<Set<NodeId>> receiver) {
+        private void askDelivered(int patienceMillis, Set<NodeId> asked, Consumer<Set<NodeId>> receiver) {
             long youngMillis = ageMillis() - StoreAnnulus.STATUS_MILLIS;
-            ask(() -> views.begin(patienceMillis, answers -> {
+            ask(() -> views.askHints(patienceMillis, asked, answers -> {
                 Set<NodeId> delivered = new TreeSet<>(answers.keySet());
-                delivered.removeIf(other -> answers.get(other).hints().oldestMillis() > youngMillis);
+                delivered.removeIf(other -> answers.get(other).oldestMillis() > youngMillis);
                 receiver.accept(delivered);
             }));
         }
@@ -115,11 +124,12 @@ public final class HintWaits {
             }
         }
 
-        private void endOrRepeat(Set<NodeId> awaited, Runnable again) {
+        /** Pauses a millisecond for each node of the next round, so that the rate of requests does not grow with the ring. */
+        private void endOrRepeat(Set<NodeId> awaited, int nodes, Runnable again) {
             if (awaited.isEmpty() || leftMillis() <= 0) {
                 done.onResult(awaited);
             } else {
-                node.loop().schedule(TimeUnit.MILLISECONDS.toNanos(PAUSE_MILLIS), again);
+                node.after(Math.max(PAUSE_MILLIS, Math.min(nodes, leftMillis() / 2)), again);
             }
         }
 

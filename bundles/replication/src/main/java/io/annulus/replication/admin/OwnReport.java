@@ -27,6 +27,9 @@ final class OwnReport {
     private static final long HOUR_MILLIS = 3_600_000;
     private static final String HINT_AGE = "hints.age.millis.";
 
+    /** {@link HintWaits} needs to know only whether W owners lack hints, so a report does not grow with the nodes that are down. */
+    private static final int MOST_HINT_AGES = KeyspaceSettings.MAX_COPIES;
+
     private OwnReport() {}
 
     static NodeReport of(
@@ -42,7 +45,7 @@ final class OwnReport {
         addStorage(engine, figures);
         hints.agesOfWrites().entrySet().stream()
                 .sorted(Map.Entry.<NodeId, Long>comparingByValue().reversed())
-                .limit(NodeReport.MOST - figures.size())
+                .limit(MOST_HINT_AGES)
                 .forEach(age -> figures.put(HINT_AGE + age.getKey().name(), age.getValue()));
         return new NodeReport(bounded(settings), figures);
     }

@@ -5,6 +5,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.ClientFigures;
 import io.annulus.api.DrainStatus;
 import io.annulus.api.HintStatus;
+import io.annulus.api.HotKey;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.NodeOpinion;
@@ -66,7 +67,6 @@ public final class StoreAnnulus implements Annulus {
     /** The maximum age of the statistics that this node reports. */
     public static final long STATUS_MILLIS = 250;
 
-    private static final int MAX_TIMEOUT_MILLIS = 600_000;
     private static final long RETRY_MILLIS = 100;
     private static final String ADMINISTRATION = "the callers of Annulus";
 
@@ -212,7 +212,7 @@ public final class StoreAnnulus implements Annulus {
             throw new IllegalArgumentException(
                     "Keyspace '" + keyspace + "' does not exist. This node serves " + keyspaces.keySet() + ".");
         }
-        checkTimeout(timeoutMillis);
+        ArgumentChecks.checkTimeout(timeoutMillis);
         StoreStage<List<ReplicaHolding>> stage = newStage();
         byte[] own = key.clone();
         GetCommand command = new GetCommand(Token.of(own), own, ReadOptions.one(), timeoutMillis);
@@ -247,32 +247,37 @@ public final class StoreAnnulus implements Annulus {
     }
 
     private <A> CompletionStage<Map<NodeId, A>> ask(int timeoutMillis, Asking<A> question) {
-        checkTimeout(timeoutMillis);
-        StoreStage<Map<NodeId, A>> stage = newStage();
-        Runnable begin = () -> {
+        ArgumentChecks.checkTimeout(timeoutMillis);
+        return onLoop(stage -> {
             try {
                 question.begin(timeoutMillis, stage::deliver);
             } catch (AnnulusException e) {
                 stage.deliverFailure(e);
             }
-        };
-        submit(begin, stage);
-        return stage;
+        });
     }
 
     private <T> StoreStage<T> newStage() {
         return new StoreStage<>(node.runtime().callbacksOf(ADMINISTRATION));
     }
 
-    private void submit(Runnable task, StoreStage<?> stage) {
-        if (node.loop().fault().isPresent() || !node.loop().tryExecute(task)) {
+    private <T> StoreStage<T> onLoop(Consumer<StoreStage<T>> task) {
+        StoreStage<T> stage = newStage();
+        if (node.loop().fault().isPresent() || !node.loop().tryExecute(() -> task.accept(stage))) {
             stage.completeExceptionally(Failures.notQueued(node.loop(), RETRY_MILLIS));
         }
+        return stage;
     }
 
     @Override
     public List<OperationFigures> operations() {
         return operations.figures(keyspaces.keySet());
+    }
+
+    @Override
+    public CompletionStage<List<HotKey>> hotKeys(int sampleMillis) {
+        ArgumentChecks.checkTimeout(sampleMillis);
+        return onLoop(stage -> operations.samples().take(sampleMillis, stage));
     }
 
     @Override
@@ -282,7 +287,7 @@ public final class StoreAnnulus implements Annulus {
 
     @Override
     public CompletionStage<DrainStatus> drain(int timeoutMillis) {
-        checkTimeout(timeoutMillis);
+        ArgumentChecks.checkTimeout(timeoutMillis);
         return drain(timeoutMillis, newStage());
     }
 
@@ -326,10 +331,8 @@ public final class StoreAnnulus implements Annulus {
 
     @Override
     public CompletionStage<Set<NodeId>> awaitHints(int timeoutMillis) {
-        checkTimeout(timeoutMillis);
-        StoreStage<Set<NodeId>> stage = newStage();
-        submit(() -> hintWaits().awaitAll(timeoutMillis, Completion.of(stage::deliver, stage::deliverFailure)), stage);
-        return stage;
+        ArgumentChecks.checkTimeout(timeoutMillis);
+        return run(done -> hintWaits().awaitAll(timeoutMillis, done));
     }
 
     public HintWaits hintWaits() {
@@ -395,9 +398,7 @@ public final class StoreAnnulus implements Annulus {
     }
 
     private CompletionStage<Set<NodeId>> run(KeyspaceCommands.Command command) {
-        StoreStage<Set<NodeId>> stage = newStage();
-        submit(() -> command.accept(Completion.of(stage::deliver, stage::deliverFailure)), stage);
-        return stage;
+        return onLoop(stage -> command.accept(Completion.of(stage::deliver, stage::deliverFailure)));
     }
 
     /** Connects the parts that are created after this service. Call it before the service is published. */
@@ -425,13 +426,6 @@ public final class StoreAnnulus implements Annulus {
 
     private boolean isDropped(String keyspace) {
         return Generation.of(node.ring().agreed(), keyspace).isDropped();
-    }
-
-    private static void checkTimeout(int timeoutMillis) {
-        if (timeoutMillis < 1 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
-            throw new IllegalArgumentException(
-                    "Timeout of " + timeoutMillis + " ms is out of range (1 to " + MAX_TIMEOUT_MILLIS + ").");
-        }
     }
 
     /** Begins to answer and run surveys. Event loop only. */

@@ -13,8 +13,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
 
 /**
  * Questions that go to every node that was heard of, each until all have answered or its time is over. Owned by the event loop.
@@ -60,6 +63,17 @@ final class Survey<A> {
      * @throws io.annulus.api.AnnulusException when the node is stopping, or too much is asked
      */
     void ask(int timeoutMillis, Map<NodeId, A> own, LongFunction<Message> words, Consumer<Map<NodeId, A>> receiver) {
+        ask(timeoutMillis, own, any -> true, (member, id) -> words.apply(id), answer -> answer, receiver);
+    }
+
+    /** The same for some nodes, with a question for each. Answers are converted as they arrive. */
+    <R> void ask(
+            int timeoutMillis,
+            Map<NodeId, R> own,
+            Predicate<NodeId> isAsked,
+            BiFunction<Member, Long, Message> words,
+            Function<A, R> convert,
+            Consumer<Map<NodeId, R>> receiver) {
         if (!open) {
             throw new StoreClosedException("The node is stopping.", Receipt.none(0));
         }
@@ -69,16 +83,21 @@ final class Survey<A> {
                             + " of all nodes are already in flight. Retry later.",
                     Receipt.none(0));
         }
-        Map<NodeId, A> answers = new TreeMap<>(own);
+        Map<NodeId, R> answers = new TreeMap<>(own);
         questions.broadcast(
-                timeoutMillis, id -> send(words.apply(id)), answers::putAll, () -> receiver.accept(answers));
+                timeoutMillis,
+                id -> send(isAsked, member -> words.apply(member, id)),
+                arrived -> arrived.forEach((from, answer) -> answers.put(from, convert.apply(answer))),
+                () -> receiver.accept(answers));
     }
 
-    private List<NodeId> send(Message question) {
+    private List<NodeId> send(Predicate<NodeId> isAsked, Function<Member, Message> question) {
         List<NodeId> asked = new ArrayList<>();
         for (MemberView view : node.membership().members()) {
             Member member = view.member();
-            if (!member.node().equals(node.self()) && node.send(member.endpoint(), question)) {
+            if (!member.node().equals(node.self())
+                    && isAsked.test(member.node())
+                    && node.send(member.endpoint(), question.apply(member))) {
                 asked.add(member.node());
             }
         }

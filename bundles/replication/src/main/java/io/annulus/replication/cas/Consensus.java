@@ -1,6 +1,8 @@
 package io.annulus.replication.cas;
 
+import io.annulus.api.AnnulusException;
 import io.annulus.api.OutcomeUnknownException;
+import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.message.Verb;
@@ -11,6 +13,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.lease.NodeLeases;
+import io.annulus.replication.load.Admission;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.consensus.AcceptorState;
@@ -34,6 +37,7 @@ public final class Consensus {
     private final Retention retention;
     private final NodeLeases leases;
     private final Ballots ballots;
+    private final Admission admission;
     private final Map<Key, Proposer> proposers = new HashMap<>();
 
     public Consensus(
@@ -42,7 +46,9 @@ public final class Consensus {
             LocalReplica local,
             BallotFloors floors,
             Retention retention,
-            NodeLeases leases) {
+            NodeLeases leases,
+            Admission admission) {
+        this.admission = admission;
         this.leases = leases;
         this.node = node;
         this.versioning = versioning;
@@ -54,7 +60,24 @@ public final class Consensus {
     public void register(Routes routes) {
         leases.register(routes);
         routes.on(Verb.BALLOT_REQUEST, BallotRequest.class, acceptor::onRequest);
-        routes.replies(Verb.BALLOT_REPLY, BallotReply.class, BallotReply::requestId);
+        routes.on(Verb.BALLOT_REPLY, BallotReply.class, (from, reply) -> {
+            // Late replies count too, because in a flood of large ones nearly all are late.
+            if (reply.record().length > 0) {
+                admission.answered(reply.record().length);
+            }
+            node.requests().answer(from.node(), reply.requestId(), reply);
+        });
+    }
+
+    /** Why reads must not be repeated: they were admitted before the size of their values was known. */
+    private Optional<AnnulusException> overload() {
+        return admission.areTooMany(proposers.size())
+                ? Optional.of(new OverloadedException(
+                        "The node is reading " + proposers.size() + " keys of about " + admission.answerBytes()
+                                + " bytes each. Retry later, or raise max.in.flight.bytes in annulus.replication.cfg.",
+                        Receipt.none(0),
+                        admission.retryAfterMillis()))
+                : Optional.empty();
     }
 
     /** Starts a command whose time runs from now. */
@@ -93,7 +116,13 @@ public final class Consensus {
                 .computeIfAbsent(
                         key,
                         any -> new Proposer(
-                                node, versioning, ballots, keyspace, command.key(), () -> proposers.remove(key)))
+                                node,
+                                versioning,
+                                ballots,
+                                keyspace,
+                                command.key(),
+                                this::overload,
+                                () -> proposers.remove(key)))
                 .add(
                         command.function().isPresent()
                                 ? new PendingFunction(node, command, deadline, completion)

@@ -1,5 +1,6 @@
 package io.annulus.replication.cas;
 
+import io.annulus.api.AnnulusException;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Receipt;
 import io.annulus.api.ring.Token;
@@ -9,6 +10,7 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
+import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
@@ -23,6 +25,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 
 /**
  * Decides the commands that wait on this node for one key, several in each round. Owned by the event loop.
@@ -87,6 +90,7 @@ final class Proposer extends Underway {
     private final KeyspaceState keyspace;
     private final byte[] key;
     private final Token token;
+    private final Supplier<Optional<AnnulusException>> overload;
     private final Runnable idle;
     private final Deque<Pending> waiting = new ArrayDeque<>();
     private final Pace pace = new Pace();
@@ -105,7 +109,9 @@ final class Proposer extends Underway {
             Ballots ballots,
             KeyspaceState keyspace,
             byte[] key,
+            Supplier<Optional<AnnulusException>> overload,
             Runnable idle) {
+        this.overload = overload;
         this.node = node;
         this.records = records;
         this.ballots = ballots;
@@ -161,6 +167,9 @@ final class Proposer extends Underway {
             refuseUnproposed(
                     "This node's clock differs from the other nodes', so it would expire values at the wrong time. Correct the clock, or use another node.");
         }
+        if (pace.failures() > 0 && !Claims.isLeaseKey(key)) {
+            overload.get().ifPresent(this::refuseReads);
+        }
         waiting.removeIf(Pending::isEnded);
         if (waiting.isEmpty()) {
             stop();
@@ -183,6 +192,12 @@ final class Proposer extends Underway {
                 ask(ONLY_READ, this::onStates);
             }
         }
+    }
+
+    private void refuseReads(AnnulusException refusal) {
+        List.copyOf(waiting).stream()
+                .filter(pending -> !pending.command.writes())
+                .forEach(pending -> pending.fail(refusal));
     }
 
     private void refuseUnproposed(String why) {

@@ -74,10 +74,13 @@ public final class Maintenance {
             node.membership().announceMaintenance(isSelfCatchingUp ? Presence.CATCHING_UP : 0);
         }
         catchingUp.clear();
+        onMember(self);
         Map<NodeId, Long> next = new TreeMap<>();
         for (MemberView view : node.membership().members()) {
             Member member = view.member();
-            onMember(member);
+            if (member.isCatchingUp()) {
+                onMember(member);
+            }
             if (member.maintenanceUntil() > now) {
                 next.put(member.node(), Math.min(MAX_MILLIS, member.maintenanceUntil() - now));
             }

@@ -206,8 +206,8 @@ public final class NodeContext implements Peers {
     /** Whether those of some members that are down are no majority of them. */
     public boolean reachesHalfOf(List<RingMember> members) {
         int reached = 0;
-        for (RingMember member : members) {
-            reached += isReachable(member) ? 1 : 0;
+        for (int i = 0; i < members.size() && !Majority.isBlocked(reached, members.size()); i++) {
+            reached += isReachable(members.get(i)) ? 1 : 0;
         }
         return Majority.isBlocked(reached, members.size());
     }
@@ -355,6 +355,11 @@ public final class NodeContext implements Peers {
     /** Notifies all operations that a node has restarted. */
     public void resendTo(NodeId node) {
         underway.snapshot().forEach(operation -> operation.resendTo(node));
+    }
+
+    /** Notifies all operations that a node is marked down. */
+    public void memberDown() {
+        underway.snapshot().forEach(Underway::memberDown);
     }
 
     public boolean isClosed() {

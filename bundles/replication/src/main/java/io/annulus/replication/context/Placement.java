@@ -172,6 +172,11 @@ public record Placement(Replicas replicas, boolean isNarrowed) {
         return next.epoch() <= epoch() + 1 || next.replicas.writesSince() <= epoch();
     }
 
+    /** Whether a whole job, or its end, lies between this ring and a later one, so that the key may have been purged without its owners here. */
+    public boolean hasMissedSwitchOf(Placement next) {
+        return !isKeptUnder(next) || next.epoch() > epoch() + 1 && next.replicas.readsSince() > epoch();
+    }
+
     private int mostWritten() {
         int most = 0;
         for (ReplicaSet set : replicas.write()) {

@@ -14,8 +14,13 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.support.peer.Majority;
+import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
 
 /** The ring as coordinators and replicas use it. Owned by the event loop. */
 public final class RingInUse {
@@ -43,6 +48,23 @@ public final class RingInUse {
     /** The members of the current ring; none without a ring. Any thread. */
     public List<RingMember> members() {
         return current().map(Ring::members).orElse(List.of());
+    }
+
+    /** The members, followed by those that the running topology change adds. */
+    public List<RingMember> presentAndFutureMembers() {
+        Set<NodeId> listed = new HashSet<>();
+        List<RingMember> all = new ArrayList<>(members());
+        current().ifPresent(ring -> all.addAll(ring.targetMembers()));
+        all.removeIf(member -> !listed.add(member.node()));
+        return all;
+    }
+
+    /** Whether some nodes are a majority of the members, both before and after the running topology change. */
+    public boolean isMajority(Set<NodeId> nodes) {
+        Predicate<RingMember> votes = member -> nodes.contains(member.node());
+        return current()
+                .filter(ring -> Majority.among(ring.members(), votes) && Majority.among(ring.targetMembers(), votes))
+                .isPresent();
     }
 
     /** The agreed values of the current ring. Any thread. */

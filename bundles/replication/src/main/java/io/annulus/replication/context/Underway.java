@@ -26,6 +26,9 @@ public abstract class Underway {
     /** Repeats the unanswered requests to a node that has restarted, if a caller still waits. */
     public void resendTo(NodeId restarted) {}
 
+    /** Turns to other nodes if it waits for one that is now marked down. */
+    public void memberDown() {}
+
     /** Whether it is registered. */
     protected final boolean isUnderway() {
         return following != null;

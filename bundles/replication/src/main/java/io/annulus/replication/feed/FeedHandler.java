@@ -9,13 +9,17 @@ import io.annulus.api.storage.Entry;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.context.Underway;
 import io.annulus.replication.journal.ChangeLog;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.scan.FeedPositionReply;
 import io.annulus.spi.scan.FeedRequest;
+import io.annulus.spi.scan.FeedSliceRequest;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Completions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -23,9 +27,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
 
-/** Answers with a page of this node's change log, and the outline of each key's record. Owned by the event loop. */
+/** Answers with a page of this node's change log and the outline of each key's record, or tells a probe when there is a page. Owned by the event loop. */
 public final class FeedHandler {
     private static final int MOST_ENTRIES = 256;
 
@@ -34,12 +38,31 @@ public final class FeedHandler {
 
     private static final int MOST_READING = 256;
 
+    /** Further probes are answered at once, so their readers poll. */
+    private static final int MOST_WAITING = 10_000;
+
+    /** How often in a row a request reads the log, to get past repeated keys and those of other keyspaces and slices. */
+    private static final int MOST_SCANS = 16;
+
+    /** The pause of a waiting probe that has found only such keys. */
+    private static final int SKIP_MILLIS = 50;
+
+    private static final ByteBuffer GAP_MARK = ByteBuffer.allocate(0);
+
     private final NodeContext node;
     private final LocalReplica local;
     private final RecordFormat versioning;
     private final ChangeLog log;
     private final FeedOffsets offsets;
+
+    /** The probes that wait for the log to grow. */
+    private final Set<Reply> parked = new LinkedHashSet<>();
+
     private int reading;
+    private int waiting;
+
+    /** The reads of the log in flight. Waiting probes pause while there are {@link #MOST_READING}. */
+    private int scanning;
 
     public FeedHandler(
             NodeContext node, LocalReplica local, RecordFormat versioning, ChangeLog log, FeedOffsets offsets) {
@@ -51,7 +74,19 @@ public final class FeedHandler {
     }
 
     public void register(Routes routes) {
-        routes.on(Verb.FEED_REQUEST, FeedRequest.class, this::onRequest);
+        routes.on(
+                Verb.FEED_REQUEST,
+                FeedRequest.class,
+                (from, old) -> onRequest(
+                        from,
+                        new FeedSliceRequest(old.requestId(), old.keyspace(), old.from(), 0, -1L, MOST_ENTRIES, 0),
+                        old.verb()));
+        routes.on(
+                Verb.FEED_SLICE_REQUEST,
+                FeedSliceRequest.class,
+                (from, request) -> onRequest(from, request, request.verb()));
+        routes.replies(Verb.FEED_POSITION_REPLY, FeedPositionReply.class, FeedPositionReply::requestId);
+        log.onGrowth(this::wake);
     }
 
     static int pageKeys(KeyspaceState keyspace) {
@@ -59,77 +94,156 @@ public final class FeedHandler {
                 MOST_ENTRIES, VALUE_BYTES / Math.max(1, keyspace.settings().maxValueBytes()));
     }
 
-    private void onRequest(Sender from, FeedRequest request) {
+    private void onRequest(Sender from, FeedSliceRequest request, Verb verb) {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         if (keyspace.isEmpty()) {
             // As during a start or stop. The node takes no writes, so it counts like one that is down.
             refuse(from, request, ReplicaStatus.FAILED);
         } else if (!keyspace.get().rules().hasFeed()) {
             refuse(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);
-        } else if (reading >= MOST_READING || !local.whenChecked(() -> read(from, request, keyspace.get()))) {
+        } else if (reading >= MOST_READING
+                || !local.whenChecked(() -> new Reply(from, request, verb, keyspace.get()).start())) {
             refuse(from, request, ReplicaStatus.OVERLOADED);
         }
     }
 
-    private void read(Sender from, FeedRequest request, KeyspaceState keyspace) {
-        reading++;
-        log.read(
-                request.from() < 0 ? log.end() : offsets.positionOf(request.from()),
-                pageKeys(keyspace),
-                Completion.of(batch -> new Reply(from, request, keyspace, batch).addNext(), failure -> {
-                    reading--;
-                    refuse(from, request, LocalReplica.statusOf(failure));
-                }));
+    private void wake() {
+        if (!parked.isEmpty()) {
+            List.copyOf(parked).forEach(probe -> probe.scanIn(0));
+            parked.clear();
+        }
     }
 
-    private void refuse(Sender to, FeedRequest request, ReplicaStatus status) {
+    private void refuse(Sender to, FeedSliceRequest request, ReplicaStatus status) {
         node.send(to.endpoint(), new PageReply(request.requestId(), status, 0, 0, false, false, List.of()));
     }
 
-    /** Reads one record at a time, because each may be large. */
     private final class Reply {
         private final Sender to;
-        private final FeedRequest request;
+        private final FeedSliceRequest request;
+        private final Verb verb;
         private final KeyspaceState keyspace;
-        private final KeyLog.Batch batch;
-        private final Iterator<ByteBuffer> keys;
+        private final int mostKeys;
+        private final boolean mayWait;
+        private final long endNanos;
+        private final Set<ByteBuffer> keys = new LinkedHashSet<>();
         private final List<Entry> entries = new ArrayList<>();
-        private final boolean wasTurnedOff;
+        private Optional<Underway> pause = Optional.empty();
+        private long position;
+        private boolean hasGap;
+        private boolean hasSkipped;
 
-        Reply(Sender to, FeedRequest request, KeyspaceState keyspace, KeyLog.Batch batch) {
+        /** @param verb with which the reader asked */
+        Reply(Sender to, FeedSliceRequest request, Verb verb, KeyspaceState keyspace) {
             this.to = to;
             this.request = request;
+            this.verb = verb;
             this.keyspace = keyspace;
-            this.batch = batch;
-            Set<ByteBuffer> own = batch.entries().stream()
-                    .filter(entry -> entry.keyspace().equals(keyspace.name()))
-                    .map(entry -> ByteBuffer.wrap(entry.key()))
-                    .collect(Collectors.toCollection(LinkedHashSet::new));
-            this.wasTurnedOff = own.remove(ByteBuffer.allocate(0));
-            this.keys = own.iterator();
+            this.mostKeys = Math.max(0, Math.min(request.mostKeys(), pageKeys(keyspace)));
+            this.mayWait = mostKeys == 0 && request.waitMillis() > 0 && waiting < MOST_WAITING;
+            this.endNanos =
+                    node.now() + TimeUnit.MILLISECONDS.toNanos(Math.min(request.waitMillis(), FeedWaits.MOST_MILLIS));
+            this.position = request.from() < 0 ? log.end() : offsets.positionOf(request.from());
         }
 
-        void addNext() {
-            if (!keys.hasNext()) {
-                reading--;
-                node.send(
-                        to.endpoint(),
-                        new PageReply(
-                                request.requestId(),
-                                ReplicaStatus.DONE,
-                                node.membership().self().storeId(),
-                                offsets.offsetOf(batch.next()),
-                                batch.next() < log.end(),
-                                wasTurnedOff || !batch.isWhole(),
-                                entries));
+        void start() {
+            count(1);
+            scan(1);
+        }
+
+        private void count(int change) {
+            if (mayWait) {
+                waiting += change;
+            } else {
+                reading += change;
+            }
+        }
+
+        /** A probe begins with one entry, which usually ends it. */
+        private void scan(int number) {
+            if (mayWait && scanning >= MOST_READING && position < log.end()) {
+                scanIn(SKIP_MILLIS);
                 return;
             }
-            byte[] key = keys.next().array();
+            int probed = hasSkipped ? MOST_ENTRIES : 1;
+            int most = mostKeys == 0 ? probed : mostKeys - keys.size();
+            scanning++;
+            log.read(
+                    position,
+                    most,
+                    Completions.after(
+                            () -> scanning--,
+                            Completion.of(
+                                    batch -> take(batch, most, number),
+                                    failure -> fail(LocalReplica.statusOf(failure)))));
+        }
+
+        private void take(KeyLog.Batch batch, int most, int number) {
+            batch.entries().stream()
+                    .filter(entry -> entry.keyspace().equals(keyspace.name()))
+                    .filter(entry -> entry.key().length == 0
+                            || FeedCalls.isIn(Token.of(entry.key()), request.firstHigh(), request.lastHigh()))
+                    .forEach(entry -> keys.add(ByteBuffer.wrap(entry.key())));
+            boolean isBroken = keys.remove(GAP_MARK) || !batch.isWhole();
+            if (mostKeys == 0 && (isBroken || !keys.isEmpty())) {
+                send(true);
+                return;
+            }
+            hasGap |= isBroken;
+            hasSkipped |= !batch.entries().isEmpty();
+            position = batch.next();
+            long leftMillis = TimeUnit.NANOSECONDS.toMillis(endNanos - node.now());
+            if (batch.entries().size() >= most && keys.size() <= mostKeys / 2 && number < MOST_SCANS) {
+                scan(number + 1);
+            } else if (!mayWait || leftMillis <= 0 || node.isClosed()) {
+                addNext(keys.iterator());
+            } else if (batch.entries().isEmpty() && number == 1) {
+                parked.add(this);
+                scanIn(leftMillis);
+            } else {
+                scanIn(SKIP_MILLIS);
+            }
+        }
+
+        void scanIn(long millis) {
+            pause.ifPresent(node::ended);
+            Runnable due = () -> {
+                parked.remove(this);
+                scan(1);
+            };
+            pause = Optional.of(node.delay(millis, due, () -> fail(ReplicaStatus.FAILED)));
+        }
+
+        /** Reads one record at a time, because each may be large. */
+        private void addNext(Iterator<ByteBuffer> left) {
+            if (!left.hasNext()) {
+                send(position < log.end());
+                return;
+            }
+            byte[] key = left.next().array();
             Token token = Token.of(key);
             local.read(keyspace, token, key, false, false, node.ring().epoch(), answer -> {
                 entries.add(new Entry(token, key, outlineOf(token, answer)));
-                node.loop().execute(this::addNext);
+                node.loop().execute(() -> addNext(left));
             });
+        }
+
+        private void send(boolean more) {
+            count(-1);
+            long storeId = node.membership().self().storeId();
+            long next = offsets.offsetOf(position);
+            node.send(
+                    to.endpoint(),
+                    verb == Verb.FEED_SLICE_REQUEST && entries.isEmpty() && !hasGap
+                            ? new FeedPositionReply(request.requestId(), storeId, next, more)
+                            : new PageReply(
+                                    request.requestId(), ReplicaStatus.DONE, storeId, next, more, hasGap, entries));
+        }
+
+        private void fail(ReplicaStatus status) {
+            count(-1);
+            parked.remove(this);
+            refuse(to, request, status);
         }
 
         /** The reader will insist on what the outline shows, so only a current owner gives one. */

@@ -18,30 +18,32 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.ring.EpochFloor;
-import io.annulus.spi.scan.FeedRequest;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.support.loop.Steps;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
- * Asks every member for the next page of its change log. The position of a member that does not reply stays where it is. Whatever may have made
+ * Reads the change logs of the members until it has a page. The position of a member that does not reply stays where it is. Whatever may have made
  * entries unreadable for good is reported as a gap, even if other owners have logged the same writes. Owned by the event loop.
  */
-public final class FeedPoll extends Underway {
+final class FeedPoll extends Underway {
     /** @param floors for each changed key, the least that a read must return */
-    public record Polled(Map<ByteBuffer, Floor> floors, FeedCursor next, boolean hasMore, Optional<String> gap) {}
-
-    private static final int REPLY_MILLIS = 1_000;
-
-    /** Once so many full pages have arrived, further replies are left for the next poll. */
-    private static final int MOST_PAGES = 3;
+    record Polled(Map<ByteBuffer, Floor> floors, FeedCursor next, boolean hasMore, Optional<String> gap) {}
 
     /** In fewer ring changes no node can join and leave again. */
     private static final int EPOCHS_OF_A_MEMBER = 4;
@@ -53,40 +55,51 @@ public final class FeedPoll extends Underway {
     private final Versioning versioning;
     private final KeyspaceState keyspace;
     private final FeedCursor cursor;
+    private final Optional<FeedWaits> waits;
+    private final FeedCalls calls;
     private final Completion<Polled> completion;
     private final Map<String, FeedCursor.Position> positions;
     private final Map<String, Endpoint> members = new TreeMap<>();
     private final Map<ByteBuffer, Floor> floors = new LinkedHashMap<>();
     private final Set<String> gaps = new TreeSet<>();
     private final Set<String> withoutFeed = new TreeSet<>();
+    private final Map<String, Endpoint> endpoints = new HashMap<>();
+    private final Steps requests = new Steps();
+
+    /** The nodes that have not been asked, or have said that they have more. */
+    private final Set<String> unread = new HashSet<>();
 
     private long epoch;
+    private long beganNanos;
+    private int timeoutMillis;
     private int replies;
-    private boolean hasMore;
 
-    public FeedPoll(
+    FeedPoll(
             NodeContext node,
             Versioning versioning,
             KeyspaceState keyspace,
             FeedCursor cursor,
+            Optional<FeedWaits> waits,
             Completion<Polled> completion) {
         this.node = node;
         this.versioning = versioning;
         this.keyspace = keyspace;
         this.cursor = cursor;
+        this.calls = new FeedCalls(node, keyspace.wireName(), cursor.keys());
+        this.waits = waits.filter(any -> calls.hasLimits());
         this.completion = completion;
         this.positions = new TreeMap<>(cursor.positions());
     }
 
     /** @throws AnnulusException if it cannot start */
-    public void start(int leftMillis) {
+    void start(int leftMillis) {
         epoch = node.ring().place(keyspace, new Token(0, 0)).epoch();
         node.ring().requireSecondLevel("The change feed");
         if (epoch >= cursor.ringEpoch()) {
             node.begin(this);
             poll(leftMillis);
         } else if (isOfThisCluster()) {
-            int waitMillis = Math.min(leftMillis / 2, REPLY_MILLIS);
+            int waitMillis = Math.min(leftMillis / 2, FeedCalls.REPLY_MILLIS);
             node.begin(this);
             node.after(waitMillis, () -> pollUnlessBehind(leftMillis - waitMillis));
         } else {
@@ -137,8 +150,24 @@ public final class FeedPoll extends Underway {
                 .members()
                 .forEach(member -> members.put(member.node().name(), node.endpointOf(member)));
         members.keySet().forEach(name -> positions.putIfAbsent(name, UNKNOWN));
-        int millis = Math.min(leftMillis, REPLY_MILLIS);
-        Steps.each(List.copyOf(positions.keySet()), (name, ended) -> ask(name, millis, ended), this::finish);
+        Set<String> quiet =
+                waits.map(own -> own.skip(members.keySet(), positions)).orElse(Set.of());
+        replies = quiet.size();
+        List<String> names = new ArrayList<>(positions.keySet());
+        names.removeIf(name -> quiet.contains(name) || !locate(name));
+        unread.addAll(names);
+        beganNanos = node.now();
+        timeoutMillis = Math.min(leftMillis, 2 * FeedCalls.REPLY_MILLIS);
+        if (isNow() || !calls.hasLimits()) {
+            names.forEach(name -> ask(name, 0, reply -> {}));
+        } else {
+            // A random order starves no member, and needs no state in the cursor. Former members go first, because they
+            // may stop soon.
+            Collections.shuffle(names, new Random(node.runtime().random().nextLong()));
+            names.sort(Comparator.comparing(members::containsKey));
+            askBy(new PollPlan(names, FeedHandler.pageKeys(keyspace)));
+        }
+        requests.then(this::finish);
     }
 
     @Override
@@ -159,7 +188,8 @@ public final class FeedPoll extends Underway {
                 || Math.max(ring.settledEpoch(), EpochFloor.of(ring.agreed())) > cursor.ringEpoch();
     }
 
-    private void ask(String name, int millis, Runnable ended) {
+    /** Finds a node's address, and returns whether it can be asked. */
+    private boolean locate(String name) {
         NodeId id = new NodeId(name);
         Optional<Endpoint> endpoint = Optional.ofNullable(members.get(name))
                 .or(() -> node.membership().member(id).map(view -> view.member().endpoint()));
@@ -168,23 +198,50 @@ public final class FeedPoll extends Underway {
                 positions.remove(name);
                 gaps.add(name + " has left the ring and is down.");
             }
-            ended.run();
-            return;
+            return false;
         }
-        long from = isNow() ? -1 : positions.get(name).offset();
-        node.ask(
-                id,
-                endpoint.get(),
-                millis,
-                request -> new FeedRequest(request, keyspace.wireName(), from),
-                PageReply.class,
-                reply -> {
-                    reply.ifPresent(page -> take(name, page));
-                    ended.run();
-                });
+        endpoints.put(name, endpoint.get());
+        return true;
     }
 
-    private void take(String name, PageReply page) {
+    /** No request begins in the second half of the time, where a healthy member could pass for a silent one. */
+    private void askBy(PollPlan plan) {
+        for (Optional<PollPlan.Ask> next = plan.next(floors.size());
+                next.isPresent();
+                next = plan.next(floors.size())) {
+            PollPlan.Ask ask = next.get();
+            ask(ask.name(), ask.keys(), reply -> {
+                plan.ended(
+                        ask,
+                        reply.map(page -> page.entries().size()).orElse(0),
+                        reply.filter(PageReply::more).isPresent());
+                if (elapsedMillis() >= timeoutMillis / 4) {
+                    plan.hurry();
+                }
+                if (isUnderway() && elapsedMillis() < timeoutMillis / 2) {
+                    askBy(plan);
+                }
+            });
+        }
+    }
+
+    private void ask(String name, int mostKeys, Consumer<Optional<PageReply>> next) {
+        Runnable ended = requests.add();
+        long from = isNow() ? -1 : positions.get(name).offset();
+        int millis = (int) Math.max(1, Math.min(FeedCalls.REPLY_MILLIS, timeoutMillis - elapsedMillis()));
+        calls.ask(name, endpoints.get(name), from, mostKeys, millis, reply -> {
+            unread.remove(name);
+            reply.ifPresent(page -> take(name, mostKeys, page));
+            next.accept(reply);
+            ended.run();
+        });
+    }
+
+    private long elapsedMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(node.now() - beganNanos);
+    }
+
+    private void take(String name, int mostKeys, PageReply page) {
         if (page.status() == ReplicaStatus.UNKNOWN_KEYSPACE) {
             withoutFeed.add(name);
         }
@@ -192,9 +249,14 @@ public final class FeedPoll extends Underway {
             return;
         }
         replies++;
-        boolean isFull = floors.size() >= MOST_PAGES * FeedHandler.pageKeys(keyspace);
-        hasMore |= page.more() || isFull;
-        if (isFull) {
+        // A probe may have stopped before a gap, where its position means nothing.
+        boolean isLeftForLater = calls.hasLimits()
+                ? mostKeys == 0 && page.more()
+                : floors.size() >= PollPlan.FULL_PAGES * FeedHandler.pageKeys(keyspace);
+        if (page.more() || isLeftForLater) {
+            unread.add(name);
+        }
+        if (isLeftForLater) {
             return;
         }
         long storeId = positions.get(name).storeId();
@@ -206,11 +268,14 @@ public final class FeedPoll extends Underway {
                             + " no longer has part of its change log. The reader was more than max.feed.bytes behind, the feed was off, the node was restored, or the keyspace was truncated.");
         }
         page.entries().stream()
+                .filter(entry -> calls.isInSlice(entry.token()))
                 .filter(entry -> !keyspace.hasAcceptors() || !LeaseKeys.isReserved(entry.key()))
                 .forEach(entry -> floors.merge(ByteBuffer.wrap(entry.key()), floorOf(entry.record()), Floor::join));
         positions.put(name, new FeedCursor.Position(page.storeId(), page.next()));
         if (!members.containsKey(name) && !page.more()) {
             positions.remove(name);
+        } else if (!page.more()) {
+            waits.ifPresent(own -> own.begin(calls, name, members.get(name), positions.get(name)));
         }
     }
 
@@ -232,8 +297,8 @@ public final class FeedPoll extends Underway {
         } else {
             completion.onResult(new Polled(
                     floors,
-                    new FeedCursor(epoch, positions),
-                    hasMore,
+                    cursor.at(epoch, positions),
+                    !unread.isEmpty(),
                     Optional.of(String.join(" ", gaps)).filter(text -> !text.isEmpty())));
         }
     }

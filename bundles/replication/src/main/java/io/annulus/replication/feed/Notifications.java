@@ -22,6 +22,7 @@ import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicReference;
@@ -61,9 +62,10 @@ public final class Notifications {
 
     public Subscription follow(FeedCursor cursor, KeyListener listener) {
         requireFeed(cursor);
+        Optional<FeedWaits> waits = Optional.of(new FeedWaits(caller.node()));
         return new FeedFollower(
                         subscriber(listener),
-                        this::changes,
+                        from -> poll(from, waits),
                         cursor,
                         !caller.merging().isAsked())
                 .start();
@@ -71,9 +73,13 @@ public final class Notifications {
 
     public CompletionStage<Changes> changes(FeedCursor cursor) {
         requireFeed(cursor);
+        return poll(cursor, Optional.empty());
+    }
+
+    private CompletionStage<Changes> poll(FeedCursor cursor, Optional<FeedWaits> waits) {
         StoreStage<FeedPoll.Polled> polled =
                 caller.run(Operation.GET, 0, 0, (keyspace, leftMillis, done) -> new FeedPoll(
-                                caller.node(), versioning, keyspace, cursor, done)
+                                caller.node(), versioning, keyspace, cursor, waits, done)
                         .start(leftMillis));
         return Batches.compound(caller, polled.thenCompose(this::read), 0);
     }

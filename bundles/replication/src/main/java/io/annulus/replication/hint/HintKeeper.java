@@ -7,6 +7,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -20,7 +21,7 @@ import java.util.Optional;
  * Otherwise an acknowledged write could stay only on a stand-in for as long as its owner is down, although the
  * other owners are up. Owned by the event loop.
  */
-public record HintKeeper(NodeContext node, HintStore hints, Versioning versioning) {
+public record HintKeeper(NodeContext node, HintStore hints, HintSpace space, Versioning versioning) {
 
     private record Missed(String keyspace, byte[] key, byte[] record) {}
 
@@ -35,6 +36,8 @@ public record HintKeeper(NodeContext node, HintStore hints, Versioning versionin
             leaveElsewhere(owner, write, holders.iterator());
         } else if (hints.hasGivenUp(owner)) {
             hints.noneKept();
+        } else if (!space.takesOptional(record.length)) {
+            leaveElsewhere(owner, write, holders.iterator());
         } else {
             keep(
                     owner,
@@ -47,20 +50,32 @@ public record HintKeeper(NodeContext node, HintStore hints, Versioning versionin
         hints.keep(owner, write.keyspace(), write.key(), write.record(), HintLimit.of(versioning), done);
     }
 
-    /** Stores a record as a stand-in. Completes when the hints of all owners in the custody are stored or one fails. */
+    /**
+     * Stores a record as a stand-in. Completes when the hints of all owners in the custody are stored or one fails. A write relies only on
+     * custody of all owners, so any other is optional. So are the hints for the other owners that are down, if one is up.
+     */
     public void standInFor(Custody custody, String keyspace, byte[] key, byte[] record, Completion<Durability> done) {
         Missed write = new Missed(keyspace, key, record);
+        boolean takesOptional = space.takesOptional(record.length);
         if (!custody.ofAll()) {
-            keep(custody.owner(), write, done);
+            if (takesOptional) {
+                keep(custody.owner(), write, done);
+            } else {
+                done.onFailure(
+                        new StorageFullException("This node stores no more optional hints (max.optional.hint.bytes)."));
+            }
             return;
         }
+
         Optional<Placement> placement = node.keyspaces().findOnWire(keyspace).flatMap(known -> node.ring()
                 .placeAgain(known, Token.of(key)));
         if (placement.isEmpty()) {
             done.onFailure(new IllegalStateException("This node does not know the owners of the key."));
             return;
         }
+        boolean isForAll = takesOptional || placement.get().writers().stream().noneMatch(node::isReachable);
         List<NodeId> others = placement.get().writers().stream()
+                .filter(other -> isForAll || node.isReachable(other))
                 .map(RingMember::node)
                 .filter(other -> !other.equals(custody.owner()))
                 .toList();

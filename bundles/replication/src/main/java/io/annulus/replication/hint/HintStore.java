@@ -20,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntPredicate;
 
 /** The hints that this node keeps, on disk and bounded in bytes. Owned by the event loop. */
 public final class HintStore {
@@ -57,9 +58,13 @@ public final class HintStore {
     private final Set<NodeId> expected = new TreeSet<>();
     private final Map<HintKey, InFlight> appending = new HashMap<>();
     private final Map<NodeId, Set<HintKey>> appendedDuringReplay = new HashMap<>();
+    private IntPredicate diskTakes = bytes -> true;
     private boolean counted;
     private long countedNanos;
-    private boolean full;
+
+    /** The size at which a hint was last refused since the census began, or 0. */
+    private long fullAtBytes;
+
     private long readdressedNanos;
     private long dropped;
     private long kept;
@@ -121,12 +126,17 @@ public final class HintStore {
         HintKey hint = new HintKey(owner, keyspace, key);
         byte[] hintKey = hint.encode();
         long bytes = hintKey.length + record.length;
-        if (counts.bytes() + bytes > maxBytes) {
-            full = true;
+        if (!fits(bytes, maxBytes)) {
             completion.onFailure(new StorageFullException(
                     "This node stores " + counts.bytes() + " bytes of hints, and max.hint.bytes allows " + maxBytes
                             + ". The hint was not stored. Raise the limit in annulus.replication.cfg, or bring the"
                             + " owners back online."));
+            return;
+        }
+        if (!diskTakes.test(record.length)) {
+            completion.onFailure(new StorageFullException(
+                    "This node stores " + counts.bytes() + " bytes of hints, which is as much as its disk has free."
+                            + " The hint was not stored. Free disk space, or bring the owners back online."));
             return;
         }
         appendedDuringReplay.computeIfPresent(owner, (name, keys) -> {
@@ -143,6 +153,24 @@ public final class HintStore {
             completion.onFailure(cause);
         });
         growth.append(hint, record, limit, Completions.after(() -> appended(hint), counted));
+    }
+
+    /** Whether all hints and some more bytes stay within a limit. If not, a census may find that hints have joined. */
+    boolean fits(long moreBytes, long limitBytes) {
+        boolean fits = counts.bytes() + moreBytes <= limitBytes;
+        if (!fits && counts.bytes() - counts.slack() + moreBytes <= limitBytes) {
+            fullAtBytes = Math.max(SLACK_PARTS, Math.max(limitBytes, counts.bytes()));
+        }
+        return fits;
+    }
+
+    /** From now on, refuses the hints for whose bytes the disk has no room. */
+    void limitBy(IntPredicate disk) {
+        diskTakes = disk;
+    }
+
+    long maxBytes() {
+        return maxBytes;
     }
 
     /** Hints kept in all; hints of one key that joined may count each until the next census. */
@@ -208,12 +236,12 @@ public final class HintStore {
     boolean isCensusDue() {
         return !counted
                 || time.nanos() - countedNanos >= CENSUS_NANOS
-                || full && counts.slack() >= Math.max(1, maxBytes / SLACK_PARTS);
+                || fullAtBytes > 0 && counts.slack() >= fullAtBytes / SLACK_PARTS;
     }
 
     /** Begins to count; {@link #countNext} until it yields nothing. */
     void beginCensus() {
-        full = false;
+        fullAtBytes = 0;
         counts.beginCensus();
     }
 

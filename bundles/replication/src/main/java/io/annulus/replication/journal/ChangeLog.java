@@ -49,6 +49,7 @@ public final class ChangeLog {
     private final List<Runnable> listeners = new ArrayList<>();
     private final Set<String> covered = new HashSet<>();
     private Set<String> sent = Set.of();
+    private Runnable grown = () -> {};
     private long recordBytes;
     private boolean isOpen;
     private long checkpointed;
@@ -131,6 +132,11 @@ public final class ChangeLog {
         return appending.isEmpty() ? log.end() : Math.min(appending.first(), log.end());
     }
 
+    /** Sets the task that runs whenever {@link #end} may have moved. It may run in the middle of a write, so it must not read. */
+    public void onGrowth(Runnable task) {
+        grown = task;
+    }
+
     /** Reads up to so many entries of all keyspaces. From a position that is dropped or was never reached, it skips to the end. */
     public void read(long from, int entries, Completion<KeyLog.Batch> completion) {
         if (from < log.first() || from >= end()) {
@@ -210,6 +216,7 @@ public final class ChangeLog {
 
     private void ended(long position) {
         appending.remove(position);
+        grown.run();
         listeners.forEach(Runnable::run);
     }
 
@@ -221,6 +228,7 @@ public final class ChangeLog {
         waiting.add(task);
         if (log == null) {
             log = new KeyLog(loop, storage, TABLE, Durability.SYNCED);
+            log.onWritten(() -> grown.run());
             log.open(cursors -> {
                 isOpen = true;
                 waiting.forEach(Runnable::run);

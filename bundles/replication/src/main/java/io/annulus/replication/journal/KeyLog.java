@@ -44,6 +44,7 @@ public final class KeyLog {
     private final Table table;
     private final KeyPage page = new KeyPage();
     private final List<byte[]> early = new ArrayList<>();
+    private Runnable written = () -> {};
     private boolean isOpen;
     private boolean closed;
     private long version;
@@ -110,12 +111,22 @@ public final class KeyLog {
         long at = next;
         long after = at + record.length;
         List<Throwable> refusal = new ArrayList<>(1);
-        table.append(new Token(0, at), KEY, record, Completion.of(stored -> end = Math.max(end, after), failure -> {
+        table.append(new Token(0, at), KEY, record, Completion.of(stored -> reach(after), failure -> {
             refusal.add(failure);
-            end = next >= after ? Math.max(end, after) : end;
+            reach(next >= after ? after : end);
         }));
         next = refusal.isEmpty() ? after : at;
         return refusal.stream().findAny();
+    }
+
+    private void reach(long position) {
+        end = Math.max(end, position);
+        written.run();
+    }
+
+    /** Sets the task that runs whenever the append of {@link #addNow} has ended. */
+    void onWritten(Runnable task) {
+        written = task;
     }
 
     /** The position of the next entry of {@link #addNow}. */

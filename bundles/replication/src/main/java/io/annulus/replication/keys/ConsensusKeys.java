@@ -186,7 +186,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
             int timeoutMillis,
             Function<KeyOutcome, T> result) {
         Deadline deadline = new Deadline(node.now(), caller.orDefault(timeoutMillis));
-        long bytes = command.bytes() + caller.operations().answerBytes();
+        long bytes = command.writes() ? command.bytes() : caller.withAnswer(command.bytes());
         return caller.submit(operation, command.writeId(), bytes, timeoutMillis, stage, (state, leftMillis, done) -> {
             Completion<KeyOutcome> decided = Completions.then(done, outcome -> done.onResult(result.apply(outcome)));
             if (Claims.isLeaseKey(command.key())) {

@@ -92,7 +92,7 @@ public record QuorumKeys(
             IntConsumer read = left -> reads.get(narrowed(state, firstOwners), command, beginNanos, left, done);
             Arrivals.whenArrived(node, state, command.options().session(), leftMillis, done, read);
         };
-        long bytes = command.key().length + caller.operations().answerBytes();
+        long bytes = caller.withAnswer(command.key().length);
         return caller.submit(Operation.GET, Optional.empty(), bytes, command.timeoutMillis(), stage, body);
     }
 

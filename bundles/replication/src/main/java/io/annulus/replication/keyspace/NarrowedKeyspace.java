@@ -24,16 +24,19 @@ record NarrowedKeyspace(CheckedKeys store, int owners) implements FirstOwners {
                     "A read at level " + level);
         }
         refuseIf(options.session().isPresent(), "A session");
+        store.caller().countRead(key);
         return store.get(key, options, owners);
     }
 
     @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
+        store.caller().countWrite(key);
         return store.put(key, value, checked(options), owners);
     }
 
     @Override
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
+        store.caller().countWrite(key);
         return store.delete(key, checked(options), owners);
     }
 

@@ -113,6 +113,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
 
     @Override
     public StoreStage<ReadResult> get(byte[] key, ReadOptions options) {
+        caller.countRead(key);
         return keys.get(key, options, 0);
     }
 
@@ -127,19 +128,25 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         if (outline.isEmpty()) {
             return whole.get();
         }
-        CompletionStage<Optional<ReadResult>> steps = outline.get()
-                .thenCompose(
-                        seen -> seen.tag() == tag ? CompletableFuture.completedStage(Optional.empty()) : whole.get());
+        CompletionStage<Optional<ReadResult>> steps = outline.get().thenCompose(seen -> {
+            if (seen.tag() != tag) {
+                return whole.get();
+            }
+            caller.countRead(own);
+            return CompletableFuture.completedStage(Optional.empty());
+        });
         return Batches.compound(caller, steps, options.timeoutMillis());
     }
 
     @Override
     public CompletionStage<WriteResult> put(byte[] key, byte[] value, WriteOptions options) {
+        caller.countWrite(key);
         return keys.put(key, value, options, 0);
     }
 
     @Override
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options) {
+        caller.countWrite(key);
         return keys.delete(key, options, 0);
     }
 
@@ -147,12 +154,14 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     public CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
         Objects.requireNonNull(merge, "merge");
         checks.checkUpdate(key, write);
+        caller.countWrite(key);
         return keys.protocol().update(caller, updates, key.clone(), merge, Objects.requireNonNull(read, "read"), write);
     }
 
     @Override
     public CompletionStage<ConditionalResult> compareAndSet(
             byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
+        caller.countWrite(key);
         return keys.compareAndSet(key, expected, value, options);
     }
 
@@ -174,6 +183,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         checks.checkWrite(own, write);
         checks.checkLevels(Objects.requireNonNull(read, "read"), own);
         ArgumentChecks.checkFresh(read);
+        caller.countWrite(key);
         return caller.run(
                 Operation.PUT, own.length, write.timeoutMillis(), typed.change(own, type, change, read, write));
     }

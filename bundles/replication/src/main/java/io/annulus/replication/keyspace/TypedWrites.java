@@ -7,6 +7,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.crdt.DeltaStore;
+import io.annulus.replication.context.Contention;
 import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.keys.PutRequest;
 import io.annulus.replication.write.WriteIntent;
@@ -46,6 +47,21 @@ record TypedWrites(CheckedKeys store, String generation) implements DeltaStore {
     @Override
     public CompletionStage<WriteResult> putDelta(byte[] key, byte[] delta, WriteOptions options) {
         return store.write(request(key, delta, options).with(WriteIntent.DELTA, new byte[0]));
+    }
+
+    @Override
+    public boolean isCrowdedOut(Throwable failure) {
+        return Contention.isRefusal(failure);
+    }
+
+    @Override
+    public long pauseMillis(int rivals, long batchNanos, long timeoutMillis) {
+        return Contention.pauseMillis(store.caller().node(), rivals, batchNanos, timeoutMillis);
+    }
+
+    @Override
+    public void pause(long millis, Runnable task) {
+        Contention.pause(store.caller().node(), millis, task);
     }
 
     private PutRequest request(byte[] key, byte[] value, WriteOptions options) {

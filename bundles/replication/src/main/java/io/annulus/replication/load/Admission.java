@@ -146,6 +146,11 @@ public final class Admission {
         return meanAnswerBytes;
     }
 
+    /** Whether so many reads, at the present size of answers, would fill the {@link ReplyMemory} more than twice. */
+    public boolean areTooMany(int reads) {
+        return (long) reads * meanAnswerBytes > 4 * mostBytes;
+    }
+
     /** After how long most of what is under way will have ended, 1 ms to 10 s. */
     public long retryAfterMillis() {
         return Math.min(MAX_RETRY_MILLIS, 1 + meanNanos / 1_000_000);

@@ -16,6 +16,8 @@ import java.util.function.Supplier;
 
 /** Checks the arguments of a handle's calls, and throws {@link IllegalArgumentException}. Any thread. */
 public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<InForce> inForce) {
+
+    private static final int MAX_TIMEOUT_MILLIS = 600_000;
     /**
      * Checks a key.
      *
@@ -159,5 +161,13 @@ public record ArgumentChecks(NodeContext node, Versioning versioning, Supplier<I
 
     private KeyspaceSettings settings() {
         return inForce.get().settings();
+    }
+
+    /** Checks the time that a call of {@code Annulus} may take. */
+    public static void checkTimeout(int timeoutMillis) {
+        if (timeoutMillis < 1 || timeoutMillis > MAX_TIMEOUT_MILLIS) {
+            throw new IllegalArgumentException(
+                    "Timeout of " + timeoutMillis + " ms is out of range (1 to " + MAX_TIMEOUT_MILLIS + ").");
+        }
     }
 }

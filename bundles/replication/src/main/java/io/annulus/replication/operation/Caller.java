@@ -65,6 +65,23 @@ public record Caller(
         return stage;
     }
 
+    /** The memory to reserve for a read. The estimate comes from all consumers, so it alone must not exceed this one's limit. */
+    public long withAnswer(long requestBytes) {
+        long bytes = requestBytes + operations.answerBytes();
+        long most = access.mostBytes();
+        return most == 0 ? bytes : Math.max(requestBytes, Math.min(bytes, most));
+    }
+
+    /** Counts a consumer's read toward the hot keys. */
+    public void countRead(byte[] key) {
+        operations.samples().count(settings().name(), key, 1, 0);
+    }
+
+    /** Counts a consumer's write toward the hot keys. */
+    public void countWrite(byte[] key) {
+        operations.samples().count(settings().name(), key, 0, 1);
+    }
+
     public <T> StoreStage<T> newStage() {
         return new StoreStage<>(access.callbacks());
     }

@@ -40,6 +40,7 @@ public final class Operations {
     private final Admission admission;
     private final LongSupplier discarded;
     private final WriteIds writeIds;
+    private final KeySamples samples;
     private final LongAdder answeredLocally = new LongAdder();
 
     private final Map<String, OperationTimes> times = new ConcurrentHashMap<>();
@@ -52,6 +53,7 @@ public final class Operations {
         this.admission = admission;
         this.discarded = discarded;
         this.writeIds = writeIds;
+        this.samples = new KeySamples(node);
         readForIds();
     }
 
@@ -70,6 +72,10 @@ public final class Operations {
                 allReads + answeredLocally.sum(),
                 extraReads,
                 discarded.getAsLong());
+    }
+
+    public KeySamples samples() {
+        return samples;
     }
 
     /** The memory to reserve for the result of a read. */

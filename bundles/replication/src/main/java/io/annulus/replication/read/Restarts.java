@@ -16,7 +16,7 @@ import java.util.function.Consumer;
 /**
  * Has waiting requests sent again to a node that has restarted, or was marked down. Requests are lost around a restart: they go to the old process or the
  * old address, or arrive before the new process takes writes. Only such nodes get a request twice, so that a node that is merely slow
- * gets no extra load.
+ * gets no extra load. Operations are also told when a node is marked down.
  */
 final class Restarts {
 
@@ -57,7 +57,9 @@ final class Restarts {
         if (isDown || hasReturned && !before.isDown()) {
             absent.accept(view);
         }
-        if (hasReturned) {
+        if (isDown) {
+            node.memberDown();
+        } else if (hasReturned) {
             node.loop().schedule(0, () -> resend(member.node(), 0));
         }
         if (known.size() > Gossip.MAX_MEMBERS) {

@@ -121,6 +121,16 @@ public final class NodeHost implements RegionHost {
     }
 
     @Override
+    public void bypassHints(Runnable ended) {
+        parts.purge().bypassHints(ended);
+    }
+
+    @Override
+    public boolean areHintsBypassed(long purgedMillis) {
+        return parts.purge().areHintsBypassed(purgedMillis);
+    }
+
+    @Override
     public boolean mayHoldHints() {
         return hints.stream().anyMatch(store -> !HintStore.isEmpty(store.status()));
     }

@@ -1,12 +1,14 @@
 package io.annulus.replication.replica;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
+import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.repair.HintCheckReply;
 import io.annulus.spi.repair.HintCheckRequest;
 import io.annulus.support.peer.Gather;
@@ -15,8 +17,10 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 
 /**
  * The wall time up to which tombstones may have been purged without waiting for every hint. A node that purges in this way first has a
@@ -38,10 +42,19 @@ public final class PurgeHorizon {
     /** A majority's answer is used for this part of the quiet time. */
     private static final int FRESH_PARTS = 3;
 
+    /** The horizon moves twice a day by default, so this limit matters only under much shorter periods. */
+    private static final int MOST_ANNOUNCEMENTS = 32;
+
+    /** A horizon that some nodes have stored at this node's request, and the end of the quiet time after that. */
+    private record Announcement(long millis, Set<NodeId> storedBy, long inForceNanos) {}
+
     private final NodeContext node;
     private final SystemStore system;
     private final Retention retention;
     private final List<Consumer<OptionalLong>> waiting = new ArrayList<>();
+
+    /** The oldest first. */
+    private final List<Announcement> announcements = new ArrayList<>();
 
     private long known;
     private long stored;
@@ -98,9 +111,32 @@ public final class PurgeHorizon {
      * @param receiver gets whether a majority has stored it
      */
     public void announce(long tombstoneMillis, Consumer<Boolean> receiver) {
-        long step = Math.max(1, marginMillis());
-        known = Math.max(known, (tombstoneMillis / step + 2) * step);
-        exchange(receiver);
+        long millis = covering(tombstoneMillis);
+        known = Math.max(known, millis);
+        exchange(node.ring().presentAndFutureMembers(), storedBy -> {
+            boolean isMajority = node.ring().isMajority(storedBy);
+            if (isMajority && inForceNanos(millis).isEmpty()) {
+                announcements.add(new Announcement(
+                        millis, storedBy, node.now() + TimeUnit.MILLISECONDS.toNanos(retention.quietMillis())));
+                announcements
+                        .subList(0, Math.max(0, announcements.size() - MOST_ANNOUNCEMENTS))
+                        .clear();
+            }
+            receiver.accept(isMajority);
+        });
+    }
+
+    /** The horizon that the tombstones of a time need. */
+    public long covering(long tombstoneMillis) {
+        return PurgedTime.covering(tombstoneMillis, retention.keepMillis());
+    }
+
+    /** From when every hint is checked against this horizon or a later one. Empty unless this node has announced one. */
+    public OptionalLong inForceNanos(long millis) {
+        return announcements.stream()
+                .filter(made -> made.millis() >= millis)
+                .mapToLong(Announcement::inForceNanos)
+                .findFirst();
     }
 
     /** Adopts a later horizon. The receiver gets whether it is on disk. */
@@ -124,6 +160,7 @@ public final class PurgeHorizon {
 
     /** A new member learns the horizon, so that it outlasts the members that stored it. It tries again with each change of its state. */
     public void onRing(RingState state) {
+        announcements.removeIf(made -> !node.ring().isMajority(made.storedBy()));
         isNewMember |= state.standing() == RingState.Standing.JOINING;
         if (isNewMember
                 && state.standing() == RingState.Standing.OWNER
@@ -133,14 +170,20 @@ public final class PurgeHorizon {
         }
     }
 
-    /** Tells the reachable members this node's horizon and learns theirs. */
-    private void exchange(Consumer<Boolean> receiver) {
+    private void exchange(Consumer<Boolean> isMajority) {
         List<RingMember> members = node.ring().members();
+        exchange(members, storedBy -> isMajority.accept(Majority.isReached(storedBy.size(), members.size())));
+    }
+
+    /** Tells the reachable members this node's horizon and learns theirs. The receiver gets those that have stored it. */
+    private void exchange(List<RingMember> members, Consumer<Set<NodeId>> receiver) {
         List<RingMember> asked = members.stream().filter(node::isReachable).toList();
         long told = known;
         new Gather<RingMember, Boolean>(asked, (member, isStored) -> tell(member, told, isStored))
-                .start(results ->
-                        receiver.accept(Majority.among(members, member -> results.getOrDefault(member, false))));
+                .start(results -> receiver.accept(asked.stream()
+                        .filter(results::get)
+                        .map(RingMember::node)
+                        .collect(Collectors.toSet())));
     }
 
     private void tell(RingMember member, long millis, Consumer<Boolean> isStored) {
@@ -152,9 +195,5 @@ public final class PurgeHorizon {
                 isStored.accept(reply.isPresent());
             });
         }
-    }
-
-    private long marginMillis() {
-        return retention.keepMillis() / MARGIN_PARTS;
     }
 }

@@ -162,12 +162,23 @@ final class ReplicaWriteHandler {
                         && request.hintFor().isPresent()
                         && (isCurrent(keyspace.get(), request, token) || !local.hasSuspects(request.record()))
                 || node.ring().takes(keyspace.get(), token, request.ringEpoch(), node.self());
-        if (!taken) {
+        if (!taken || request.ringEpoch() < epoch && mayBeLeftover(keyspace.get(), request, token)) {
             return Optional.of(ReplicaStatus.WRONG_EPOCH);
         }
         return request.hintFor().isEmpty() || local.isSound(request.record())
                 ? Optional.empty()
                 : Optional.of(ReplicaStatus.CORRUPT);
+    }
+
+    /** A job can end without an absent former owner, which may then build a write on a value that was deleted and purged. */
+    private boolean mayBeLeftover(KeyspaceState keyspace, WriteRequest request, Token token) {
+        return node.ring().featureLevel() >= FeatureLevel.THIRD
+                && node.ring()
+                        .placeAgain(keyspace, token)
+                        .filter(placement ->
+                                request.ringEpoch() <= placement.replicas().readsSince())
+                        .isPresent()
+                && local.hasSuspects(request.record());
     }
 
     /** Whether the coordinator would still be accepted after a ring change during the append. */

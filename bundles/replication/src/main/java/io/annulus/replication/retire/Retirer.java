@@ -5,6 +5,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.Entry;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -91,8 +92,13 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
 
     /** Sessions stop asking for marked entries, so all owners must have them before any has the marks. */
     private void mark(byte[] record, BiConsumer<byte[], Runnable> toAllOwners, Runnable next) {
+        // A horizon that passes the marks must also pass versions from a clock that was ahead.
+        long writtenMillis = HybridClock.millisOf(versioning.view(record).timestamp());
         toAllOwners.accept(
                 record,
-                () -> toAllOwners.accept(versioning.marked(record, node.clock().millis()), next));
+                () -> toAllOwners.accept(
+                        versioning.marked(
+                                record, Math.max(writtenMillis, node.clock().millis())),
+                        next));
     }
 }

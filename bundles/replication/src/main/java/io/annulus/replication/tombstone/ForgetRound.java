@@ -1,5 +1,6 @@
 package io.annulus.replication.tombstone;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
@@ -13,6 +14,7 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.journal.LoggedKey;
 import io.annulus.replication.replica.PurgeHorizon;
+import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +22,6 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.BooleanSupplier;
@@ -38,7 +39,7 @@ import java.util.function.IntConsumer;
  *   <li>All owners purge it. One that is not reached keeps it and returns it through anti-entropy, and a later round purges it.
  * </ol>
  *
- * <p>In a linked keyspace each step includes the other regions ({@link LinkedPurge}). Elsewhere {@link LiveKeys} that have grown take the same steps. Under another ring the round ends, and what was agreed is void. Owned by the event loop.
+ * <p>In a linked keyspace each step includes the other regions ({@link LinkedPurge}). Elsewhere {@link LiveKeys} that have grown take the same steps. Each step takes only {@link SettledArcs}. Owned by the event loop.
  */
 final class ForgetRound implements PurgeScan.Round {
     /** Enough for 15 million keys of 24 bytes, which is the quiet time at the full rate. */
@@ -71,6 +72,9 @@ final class ForgetRound implements PurgeScan.Round {
 
         /** @param isComplete whether nothing held it up */
         void ended(boolean isComplete);
+
+        /** The ring has voided the round, or did not allow one. */
+        void interrupted();
     }
 
     /** What outlasts the rounds. */
@@ -99,8 +103,8 @@ final class ForgetRound implements PurgeScan.Round {
     private long groupedNanos;
     private long waiting;
 
-    /** When the quiet time after the announcement of a horizon ends. From then on the round does not ask for hints. */
-    private OptionalLong unhinderedNanos = OptionalLong.empty();
+    /** Whether the group that is being purged relies on a horizon. */
+    private boolean hasBypassedHints;
 
     private boolean isScanned;
     private boolean isWhole;
@@ -114,7 +118,7 @@ final class ForgetRound implements PurgeScan.Round {
         this.means = means;
         this.clearance = clearance;
         this.teller = teller;
-        this.owners = new OwnerPoll(node, node.ring().epoch(), false, this::hindered);
+        this.owners = new OwnerPoll(node, SettledArcs.of(node.ring().state()), false, this::hindered);
         this.regions = new LinkedPurge(node, means.purged(), this::hindered);
         this.scan = new PurgeScan(means, owners, regions, this);
         this.position = means.log().end();
@@ -184,14 +188,14 @@ final class ForgetRound implements PurgeScan.Round {
         if (closed) {
             return;
         }
-        if (!owners.isSettled()
+        if (!owners.isValid()
                 || isScanned
                         && means.log().isWritten()
                         && position >= means.log().end()) {
-            end(isWhole && owners.isSettled());
+            end(isWhole);
         } else if (groups.isEmpty()
                 || groups.getFirst().quietEndNanos() - node.now() > 0
-                || unhinderedNanos.orElse(node.now()) - node.now() > 0) {
+                || clearance.bypassedNanos(scan.oldMillis()).orElse(node.now()) - node.now() > 0) {
             teller.tell(0, waiting, problem);
             timer = node.after(LOOK_MILLIS, this::look);
         } else {
@@ -201,7 +205,8 @@ final class ForgetRound implements PurgeScan.Round {
 
     private void clear(Group group) {
         Set<NodeId> missing = clearance.missing(group.quietEndNanos());
-        if (missing.isEmpty() || unhinderedNanos.isPresent()) {
+        if (missing.isEmpty() || clearance.bypassedNanos(scan.oldMillis()).isPresent()) {
+            hasBypassedHints = !missing.isEmpty();
             read(group);
             return;
         }
@@ -218,7 +223,6 @@ final class ForgetRound implements PurgeScan.Round {
             }
             clearance.bypass(scan.oldMillis(), isAnnounced -> {
                 if (isAnnounced) {
-                    unhinderedNanos = OptionalLong.of(node.now() + quietNanos());
                     look();
                 } else if (!closed) {
                     retry(group, why);
@@ -263,7 +267,7 @@ final class ForgetRound implements PurgeScan.Round {
     }
 
     private void purge(Group group, Deque<LoggedKey> left) {
-        if (closed || left.isEmpty() || !owners.isSettled()) {
+        if (closed || left.isEmpty() || !owners.isValid()) {
             look();
             return;
         }
@@ -285,26 +289,25 @@ final class ForgetRound implements PurgeScan.Round {
             }
         };
         Optional<KeyspaceState> keyspace = node.keyspaces().find(isLive ? name.substring(LIVE.length()) : name);
-        if (keyspace.isEmpty() || isLive && unhinderedNanos.isPresent()) {
-            // A hint that was not waited for may hold a replaced version, which only the retired entries cover.
+        if (keyspace.isEmpty() || isLive && hasBypassedHints && node.ring().featureLevel() < FeatureLevel.THIRD) {
+            // The horizon may not cover what the marks of the second release have replaced.
             ended.accept(0);
         } else if (isLive) {
             retire(keyspace.get(), page, ended);
         } else {
             regions.purge(
                     keyspace.get(),
-                    page,
+                    owners.settled(keyspace.get(), page),
                     group.quietEndNanos(),
-                    agreed -> forgetEverywhere(
-                            keyspace.get(), !closed && owners.isSettled() ? agreed : List.of(), ended));
+                    agreed -> forgetEverywhere(keyspace.get(), agreed, ended));
         }
     }
 
     private void retire(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
         List<Tombstone> finished = new ArrayList<>();
         Steps steps = new Steps();
-        BooleanSupplier isSettled = () -> !closed && owners.isSettled();
-        for (Tombstone key : page) {
+        for (Tombstone key : owners.settled(keyspace, page)) {
+            BooleanSupplier isSettled = () -> !closed && owners.isSettled(keyspace, Token.of(key.key()));
             Runnable advanced = steps.add();
             means.live().advance(keyspace, key.key(), key.digest(), isSettled, drops -> {
                 if (drops) {
@@ -313,10 +316,11 @@ final class ForgetRound implements PurgeScan.Round {
                 advanced.run();
             });
         }
-        steps.then(() -> forgetEverywhere(keyspace, isSettled.getAsBoolean() ? finished : List.of(), ended));
+        steps.then(() -> forgetEverywhere(keyspace, finished, ended));
     }
 
-    private void forgetEverywhere(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
+    private void forgetEverywhere(KeyspaceState keyspace, List<Tombstone> agreed, IntConsumer ended) {
+        List<Tombstone> page = closed ? List.of() : owners.settled(keyspace, agreed);
         owners.ask(keyspace, page, true, purged -> means.handler()
                 .handle(keyspace, true, page, kept -> ended.accept(page.size() - kept.size())));
     }
@@ -330,6 +334,10 @@ final class ForgetRound implements PurgeScan.Round {
             means.log().checkpoint(means.log().end(), new byte[0]);
         }
         teller.tell(0, 0, problem);
-        teller.ended(isComplete && problem.isEmpty());
+        if (owners.isValid()) {
+            teller.ended(isComplete && problem.isEmpty());
+        } else {
+            teller.interrupted();
+        }
     }
 }

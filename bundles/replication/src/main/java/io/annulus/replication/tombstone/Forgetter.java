@@ -126,7 +126,7 @@ public final class Forgetter {
 
     /** Creates this node's part in the purges that other regions lead. */
     public GuestPurge newGuest() {
-        return new GuestPurge(node, clearances.get());
+        return new GuestPurge(node, retention, horizon, clearances.get());
     }
 
     /** A node that cannot store the sender's horizon does not reply, so that it does not count toward the majority. */
@@ -206,6 +206,11 @@ public final class Forgetter {
         public void tell(int gone, long waiting, String problem) {
             forgotten += gone;
             status = status(waiting, problem);
+        }
+
+        @Override
+        public void interrupted() {
+            begin(FIRST_PAUSE_MILLIS);
         }
 
         @Override

@@ -2,16 +2,20 @@ package io.annulus.replication.tombstone;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.replication.replica.PurgeHorizon;
+import io.annulus.spi.ring.SettledArcs;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
 
 /** This ring's part in a purge that another region leads. Owned by the event loop. */
-public record GuestPurge(NodeContext node, HintClearance clearance) {
+public record GuestPurge(NodeContext node, Retention retention, PurgeHorizon horizon, HintClearance clearance) {
 
     /** See {@link io.annulus.spi.region.LinkedKeyspace#tombstones}. */
     public void ask(
@@ -21,18 +25,42 @@ public record GuestPurge(NodeContext node, HintClearance clearance) {
             boolean purges,
             Completion<List<Tombstone>> completion) {
         List<String> refusals = new ArrayList<>();
-        OwnerPoll owners = new OwnerPoll(node, ringEpoch, true, refusals::add);
-        if (!owners.isSettled()) {
+        OwnerPoll owners = new OwnerPoll(node, SettledArcs.of(node.ring().state()), true, refusals::add);
+        if (!owners.isValid() || node.ring().epoch() != ringEpoch) {
             completion.onFailure(new IllegalStateException("its ring is changing"));
             return;
         }
-        owners.ask(keyspace, tombstones, purges, held -> {
-            if (refusals.isEmpty()) {
+        List<Tombstone> asked = owners.settled(keyspace, tombstones).stream()
+                .filter(tombstone -> owners.areUp(keyspace, Token.of(tombstone.key())))
+                .toList();
+        owners.ask(keyspace, asked, purges, held -> {
+            if (refusals.isEmpty() || !held.isEmpty()) {
                 completion.onResult(held);
             } else {
                 completion.onFailure(new IllegalStateException(refusals.get(0)));
             }
         });
+    }
+
+    /** See {@link io.annulus.spi.region.RegionHost#bypassHints}. */
+    public void bypassHints(Runnable ended) {
+        long oldMillis = PurgeScan.oldMillis(node, retention);
+        if (node.clock().isUndecided() || clearance.bypassedNanos(oldMillis).isPresent()) {
+            ended.run();
+            return;
+        }
+        hintHolders(node.now(), holders -> {
+            if (holders.isEmpty()) {
+                ended.run();
+            } else {
+                clearance.bypass(oldMillis, isAnnounced -> ended.run());
+            }
+        });
+    }
+
+    /** See {@link io.annulus.spi.region.RegionHost#areHintsBypassed}. */
+    public boolean areHintsBypassed(long purgedMillis) {
+        return horizon.inForceNanos(purgedMillis).stream().anyMatch(nanos -> node.now() - nanos >= 0);
     }
 
     /** See {@link io.annulus.spi.region.RegionHost#hintHolders}. */

@@ -14,6 +14,7 @@ import io.annulus.support.loop.Steps;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -43,6 +44,8 @@ final class HintClearance {
     /** The nodes that have not been free of hints at or after a time. */
     Set<NodeId> missing(long nanos) {
         Set<NodeId> missing = node.hintHolders();
+        // From the switch on, a new member relies on being waited for.
+        node.ring().current().ifPresent(ring -> ring.targetMembers().forEach(member -> missing.add(member.node())));
         missing.removeIf(holder -> clearNanos.containsKey(holder) && clearNanos.get(holder) - nanos >= 0);
         return missing;
     }
@@ -74,6 +77,11 @@ final class HintClearance {
         }
     }
 
+    /** From when the tombstones of a time need not wait for hints. Empty without a {@link #bypass}, or if the members have changed too much since. */
+    OptionalLong bypassedNanos(long tombstoneMillis) {
+        return horizon.inForceNanos(horizon.covering(tombstoneMillis));
+    }
+
     private void ask(NodeId holder, long now, Runnable ended) {
         Consumer<Boolean> receiver = isClear -> {
             if (isClear) {
@@ -82,7 +90,7 @@ final class HintClearance {
             ended.run();
         };
         Optional<MemberView> view = node.membership().member(holder);
-        if (holder.equals(node.self()) || view.isEmpty()) {
+        if (holder.equals(node.self()) || view.filter(this::knowsItsArcs).isEmpty()) {
             receiver.accept(holder.equals(node.self()) && !mayHoldHints.getAsBoolean());
         } else {
             node.ask(
@@ -94,6 +102,16 @@ final class HintClearance {
                     reply -> receiver.accept(
                             reply.filter(answer -> !answer.mayHoldHints()).isPresent()));
         }
+    }
+
+    /** A former owner without which a job has ended can still make new hints of old values. */
+    private boolean knowsItsArcs(MemberView holder) {
+        return node.ring()
+                .current()
+                .filter(ring -> ring.featureLevel() >= FeatureLevel.THIRD
+                        && ring.settledEpoch() > 0
+                        && holder.member().ringEpoch() < ring.epoch())
+                .isEmpty();
     }
 
     /** The first release reports its hints only in its view, which lists all members. */

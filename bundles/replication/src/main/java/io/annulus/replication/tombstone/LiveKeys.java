@@ -20,9 +20,9 @@ public interface LiveKeys {
     OptionalLong due(KeyspaceState keyspace, Entry entry, long oldMillis);
 
     /**
-     * Takes that step after the quiet time, when no node has hints.
+     * Takes that step after the quiet time, when no hint can bring a replaced version back.
      *
-     * @param isSettled whether the ring is still that of the round
+     * @param isSettled whether the key's arc is still settled
      * @param receiver gets whether the owners should now drop the marked entries
      */
     void advance(KeyspaceState keyspace, byte[] key, long tag, BooleanSupplier isSettled, Consumer<Boolean> receiver);

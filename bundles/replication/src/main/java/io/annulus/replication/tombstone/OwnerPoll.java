@@ -4,13 +4,11 @@ import io.annulus.api.message.ForgetReply;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.message.ReplicaStatus;
-import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.ring.RingState;
-import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.peer.Gather;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -26,23 +24,41 @@ import java.util.function.Predicate;
 /**
  * Asks the other owners of tombstones whether they hold them, or tells them to purge them. Owned by the event loop.
  *
+ * @param arcs those that were settled when the round began
  * @param asksSelf whether this node is asked too, where it is an owner
  * @param refusals is told why an owner did not take part
  */
-record OwnerPoll(NodeContext node, long epoch, boolean asksSelf, Consumer<String> refusals) {
+record OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf, Consumer<String> refusals) {
     private static final int TIMEOUT_MILLIS = 5_000;
 
-    /** Whether the ring is still the same one, and at rest. Under any other ring nothing that was agreed may be purged. */
-    boolean isSettled() {
-        RingState state = node.ring().state();
-        return epoch != 0
-                && node.ring().epoch() == epoch
-                && (state.standing() == Standing.OWNER || state.standing() == Standing.CLIENT)
-                && state.ring().flatMap(Ring::movement).isEmpty();
+    /** Whether the round may go on. Otherwise nothing that was agreed may be purged. */
+    boolean isValid() {
+        return arcs.filter(known -> known.holdIn(node.ring().state())).isPresent();
+    }
+
+    boolean isSettled(KeyspaceState keyspace, Token token) {
+        return settledIn(keyspace).test(token);
+    }
+
+    /** Those whose arcs are still settled. */
+    List<Tombstone> settled(KeyspaceState keyspace, List<Tombstone> tombstones) {
+        Predicate<Token> isSettled = settledIn(keyspace);
+        return tombstones.stream()
+                .filter(tombstone -> isSettled.test(Token.of(tombstone.key())))
+                .toList();
+    }
+
+    /** Whether no owner of a token is marked down. One that is counts as refusing. */
+    boolean areUp(KeyspaceState keyspace, Token token) {
+        Optional<RingMember> down = node.ring().place(keyspace, token).readers().stream()
+                .filter(owner -> !node.isReachable(owner))
+                .findFirst();
+        down.ifPresent(owner -> refusals.accept(owner.node() + " is down and may still hold the deleted values"));
+        return down.isEmpty();
     }
 
     /**
-     * Call it only while the ring {@linkplain #isSettled is settled}.
+     * Call it only for {@link #settled} tombstones.
      *
      * @param tombstones at most {@value ForgetRequest#MOST}
      * @param receiver takes those that every other owner holds, or has purged
@@ -60,7 +76,7 @@ record OwnerPoll(NodeContext node, long epoch, boolean asksSelf, Consumer<String
         BiConsumer<RingMember, Consumer<List<Tombstone>>> ask = (owner, lacking) -> node.ask(
                 owner,
                 TIMEOUT_MILLIS,
-                id -> new ForgetRequest(id, epoch, keyspace.wireName(), purges, byOwner.get(owner)),
+                id -> new ForgetRequest(id, node.ring().epoch(), keyspace.wireName(), purges, byOwner.get(owner)),
                 ForgetReply.class,
                 reply -> lacking.accept(lacking(keyspace, owner, byOwner.get(owner), reply)));
         new Gather<>(byOwner.keySet(), ask).start(results -> {
@@ -69,6 +85,11 @@ record OwnerPoll(NodeContext node, long epoch, boolean asksSelf, Consumer<String
             receiver.accept(
                     tombstones.stream().filter(Predicate.not(lacking::contains)).toList());
         });
+    }
+
+    private Predicate<Token> settledIn(KeyspaceState keyspace) {
+        return arcs.map(known -> known.in(node.ring().state(), keyspace.settings()))
+                .orElse(token -> false);
     }
 
     private List<Tombstone> lacking(

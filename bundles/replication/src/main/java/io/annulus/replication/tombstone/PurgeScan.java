@@ -2,7 +2,6 @@ package io.annulus.replication.tombstone;
 
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -12,9 +11,10 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
-import io.annulus.spi.storage.TokenPrefix;
+import io.annulus.replication.context.Retention;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
@@ -47,7 +47,7 @@ final class PurgeScan {
 
         void hindered(String problem);
 
-        /** @param isWhole whether everything was read under one settled ring */
+        /** @param isWhole whether every arc was settled and was read */
         void scanned(boolean isWhole);
     }
 
@@ -80,14 +80,16 @@ final class PurgeScan {
         this.owners = owners;
         this.positions = means.positions();
         this.round = round;
-        // A clock that is ahead must not purge tombstones that stale holders still rely on.
-        this.oldMillis = node.clock().millis()
-                + Math.min(0, node.clock().offsetMillis())
-                - means.retention().keepMillis();
+        this.oldMillis = oldMillis(node, means.retention());
+    }
+
+    /** The time of the youngest tombstone that may be purged now. A clock that is ahead must not purge those that stale holders still rely on. */
+    static long oldMillis(NodeContext node, Retention retention) {
+        return node.clock().millis() + Math.min(0, node.clock().offsetMillis()) - retention.keepMillis();
     }
 
     void start() {
-        if (owners.isSettled() && node.ring().current().orElseThrow().owningMembers() > 0) {
+        if (owners.isValid()) {
             node.keyspaces().all().forEach(this::plan);
         }
         next();
@@ -104,23 +106,18 @@ final class PurgeScan {
     }
 
     private void plan(KeyspaceState keyspace) {
-        int bits = node.ring().current().orElseThrow().arcBits();
-        int start = positions
-                .computeIfAbsent(
-                        keyspace.name(),
-                        name -> new Token(node.runtime().random().nextLong(), 0))
-                .arc(bits);
-        for (int i = 0; i < 1 << bits; i++) {
-            TokenPrefix arc = new TokenPrefix(bits, start + i & (1 << bits) - 1);
-            if (node.isSelf(node.ring().place(keyspace, arc.first()).readers().get(0))) {
-                stretches.add(new Stretch(keyspace, arc.first(), arc.last()));
-            }
-        }
+        Token start = positions.computeIfAbsent(
+                keyspace.name(), name -> new Token(node.runtime().random().nextLong(), 0));
+        node.ring().current().orElseThrow().sharesOf(node.self(), keyspace.settings()).stream()
+                .filter(arc -> node.isSelf(
+                        node.ring().place(keyspace, arc.first()).readers().get(0)))
+                .sorted(Comparator.comparing(arc -> arc.last().compareTo(start) < 0))
+                .forEach(arc -> stretches.add(new Stretch(keyspace, arc.first(), arc.last())));
     }
 
     private void next() {
-        if (!owners.isSettled() || stretches.isEmpty()) {
-            round.scanned(isWhole && owners.isSettled());
+        if (!owners.isValid() || stretches.isEmpty()) {
+            round.scanned(isWhole && owners.isValid());
         } else if (round.isFull()) {
             later(TimeUnit.SECONDS.toNanos(1));
         } else {
@@ -145,7 +142,9 @@ final class PurgeScan {
     }
 
     private void take(Stretch stretch, List<Entry> entries, long beganNanos) {
-        if (closed || !owners.isSettled()) {
+        if (closed || !owners.isSettled(stretch.keyspace(), stretch.first())) {
+            isWhole = false;
+            endStretch();
             later(0);
             return;
         }
@@ -161,7 +160,7 @@ final class PurgeScan {
             oldTombstone(entry)
                     .ifPresentOrElse(old::add, () -> dueLiveKey(stretch, entry).ifPresent(grown::add));
         }
-        if (old.isEmpty() && grown.isEmpty() || !areOwnersUp(stretch)) {
+        if (old.isEmpty() && grown.isEmpty() || !owners.areUp(stretch.keyspace(), stretch.first())) {
             later(TimeUnit.MILLISECONDS.toNanos(IDLE_PAUSE_MILLIS) * entries.size() / ForgetRequest.MOST);
             return;
         }
@@ -174,9 +173,10 @@ final class PurgeScan {
             }
         }
         long youngestMillis = grown.isEmpty() ? youngestTombstoneMillis(entries) : oldMillis;
+        // The arc may have been split since the scan began.
         owners.ask(
                 stretch.keyspace(),
-                old,
+                owners.settled(stretch.keyspace(), old),
                 false,
                 here -> regions.confirm(stretch.keyspace(), here, youngestMillis, agreed -> {
                     if (!closed) {
@@ -220,14 +220,6 @@ final class PurgeScan {
         long largest =
                 entries.stream().mapToLong(entry -> entry.record().length).max().orElse(PAGE_BYTES / limit);
         return (int) Math.max(1, Math.min(Math.min(ForgetRequest.MOST, 4L * limit), PAGE_BYTES / largest));
-    }
-
-    private boolean areOwnersUp(Stretch stretch) {
-        Optional<RingMember> down = node.ring().place(stretch.keyspace(), stretch.first()).readers().stream()
-                .filter(owner -> !node.isReachable(owner))
-                .findFirst();
-        down.ifPresent(owner -> round.hindered(owner.node() + " is down and may still hold the deleted values"));
-        return down.isEmpty();
     }
 
     private long youngestTombstoneMillis(List<Entry> entries) {

@@ -1,6 +1,7 @@
 package io.annulus.replication.tombstone;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
@@ -20,15 +21,14 @@ import io.annulus.support.peer.Gather;
 import io.annulus.support.peer.Majority;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.function.IntConsumer;
 import java.util.stream.Collectors;
 
 /**
@@ -116,10 +116,9 @@ public final class PurgedTimes implements PastPurges.Times {
             receiver.accept(true);
             return;
         }
-        List<RingMember> members = node.ring().members();
         times.merge(name, millis, Math::max);
-        exchange(members, replies -> {
-            boolean isMajority = Majority.isReached(replies, members.size());
+        exchange(node.ring().presentAndFutureMembers(), replies -> {
+            boolean isMajority = node.ring().isMajority(replies);
             if (isMajority) {
                 announced.merge(name, millis, Math::max);
             }
@@ -139,7 +138,7 @@ public final class PurgedTimes implements PastPurges.Times {
         if (waiting.size() == 1) {
             List<RingMember> members = node.ring().members();
             exchange(members, replies -> {
-                boolean isKnown = Majority.isBlocked(replies, members.size())
+                boolean isKnown = Majority.isBlocked(replies.size(), members.size())
                         && node.now() - began
                                 <= Math.max(freshNanos, TimeUnit.MILLISECONDS.toNanos(2L * TIMEOUT_MILLIS));
                 confirmedNanos = isKnown ? OptionalLong.of(began) : OptionalLong.empty();
@@ -190,17 +189,17 @@ public final class PurgedTimes implements PastPurges.Times {
         });
     }
 
-    /** @param receiver gets how many of the members have stored this node's times and told theirs */
-    private void exchange(List<RingMember> members, IntConsumer receiver) {
+    /** @param receiver gets the members that have stored this node's times and told theirs */
+    private void exchange(List<RingMember> members, Consumer<Set<NodeId>> receiver) {
         List<PurgedTime> told = all();
         List<RingMember> others = members.stream()
                 .filter(member -> !node.isSelf(member) && node.isReachable(member))
                 .toList();
         new Gather<RingMember, Boolean>(others, (member, hasReplied) -> tell(member, told, hasReplied))
-                .start(results -> store(isStored -> {
-                    int own = isStored && members.stream().anyMatch(node::isSelf) ? 1 : 0;
-                    receiver.accept(own + Collections.frequency(results.values(), true));
-                }));
+                .start(results -> store(isStored -> receiver.accept(members.stream()
+                        .filter(member -> node.isSelf(member) ? isStored : results.getOrDefault(member, false))
+                        .map(RingMember::node)
+                        .collect(Collectors.toSet()))));
     }
 
     private void tell(RingMember member, List<PurgedTime> told, Consumer<Boolean> hasReplied) {

@@ -16,15 +16,18 @@ import java.util.concurrent.Executor;
 /** One call of {@link Keyspace#update}. It belongs to one queue or round at a time, which hands it to one thread. */
 final class PendingUpdate {
 
-    /** The maximum number of calls of an update's function. */
+    /** The number of tries after which siblings are left. A try whose write was crowded out does not count. */
     static final int MAX_TRIES = 4;
 
     private final Merge merge;
     private final StoreStage<WriteResult> stage;
+    private final long lastRetryNanos;
     private int tries;
     private boolean isWritten;
 
-    PendingUpdate(Merge merge, StoreStage<WriteResult> stage) {
+    /** @param lastRetryNanos until when a write that was crowded out is repeated */
+    PendingUpdate(Merge merge, StoreStage<WriteResult> stage, long lastRetryNanos) {
+        this.lastRetryNanos = lastRetryNanos;
         this.merge = merge;
         this.stage = stage;
     }
@@ -35,9 +38,19 @@ final class PendingUpdate {
         return Objects.requireNonNull(merge.apply(values), "The update function returned null.");
     }
 
-    /** A combined try can be discarded, so it must not be the last one. */
+    /** A combined try can be discarded. Under contention the last one is combined anyway, and if it is discarded one more runs alone. */
     boolean mayCombine() {
-        return tries < MAX_TRIES - 1;
+        return tries < (isWritten ? MAX_TRIES : MAX_TRIES - 1);
+    }
+
+    boolean isRepeated() {
+        return isWritten;
+    }
+
+    /** Records that the sibling limit has refused its write, and returns whether there is time for another. */
+    boolean repeatsAfterRefusal(long nowNanos) {
+        tries--;
+        return nowNanos - lastRetryNanos < 0;
     }
 
     /** Records an acknowledged write, and returns whether the update must be repeated to merge siblings. */

@@ -6,6 +6,7 @@ import io.annulus.api.Context;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.replication.context.Contention;
 import io.annulus.support.loop.MachineState;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -41,6 +42,7 @@ final class UpdateRound {
     private final Updates updates;
     private final UpdateRequest request;
     private final boolean isShared;
+    private final long beginNanos;
     private final Deque<PendingUpdate> unapplied;
 
     /** The updates whose results the write contains, in order. */
@@ -59,12 +61,21 @@ final class UpdateRound {
         this.keyspace = keyspace;
         this.updates = updates;
         this.request = request;
+        this.beginNanos = updates.now();
         this.isShared = members.size() > 1;
         this.unapplied = new ArrayDeque<>(members);
     }
 
     UpdateRequest request() {
         return request;
+    }
+
+    synchronized boolean isApplying() {
+        return state == State.APPLYING;
+    }
+
+    long elapsedNanos() {
+        return updates.now() - beginNanos;
     }
 
     /** Sends the read. All members were called before, so it sees every write that their own reads would have seen. */
@@ -197,6 +208,8 @@ final class UpdateRound {
         write.whenComplete((result, failure) -> {
             if (failure == null) {
                 onWritten(result);
+            } else if (Contention.isRefusal(failure)) {
+                onCrowdedOut(failure);
             } else {
                 onWriteFailed(failure);
             }
@@ -214,14 +227,29 @@ final class UpdateRound {
             (update.repeatsAfter(result) ? unfinished : finished).add(update);
         }
         unfinished.addAll(takeUnfinished());
-        updates.ended(this, unfinished);
-        for (PendingUpdate update : finished) {
-            WriteResult own = isLast(update, applied)
-                    ? result
-                    : new WriteResult(
-                            result.dot(), result.siblings(), readContext, result.discarded(), result.receipt());
-            update.succeed(own, executorOf(update, finished));
+        if (result.siblings() > 1) {
+            updates.collided(this, unfinished, result.siblings() - 1);
+        } else {
+            updates.ended(this, unfinished);
         }
+        finished.forEach(update -> update.succeed(resultOf(update, result), executorOf(update, finished)));
+    }
+
+    private WriteResult resultOf(PendingUpdate update, WriteResult result) {
+        return isLast(update, applied)
+                ? result
+                : new WriteResult(result.dot(), result.siblings(), readContext, result.discarded(), result.receipt());
+    }
+
+    /** The next read sees the siblings that have filled the key, so its write replaces them. */
+    private void onCrowdedOut(Throwable refusal) {
+        List<PendingUpdate> unfinished = new ArrayList<>();
+        List<PendingUpdate> late = new ArrayList<>();
+        long now = updates.now();
+        applied.forEach(update -> (update.repeatsAfterRefusal(now) ? unfinished : late).add(update));
+        unfinished.addAll(takeUnfinished());
+        updates.collided(this, unfinished, updates.maxSiblings());
+        late.forEach(update -> update.fail(refusal, executorOf(update, late)));
     }
 
     /** The value of one update can cause a refusal, so after a refused combined write each update tries its own. */

@@ -8,6 +8,7 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Contention;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.operation.ArgumentChecks;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
 
 /**
@@ -28,13 +30,13 @@ import java.util.function.BiConsumer;
  * <p>Concurrent updates of one causal key would read the same context, leave siblings and repeat. While a round is
  * running, further updates with the same request therefore wait and share the next round. An update that finds no
  * running round starts at once. The updates in and behind a stalled round move to a new round, and run
- * separately if that stalls too.
+ * separately if that stalls too. After a write that has met those of other nodes, the next round waits; see {@link Contention}.
  *
  * <p>This object's monitor guards the queues. It is never held while a consumer's code runs.
  */
 public final class Updates implements Executor {
 
-    /** The longest wait for one round. A round that two consecutive checks find running has stalled. */
+    /** The longest wait for a function, and for a first round. A round that two consecutive checks find running has stalled. */
     static final int MAX_WAIT_MILLIS = 100;
 
     /** The maximum number of updates that wait for one round. Further ones run separately. */
@@ -47,9 +49,17 @@ public final class Updates implements Executor {
         private final UpdateRound round;
         private final List<PendingUpdate> waiting = new ArrayList<>();
         private final boolean followsStall;
+
+        /** Whether it follows a stall or a collision. More rounds would then make slow replicas slower, and fill the key with siblings. */
+        private final boolean isPatient;
+
         private boolean wasChecked;
 
-        Queue(UpdateRound round, boolean followsStall) {
+        /** Whether the round has ended, and the next one waits for a timer. */
+        private boolean isPaused;
+
+        Queue(UpdateRound round, boolean followsStall, boolean isPatient) {
+            this.isPatient = isPatient;
             this.round = round;
             this.followsStall = followsStall;
         }
@@ -79,13 +89,17 @@ public final class Updates implements Executor {
         UpdateDeadline deadline = new UpdateDeadline(node.runtime().time(), PendingUpdate.MAX_TRIES * tryMillis, stage);
         stage.whileStarved(deadline::check);
         UpdateRequest request = new UpdateRequest(key, read, write);
-        PendingUpdate update = new PendingUpdate(deadline.guarding(merge), stage);
-        if (mayCombine(request)) {
+        long lastRetryNanos = now() + TimeUnit.MILLISECONDS.toNanos(caller.orDefault(write.timeoutMillis()));
+        enter(request, new PendingUpdate(deadline.guarding(merge), stage, lastRetryNanos));
+        return stage;
+    }
+
+    private void enter(UpdateRequest request, PendingUpdate update) {
+        if (update.mayCombine() && mayCombine(request)) {
             startOrQueue(request, update);
         } else {
             start(request, update);
         }
-        return stage;
     }
 
     /**
@@ -105,9 +119,22 @@ public final class Updates implements Executor {
         return caller.settings().mode() == KeyspaceMode.CAUSAL
                 && read.session().isEmpty()
                 && write.session().isEmpty()
-                && Math.min(caller.orDefault(read.timeoutMillis()), caller.orDefault(write.timeoutMillis()))
-                        > MAX_WAIT_MILLIS
+                && timeoutMillis(request) > MAX_WAIT_MILLIS
                 && caller.access().wouldEnter(request.key().length);
+    }
+
+    private int timeoutMillis(UpdateRequest request) {
+        return Math.min(
+                caller.orDefault(request.read().timeoutMillis()),
+                caller.orDefault(request.write().timeoutMillis()));
+    }
+
+    long now() {
+        return node.now();
+    }
+
+    int maxSiblings() {
+        return caller.settings().maxSiblings();
     }
 
     ArgumentChecks checks() {
@@ -127,7 +154,7 @@ public final class Updates implements Executor {
             Queue queue = queues.get(request);
             if (queue == null || queue.waiting.size() == MAX_WAITING) {
                 round = new UpdateRound(keyspace, this, request, List.of(update));
-                queues.putIfAbsent(request, new Queue(round, false));
+                queues.putIfAbsent(request, new Queue(round, false, update.isRepeated()));
             } else {
                 queue.waiting.add(update);
                 startsCheck = !isChecking;
@@ -150,6 +177,30 @@ public final class Updates implements Executor {
         advance(round, unfinished, false);
     }
 
+    /** As {@link #ended}, but after a pause. Updates that ran separately queue again, because they would meet each other too. */
+    void collided(UpdateRound round, List<PendingUpdate> unfinished, int rivals) {
+        UpdateRequest request = round.request();
+
+        boolean leads = pauseQueueOf(round);
+        if (!leads && unfinished.isEmpty()) {
+            return;
+        }
+        Runnable next = leads
+                ? () -> ended(round, unfinished)
+                : () -> unfinished.forEach(update -> execute(() -> enter(request, update)));
+        Contention.afterPause(node, rivals, round.elapsedNanos(), timeoutMillis(request), next);
+    }
+
+    /** Returns false if the round leads no queue. */
+    private synchronized boolean pauseQueueOf(UpdateRound round) {
+        Queue queue = queues.get(round.request());
+        boolean leads = queue != null && queue.round == round;
+        if (leads) {
+            queue.isPaused = true;
+        }
+        return leads;
+    }
+
     /** Replaces a round with one for its unfinished updates and those that wait for it. */
     private void advance(UpdateRound round, List<PendingUpdate> unfinished, boolean hasStalled) {
         UpdateRequest request = round.request();
@@ -166,7 +217,7 @@ public final class Updates implements Executor {
                 if (!members.isEmpty()) {
                     separate.removeIf(PendingUpdate::mayCombine);
                     next = new UpdateRound(keyspace, this, request, members);
-                    queues.put(request, new Queue(next, hasStalled));
+                    queues.put(request, new Queue(next, hasStalled, hasStalled || queue.isPaused));
                 }
             }
         }
@@ -228,15 +279,26 @@ public final class Updates implements Executor {
                             Updates.this)));
         }
 
+        /** A patient queue waits for replicas for half of the timeout, but not for a function. */
+        private boolean mayStall(Queue queue) {
+            UpdateRound round = queue.round;
+            return !queue.isPaused
+                    && (!queue.isPatient
+                            || round.isApplying()
+                            || TimeUnit.NANOSECONDS.toMillis(round.elapsedNanos())
+                                    > timeoutMillis(round.request()) / 2);
+        }
+
         private void releaseStalled() {
             List<UpdateRound> stalled = new ArrayList<>();
             boolean continues;
             synchronized (Updates.this) {
                 for (Queue queue : queues.values()) {
-                    if (queue.wasChecked) {
+                    boolean mayStall = mayStall(queue);
+                    if (queue.wasChecked && mayStall) {
                         stalled.add(queue.round);
                     }
-                    queue.wasChecked = true;
+                    queue.wasChecked = mayStall;
                 }
                 continues = !queues.isEmpty();
                 isChecking = continues;

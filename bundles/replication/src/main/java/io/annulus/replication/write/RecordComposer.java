@@ -11,6 +11,7 @@ import io.annulus.api.version.DotSupply;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import io.annulus.crdt.DeltaBudget;
+import io.annulus.replication.context.Contention;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -254,7 +255,7 @@ public final class RecordComposer {
 
     private static LimitExceededException tooMany(KeyspaceState keyspace, PutCommand command, int siblings, int bytes) {
         return new LimitExceededException(
-                "The key has " + (siblings - 1) + " siblings, and one more would make a record of " + bytes
+                "The key has " + (siblings - 1) + Contention.SIBLING_LIMIT + bytes
                         + " bytes. Keyspace '" + keyspace.name() + "' allows "
                         + keyspace.settings().maxSiblings() + " siblings with a total of " + MAX_SIBLING_RECORD_BYTES
                         + " bytes. The write was not applied."

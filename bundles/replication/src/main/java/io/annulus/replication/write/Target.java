@@ -26,6 +26,11 @@ record Target(RingMember member, Optional<Custody> hintFor, boolean reachable) {
         return hintFor.isPresent() ? Role.STAND_IN : Role.OWNER;
     }
 
+    /** Whether it is a stand-in on which the write does not rely, and which refuses when it has many hints. */
+    boolean isOptional() {
+        return hintFor.isPresent() && !hintFor.get().ofAll();
+    }
+
     Participant participant() {
         return new Participant(member.node().name(), member.rack(), role());
     }

@@ -65,6 +65,9 @@ final class WriteOperation extends Underway {
     /** How long a quorum that depends on stand-ins waits for owners; longer than a healthy owner takes. */
     private static final int PATIENCE_MILLIS = 5;
 
+    /** The same if the stand-ins are short of space, which an owner that is only slow should not use up. */
+    private static final int LONG_PATIENCE_MILLIS = 250;
+
     private final NodeContext node;
     private final LocalReplica local;
     private final Parts parts;
@@ -79,6 +82,7 @@ final class WriteOperation extends Underway {
     private Completion<Receipt> completion;
     private Optional<Throwable> localRefusal = Optional.empty();
     private long epochSeen;
+    private Optional<Placement> firstPlacement = Optional.empty();
     private long deadlineNanos;
     private Optional<Cancellable> patience = Optional.empty();
 
@@ -192,6 +196,14 @@ final class WriteOperation extends Underway {
         }
     }
 
+    @Override
+    public void memberDown() {
+        if (state == State.AWAITING_QUORUM && isRunning() && round.quorum().verdict() == Verdict.PENDING) {
+            round.withoutUnreachable(command, keyspace.isSynced(), this::canBeAsked)
+                    .ifPresent(this::begin);
+        }
+    }
+
     /** Replies can arrive while a round is still being sent. They are counted, but decide nothing until it is out. */
     private boolean isRunning() {
         return round.isSent() && state != State.FINISHED;
@@ -203,12 +215,16 @@ final class WriteOperation extends Underway {
         }
         if (state == State.AWAITING_QUORUM) {
             Verdict verdict = round.quorum().verdict();
+            if (verdict != Verdict.REACHED && round.canRelyOnStandIns()) {
+                waitForOwners(Math.min(LONG_PATIENCE_MILLIS, command.timeoutMillis() / 4));
+                return;
+            }
             if (verdict == Verdict.PENDING || verdict == Verdict.REACHED && mustWait()) {
                 return;
             }
             state = state.to(State.LINGERING);
             if (verdict == Verdict.REACHED) {
-                hintUncovered();
+                MissingCopies.hintUncovered(parts.hints(), round, keyspace.wireName(), command.key(), record);
                 completion.onResult(receipt());
             } else {
                 completion.onFailure(failure());
@@ -230,20 +246,20 @@ final class WriteOperation extends Underway {
             return true;
         }
         if (!round.isInGoodHands()) {
-            waitForOwners();
+            waitForOwners(PATIENCE_MILLIS);
             return true;
         }
         return round.quorum().mayStillOverlap() && overlap.holds(node.loop(), deadlineNanos - node.now(), this::decide);
     }
 
     /** If no owner's acknowledgement follows shortly, the stand-ins must keep the record for all owners. */
-    private void waitForOwners() {
-        if (patience.isEmpty()) {
-            patience = Optional.of(node.after(PATIENCE_MILLIS, () -> {
+    private void waitForOwners(long millis) {
+        if (round.quorum().verdict() == Verdict.IMPOSSIBLE) {
+            begin(round.keptForAll(command, keyspace.isSynced(), this::canBeAsked));
+        } else if (patience.isEmpty()) {
+            patience = Optional.of(node.after(millis, () -> {
                 patience = Optional.empty();
-                if (state == State.AWAITING_QUORUM
-                        && round.quorum().verdict() == Verdict.REACHED
-                        && !round.isInGoodHands()) {
+                if (state == State.AWAITING_QUORUM && round.canRelyOnStandIns()) {
                     begin(round.keptForAll(command, keyspace.isSynced(), this::canBeAsked));
                 }
             }));
@@ -262,12 +278,15 @@ final class WriteOperation extends Underway {
         if (next.isEmpty() || !round.waitsForRing() && !round.placement().isOutdatedBy(next.get())) {
             return false;
         }
+        firstPlacement = firstPlacement.or(() -> Optional.of(round.placement()));
+        if (firstPlacement.get().hasMissedSwitchOf(next.get())
+                && !local.mayUse(keyspace, command.token(), record)
+                && local.hasSuspects(record)) {
+            // The record may come from before this node lost the arc. Its hints will be checked.
+            finish();
+            return true;
+        }
         if (!round.placement().isKeptUnder(next.get())) {
-            if (!local.mayUse(keyspace, command.token(), record) && local.hasSuspects(record)) {
-                // The record may come from before this node's removal. Its hints will be checked.
-                finish();
-                return true;
-            }
             forgetRequests();
         }
         begin(round.under(next.get(), command, keyspace.isSynced(), this::canBeAsked));
@@ -395,7 +414,7 @@ final class WriteOperation extends Underway {
                 append.append(record, this);
             }
             returned = true;
-            if (localRefusal.isEmpty()) {
+            if (localRefusal.isEmpty() && asked.quorum().outcome(replica) != Outcome.REFUSED) {
                 effects.began();
             }
         }
@@ -418,7 +437,7 @@ final class WriteOperation extends Underway {
         public void onFailure(Throwable cause) {
             if (returned) {
                 failed(cause);
-            } else if (effects.hasBegun()) {
+            } else if (state != State.PLANNED || target.hintFor().isPresent() && asked.reachesAnOwner()) {
                 asked.quorum().refused(replica);
             } else {
                 localRefusal = Optional.of(cause);
@@ -453,25 +472,8 @@ final class WriteOperation extends Underway {
     /** A hint must not apply a write that was reported as not applied, so some replica must possibly hold it. */
     private void leaveHints() {
         if (command.writeId().isPresent() ? effects.isHeldByOwner() : effects.mayBeHeld(round.quorum())) {
-            hintUncovered();
-            // This includes this node, whose commit log may have failed after it accepted the record.
-            for (int i = 0; i < round.targets().size(); i++) {
-                Target target = round.targets().get(i);
-                if (target.reachable() && round.quorum().outcome(i) != Outcome.ACKNOWLEDGED) {
-                    hint(target.owner());
-                }
-            }
+            MissingCopies.hintAll(parts.hints(), round, keyspace.wireName(), command.key(), record);
         }
-    }
-
-    private void hintUncovered() {
-        for (NodeId owner : round.takeUncovered()) {
-            hint(owner);
-        }
-    }
-
-    private void hint(NodeId owner) {
-        parts.hints().leave(owner, keyspace.wireName(), command.key(), record, round.holders());
     }
 
     /** Once a message has left, even rejections prove nothing, because a duplicate may still be accepted. */

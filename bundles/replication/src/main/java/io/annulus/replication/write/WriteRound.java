@@ -5,10 +5,14 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.quorum.Participant;
+import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.quorum.WriteQuorum;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.function.IntPredicate;
 import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * The targets of one write under one ring, and their replies. After a ring change, the next round inherits the
@@ -61,17 +65,63 @@ final class WriteRound {
         return next(placement, command, synced, reachable, true);
     }
 
+    /** The next round under the same ring, if an awaited replica is no longer reachable and a stand-in can take its place. */
+    Optional<WriteRound> withoutUnreachable(PutCommand command, boolean synced, Predicate<RingMember> reachable) {
+        if (!anyTarget(
+                i -> quorum.isAwaited(i) && !reachable.test(targets.get(i).member()))) {
+            return Optional.empty();
+        }
+        return Optional.of(under(placement, command, synced, reachable))
+                .filter(next -> next.anyTarget(i ->
+                        next.quorum.isIdle(i) && next.targets.get(i).hintFor().isPresent()));
+    }
+
+    /** An owner and its stand-in never both count: one that has acknowledged gets none, and one that has a stand-in is no longer awaited. */
     private WriteRound next(
             Placement next, PutCommand command, boolean synced, Predicate<RingMember> reachable, boolean forAll) {
         boolean kept = placement.isKeptUnder(next);
-        WriteRound round = new WriteRound(next, command, synced, reachable, kept ? lineage : lineage + 1, forAll);
+        Predicate<RingMember> counted =
+                reachable.or(member -> kept && next.replicas().takesWrites(member.node()) && hasAcknowledged(member));
+        WriteRound round = new WriteRound(next, command, synced, counted, kept ? lineage : lineage + 1, forAll);
         for (int i = 0; kept && i < round.targets.size(); i++) {
             int formerly = indexOf(round.targets.get(i));
             if (formerly >= 0 && quorum.outcome(formerly) != Outcome.NOT_ASKED && !isRefusedForEpoch(formerly)) {
                 round.quorum.carryOver(i, quorum, formerly);
+                if (round.hasStandIn(round.targets.get(i).member())) {
+                    round.quorum.failed(i);
+                }
             }
         }
         return round;
+    }
+
+    private boolean hasAcknowledged(RingMember owner) {
+        int replica = indexOf(new Target(owner, Optional.empty(), true));
+        return replica >= 0 && quorum.outcome(replica) == Outcome.ACKNOWLEDGED;
+    }
+
+    private boolean hasStandIn(RingMember owner) {
+        return targets.stream()
+                .anyMatch(
+                        target -> target.hintFor().isPresent() && target.owner().equals(owner.node()));
+    }
+
+    boolean reachesAnOwner() {
+        return targets.stream().anyMatch(target -> target.hintFor().isEmpty() && target.reachable());
+    }
+
+    private boolean anyTarget(IntPredicate condition) {
+        return IntStream.range(0, targets.size()).anyMatch(condition);
+    }
+
+    /** Whether a stand-in has refused an optional copy, which it may accept once the write relies on it. */
+    boolean isDeclined(int replica) {
+        return targets.get(replica).isOptional() && quorum.outcome(replica) == Outcome.REFUSED;
+    }
+
+    /** Whether a round of {@link #keptForAll} can complete the write if no further owner acknowledges. */
+    boolean canRelyOnStandIns() {
+        return hasUnreachable && (quorum.verdict() == Verdict.REACHED ? !isInGoodHands() : anyTarget(this::isDeclined));
     }
 
     /**

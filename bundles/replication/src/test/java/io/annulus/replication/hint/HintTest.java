@@ -85,6 +85,20 @@ final class HintTest {
     }
 
     @Test
+    void optionalHintsTakeAtMostHalfOfTheSpaceAndNeededOnesAtMostWhatIsFree() {
+        maxBytes = 4 * SMALL;
+        start();
+        HintSpace space = HintSpace.limit(store, Long.MAX_VALUE, () -> 3 * SMALL);
+        keep(OWNER, "a", "1");
+        assertTrue(space.takesOptional(SMALL));
+        keep(OWNER, "b", "1");
+        assertFalse(space.takesOptional(SMALL));
+
+        keep(OWNER, "c", "1");
+        assertTrue(keepFails(OWNER, "d", "1").getMessage().contains("Free disk space"));
+    }
+
+    @Test
     void hintsAreBounded() {
         maxBytes = 3 * SMALL;
         start();

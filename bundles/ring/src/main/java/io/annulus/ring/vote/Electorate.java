@@ -7,7 +7,6 @@ import io.annulus.api.runtime.Sender;
 import io.annulus.support.peer.Majority;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,7 +39,10 @@ public record Electorate(List<RingMember> electors) {
     public static Electorate of(List<RingMember> members) {
         List<RingMember> owners = members.stream()
                 .filter(member -> member.weight() > 0)
-                .sorted(Comparator.comparing(Electorate::place).thenComparing(RingMember::node))
+                .map(member -> Map.entry(place(member), member))
+                .sorted(Map.Entry.<Token, RingMember>comparingByKey()
+                        .thenComparing(placed -> placed.getValue().node()))
+                .map(Map.Entry::getValue)
                 .toList();
         return new Electorate(spread(spread(owners, RingMember::rack), RingMember::zone).stream()
                 .limit(MAX_ELECTORS)

@@ -6,7 +6,6 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 
@@ -29,10 +28,13 @@ public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<
      * @param dead store ids that an operator has declared lost
      */
     public static RingFacts of(NodeId self, long epoch, int level, List<RingMember> members, Set<Long> dead) {
-        Map<Token, RingMember> others = new TreeMap<>();
+        TreeMap<Token, RingMember> others = new TreeMap<>();
         for (RingMember member : members) {
             if (member.weight() > 0 && !member.node().equals(self) && !dead.contains(member.storeId())) {
                 others.put(Token.of((self + "/" + member.node()).getBytes(StandardCharsets.UTF_8)), member);
+            }
+            if (others.size() > MAX_WITNESSES) {
+                others.pollLastEntry();
             }
         }
         return new RingFacts(
@@ -43,7 +45,7 @@ public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<
                         .map(RingMember::storeId)
                         .distinct()
                         .toList(),
-                others.values().stream().limit(MAX_WITNESSES).toList());
+                List.copyOf(others.values()));
     }
 
     boolean names(long storeId) {

@@ -35,6 +35,9 @@ public final class WatchCommand extends KeyspaceAction {
 
     private static final int LOOK_MILLIS = 50;
 
+    /** Each read of an idle feed asks every member, so this keeps it below 200 requests a second. */
+    private static final int PAUSE_MILLIS_PER_MEMBER = 6;
+
     @Option(
             name = "-n",
             aliases = "--count",
@@ -117,7 +120,14 @@ public final class WatchCommand extends KeyspaceAction {
             }
             previous = tags;
             cursor = page.next();
-            node.console().pause(page.hasMore() ? 0 : 2 * LOOK_MILLIS);
+            node.console()
+                    .pause(
+                            page.hasMore()
+                                    ? 0
+                                    : Math.max(
+                                            2 * LOOK_MILLIS,
+                                            PAUSE_MILLIS_PER_MEMBER
+                                                    * cursor.positions().size()));
         }
     }
 

@@ -30,6 +30,7 @@ final class ClusterChecks {
             new Check("ring-agreement", ClusterChecks::ringAgreement),
             new Check("copies", ClusterChecks::copies),
             new Check("racks", ClusterChecks::racks),
+            new Check("zones", ClusterChecks::zones),
             new Check("hints", ClusterChecks::hints),
             new Check("overload", ClusterChecks::overload));
 
@@ -156,6 +157,21 @@ final class ClusterChecks {
         });
     }
 
+    /** One of two zones holds at least half of each key's replicas, whatever N is. Two owners need a third node first. */
+    private static Stream<Fault> zones(Patient patient) {
+        return of(patient).flatMap(annulus -> annulus.ring().ring().stream()).flatMap(ring -> {
+            List<String> zones =
+                    owners(ring).map(RingMember::zone).distinct().sorted().toList();
+            return zones.size() != 2 || owners(ring).count() == 2
+                    ? Stream.empty()
+                    : Fault.warning(
+                            "the ring has only two zones, " + String.join(" and ", zones),
+                            "While one is down, keys with half or more of their replicas in it have no quorum reads, updates, CRDT changes or consensus."
+                                    + " Their puts fill the hints of stand-ins, and the voters may have no majority.",
+                            "Join nodes in a third zone, or run the two zones as linked regions (docs/runbooks/zone-lost.md).");
+        });
+    }
+
     private static Stream<Fault> hints(Patient patient) {
         return of(patient)
                 .flatMap(annulus -> annulus.hints().entrySet().stream()
@@ -166,7 +182,7 @@ final class ClusterChecks {
                     return Fault.warning(
                             "this node holds " + Spans.size(kept.bytes()) + " of hints for " + entry.getKey()
                                     + ", and the oldest is more than an hour old",
-                            "Writes beyond max.hint.bytes or max.hint.hours get no hinted handoff and must wait for anti-entropy.",
+                            "Writes beyond max.optional.hint.bytes or max.hint.hours are left to the journal, and at max.hint.bytes stand-ins refuse writes.",
                             "Start that node, or replace it with kv:replace.");
                 });
     }

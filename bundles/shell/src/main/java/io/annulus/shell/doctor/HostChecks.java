@@ -107,7 +107,7 @@ final class HostChecks {
                         "Run sysctl -w net.core.rmem_max=16777216 and add the setting to /etc/sysctl.d.");
     }
 
-    private static OptionalLong number(Patient patient, String path) {
+    static OptionalLong number(Patient patient, String path) {
         String text = patient.host().text(path).orElse("").strip();
         return text.matches("[0-9]{1,18}") ? OptionalLong.of(Long.parseLong(text)) : OptionalLong.empty();
     }

@@ -29,6 +29,9 @@ final class MemoryChecks {
     /** What the transport needs before it has any peer. */
     private static final long DRIVER_BYTES = 28 << 20;
 
+    /** The transport asks for no larger receive buffer, so a higher net.core.rmem_max changes nothing. */
+    static final long MAX_SOCKET_BYTES = 16 << 20;
+
     private MemoryChecks() {}
 
     private static Stream<Fault> heap(Patient patient) {
@@ -112,7 +115,7 @@ final class MemoryChecks {
                 .flatMap(report -> {
                     long windows = report.getValue().figures().getOrDefault("transport.window.bytes", 0L);
                     long granted = report.getValue().figures().getOrDefault("transport.socket.buffer.bytes", 0L);
-                    return windows <= granted
+                    return Math.min(windows, MAX_SOCKET_BYTES) <= granted
                             ? Stream.empty()
                             : Stream.of(new Fault(
                                     hasLosses ? Finding.Severity.WARNING : Finding.Severity.NOTE,

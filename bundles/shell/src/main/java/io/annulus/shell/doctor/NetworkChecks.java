@@ -75,31 +75,37 @@ final class NetworkChecks {
     private static Stream<Fault> slowPeers(Patient patient) {
         return patient.connections().peers().stream()
                 .filter(peer -> peer.refused() > 0 || peer.roundTripMicros() > FAR_MICROS)
+                .filter(peer -> !isDown(patient, peer.peer()))
                 .flatMap(peer -> Fault.warning(
                         "the round trip to " + peer.peer() + " takes " + peer.roundTripMicros() / 1_000
                                 + " ms; its send queue holds "
                                 + Spans.size(peer.waitingBytes()) + ", and " + peer.refused()
                                 + " messages were dropped because the queue was full",
                         "Operations that need this peer are slow or fail.",
-                        "Check the peer's load with kv:status on that node, and check the network path to it."));
+                        "Check the peer's load with kv:status on that node, and check the network path to it."))
+                .distinct();
     }
 
     private static Stream<Fault> losses(Patient patient) {
         long lost = patient.connections().counters().getOrDefault("transport.losses.noticed", 0L);
         long came =
                 patient.connections().counters().getOrDefault("transport.datagram.bytes.received", 0L) / DATAGRAM_BYTES;
+        boolean mayGrow =
+                HostChecks.number(patient, "/proc/sys/net/core/rmem_max").orElse(0) < MemoryChecks.MAX_SOCKET_BYTES;
         return lost < MANY_LOSSES || lost < came / 100
                 ? Stream.empty()
                 : Fault.warning(
                         "packet loss was detected " + lost + " times in about " + came + " datagrams",
                         "Lost datagrams are retransmitted, which adds latency.",
-                        "Increase net.core.rmem_max, and check the switches and ethtool -S for drops.");
+                        (mayGrow ? "Increase net.core.rmem_max, and check" : "Check")
+                                + " the switches and ethtool -S for drops.");
     }
 
     private static Stream<Fault> strangers(Patient patient) {
         long plain = patient.connections().counters().getOrDefault("transport.dropped.unsealed.datagrams", 0L);
-        long refused = patient.connections().counters().getOrDefault("transport.dropped.calls", 0L);
-        return plain + refused == 0
+        long refused = patient.connections().counters().getOrDefault("transport.dropped.calls", 0L)
+                - patient.connections().counters().getOrDefault("transport.deferred.calls", 0L);
+        return plain + refused <= 0
                 ? Stream.empty()
                 : Fault.warning(
                         plain + " unencrypted datagrams were dropped, and " + refused + " handshakes were refused",

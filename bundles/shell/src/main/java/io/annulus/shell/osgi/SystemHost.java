@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** The machine that Karaf runs on. What it does not tell, such as on other systems than Linux, is not known. */
-final class SystemHost implements Host {
+public final class SystemHost implements Host {
 
     private static final int SYNCS = 5;
     private static final int SYNC_BYTES = 4096;
@@ -37,7 +37,7 @@ final class SystemHost implements Host {
 
     private final Supplier<List<SettingsNotices>> notices;
 
-    SystemHost(Supplier<List<SettingsNotices>> notices) {
+    public SystemHost(Supplier<List<SettingsNotices>> notices) {
         this.notices = notices;
     }
 

@@ -6,6 +6,7 @@ import io.annulus.api.ClientFigures;
 import io.annulus.api.ClientLimits;
 import io.annulus.api.DrainStatus;
 import io.annulus.api.HintStatus;
+import io.annulus.api.HotKey;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Latencies;
@@ -185,6 +186,11 @@ final class FakeNode implements Annulus {
                 }
             }
         };
+    }
+
+    @Override
+    public CompletionStage<List<HotKey>> hotKeys(int sampleMillis) {
+        return CompletableFuture.completedFuture(List.of(new HotKey("default", new byte[] {'a'}, 7, sampleMillis)));
     }
 
     @Override

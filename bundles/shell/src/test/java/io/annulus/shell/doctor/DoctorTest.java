@@ -122,6 +122,28 @@ class DoctorTest {
     }
 
     @Test
+    void aSocketBufferThatCannotGrowGetsNoAdvice() {
+        host.texts.put("/proc/sys/net/core/rmem_max", "16777216\n");
+        reports.put(
+                new NodeId("n2"),
+                new NodeReport(
+                        Map.of(),
+                        Map.of("transport.window.bytes", 33L << 20, "transport.socket.buffer.bytes", 16L << 20)));
+        counters.put("transport.losses.noticed", 1_000L);
+
+        assertEquals(
+                List.of("Check the switches and ethtool -S for drops."),
+                examine().stream().map(Finding::mend).toList());
+    }
+
+    @Test
+    void handshakesThatOnlyCameAtOnceAreNotBlamedOnAKey() {
+        counters.put("transport.dropped.calls", 800L);
+        counters.put("transport.deferred.calls", 800L);
+        assertFound();
+    }
+
+    @Test
     void faultsOfTheDiskAreFound() {
         plant("foreign-files", () -> strays.foreignEntries().add("lost+found"));
         plant("undeleted-files", () -> strays.undeletedFiles().add("sstables/0000000001.sst: Operation not permitted"));
@@ -194,7 +216,24 @@ class DoctorTest {
                         new NodeId("n2"), new NodeOpinion(6, 1, Standing.OWNER, true, HintStatus.NONE, Map.of())));
         plant("hints", () -> cluster.hints.put(new NodeId("n2"), new HintStatus(1, 100, 7_200_000)));
         plant("overload", () -> cluster.refused = 9);
-        plant("racks", () -> cluster.racks.set(2, "r2"));
+        plant("racks", () -> cluster.racks.replaceAll(rack -> rack.equals("r1") ? "a/r1" : "a/r2"));
+        assertFound();
+    }
+
+    @Test
+    void twoZonesAreAWarningEvenWithThreeRacks() {
+        cluster.racks.replaceAll(rack -> "a/" + rack);
+        assertFound();
+        plant("zones", () -> cluster.racks.set(2, "b/r3"));
+        assertFound();
+        assertEquals("the ring has only two zones, a and b", examine().get(0).evidence());
+        assertEquals(Finding.Severity.WARNING, examine().get(0).severity());
+    }
+
+    @Test
+    void aPeerThatIsDownIsNotCalledSlow() {
+        peers.add(new PeerTraffic(cluster.members().get(1).member().endpoint(), "request", 9, 9, 9, 9, 9, 9, 900_000));
+        plant("members-down", () -> cluster.second = MemberStatus.DOWN);
         assertFound();
     }
 

@@ -49,6 +49,7 @@ final class CommandOutput {
             kv:restore unknown
             kv:put --json --hex fe fe
             kv:count --json
+            kv:hot-keys --json --seconds 1
             kv:keys --json
             kv:keys --json --hex
             kv:watch --json --count 1 key

@@ -1,5 +1,9 @@
 package io.annulus.itests.figures;
 
+import io.annulus.itests.scale.ArcDoubling;
+import io.annulus.itests.scale.ContendedKey;
+import io.annulus.itests.scale.FeedAndStatus;
+import io.annulus.itests.scale.Housekeeping;
 import io.annulus.itests.scale.LargeArcs;
 import io.annulus.itests.scale.LargeRing;
 import io.annulus.itests.scale.LongAbsence;
@@ -7,6 +11,7 @@ import io.annulus.itests.scale.OriginRetirement;
 import io.annulus.itests.scale.PurgeBesideDeadMember;
 import io.annulus.itests.scale.PurgeRate;
 import io.annulus.itests.scale.RecordGrowth;
+import io.annulus.itests.scale.ZoneOutage;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.replication.TombstoneConfig;
 import java.util.ArrayList;
@@ -41,11 +46,17 @@ public final class FiguresMain {
     private static final List<Measurement> LONG = List.of(
             MembershipFigures.day(),
             new LargeArcs(3_200_000_000L, 8_192),
+            new ArcDoubling(Integer.getInteger("annulus.nodes", 1_024)),
             new LongAbsence(50, 1L << 30),
+            new ZoneOutage(360, 21_600),
             new LargeRing(1_000),
             new PurgeRate(600_000),
+            new FeedAndStatus(Integer.getInteger("annulus.nodes", 1_000)),
+            new ContendedKey(100, 4, 3_000),
             new PurgeBesideDeadMember(10_000),
             new OriginRetirement(1_000, StoreKind.MAP, TombstoneConfig.ofHours(1)),
+            new Housekeeping(Integer.getInteger("annulus.nodes", 1_000), 0),
+            new Housekeeping(Integer.getInteger("annulus.nodes", 100), 5),
             new RecordGrowth(1_000_000, 1_000_000, 25));
 
     private FiguresMain() {}

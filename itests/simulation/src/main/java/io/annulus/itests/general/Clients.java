@@ -46,6 +46,7 @@ final class Clients {
         addFor(Ingredient.LEASES, () -> leases);
         addFor(Ingredient.ITERATION, () -> new Iterations(stage, registers));
         addFor(Ingredient.REGIONS, () -> waits);
+        addFor(Ingredient.CONTENTION, () -> new ContendingClients(stage, writes));
         stage.oneOf(stage.spaces.stream().filter(space -> space != Space.BOUNDED))
                 .ifPresent(space -> {
                     addFor(Ingredient.FEEDS, () -> new FeedReader(stage, space));

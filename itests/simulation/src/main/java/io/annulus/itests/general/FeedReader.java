@@ -1,27 +1,39 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.bulk.Item;
+import io.annulus.api.AnnulusException;
+import io.annulus.api.ReadResult;
 import io.annulus.api.feed.Changes;
 import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.feed.Subscription;
+import io.annulus.api.ring.Token;
+import io.annulus.simulator.SimulatedRandom;
 import io.annulus.spi.consensus.LeaseKeys;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
+import java.util.Set;
 
-/** Follows one keyspace's change feed on any node. The key of every acknowledged write must come, unless a gap was reported since. */
+/**
+ * Reads one keyspace's change feed on any node, whole or in slices, by pages or by subscriptions. The key of every acknowledged write must come in its
+ * slice, unless a gap was reported since.
+ */
 final class FeedReader implements Workload {
 
     private final Stage stage;
     private final Region region;
     private final Space space;
+    private final SimulatedRandom random;
+    private final List<Slice> slices = new ArrayList<>();
     private final Map<Key, Long> fed = new HashMap<>();
-    private FeedCursor cursor = FeedCursor.now();
 
-    /** The tick from which on the feed claims to be complete. */
-    private long completeSince = Long.MAX_VALUE;
+    /** When a subscription that had delivered a key last moved its cursor. */
+    private final Map<Key, Long> passed = new HashMap<>();
 
+    private final Map<Key, Set<String>> finalValues = new HashMap<>();
     private long nextNanos;
 
     /** Whether the last read was refused because the keyspace has no feed. A reader that is told so expects no keys. */
@@ -31,6 +43,11 @@ final class FeedReader implements Workload {
         this.stage = stage;
         this.region = stage.anyOf(stage.regions);
         this.space = space;
+        this.random = stage.world.random().fork("feed");
+        int count = Math.max(1, random.nextInt(4));
+        for (int index = 0; index < count; index++) {
+            slices.add(new Slice(FeedCursor.now().slice(index, count), random.nextInt(2) == 0));
+        }
     }
 
     @Override
@@ -50,51 +67,140 @@ final class FeedReader implements Workload {
                 .flatMap(stage.ledger::facts)
                 .filter(fact -> fact.write().origin == region
                         && fact.write().end != Long.MAX_VALUE
-                        && fact.write().start > completeSince)
+                        && slices.stream()
+                                .anyMatch(slice ->
+                                        slice.has(fact.write().key) && fact.write().start > slice.completeSince))
                 .filter(fact -> fed.getOrDefault(fact.write().key, 0L) < fact.write().start)
+                .filter(fact -> !mayBeRepeat(fact.write()))
                 .map(fact -> "feed: the feed of " + region + " has neither " + fact.write() + " nor a gap")
                 .toList();
     }
 
-    private void read() {
-        FeedCursor from = cursor;
+    /** A subscription does not repeat a key for a write that left it unchanged. A write that a final read shows has changed it. */
+    private boolean mayBeRepeat(Write write) {
+        if (passed.getOrDefault(write.key, 0L) < write.start) {
+            return false;
+        }
+        if (!write.key.isPlain() || write.value.isEmpty()) {
+            return true;
+        }
+        if (finalValues.containsKey(write.key)) {
+            return !write.isIn(finalValues.get(write.key));
+        }
         Call.at(stage, region, space)
-                .ifPresent(call -> call.send(keyspace -> changes(call, from), changes -> {
-                    if (cursor == from) {
-                        cursor = changes.next();
-                        changes.gap().ifPresent(gap -> stage.note("the feed has a gap: " + gap));
-                        completeSince = changes.gap().isPresent() || completeSince == Long.MAX_VALUE
-                                ? stage.tick()
-                                : completeSince;
-                        changes.items().forEach(item -> take(call, item));
-                    }
-                }));
+                .ifPresent(call -> call.send(
+                        keyspace -> keyspace.get(write.key.bytes(), call.fullRead()),
+                        result -> finalValues.put(write.key, Call.texts(result.values()))));
+        return false;
     }
 
-    /** The operator may have turned the feed off. */
-    private CompletionStage<Changes> changes(Call call, FeedCursor from) {
-        try {
-            isOff = false;
-            return call.keyspace().changes(FeedCursor.parse(from.toString()));
-        } catch (IllegalArgumentException e) {
-            if (!stage.plan.has(Ingredient.EDIT_SETTING)) {
-                throw e;
+    private void read() {
+        slices.forEach(slice -> Call.at(stage, region, space).ifPresent(slice::read));
+    }
+
+    private final class Slice {
+        private final FeedCursor start;
+        private final boolean follows;
+        private FeedCursor cursor;
+        private boolean isSubscribed;
+
+        /** The tick from which on the feed claims to be complete. */
+        private long completeSince = Long.MAX_VALUE;
+
+        Slice(FeedCursor start, boolean follows) {
+            this.start = start;
+            this.cursor = start;
+            this.follows = follows;
+        }
+
+        boolean has(Key key) {
+            Token token = Token.of(key.bytes());
+            return token.compareTo(start.keys().first()) >= 0
+                    && token.compareTo(start.keys().last()) <= 0;
+        }
+
+        /** The operator may have turned the feed off. */
+        void read(Call call) {
+            FeedCursor from = cursor;
+            FeedCursor parsed = FeedCursor.parse(from.toString());
+            try {
+                if (!follows) {
+                    isOff = false;
+                    call.send(keyspace -> keyspace.changes(parsed), changes -> take(call, from, changes));
+                } else if (!isSubscribed) {
+                    isOff = false;
+                    follow(call, parsed);
+                }
+            } catch (AnnulusException e) {
+                stage.note(call + " " + e);
+            } catch (IllegalArgumentException e) {
+                if (!stage.plan.has(Ingredient.EDIT_SETTING)) {
+                    throw e;
+                }
+                stage.note(call + " has no feed: " + e);
+                isOff = true;
             }
-            stage.note(call + " has no feed: " + e);
-            isOff = true;
-            return new CompletableFuture<>();
         }
-    }
 
-    private void take(Call call, Item item) {
-        Key key = Key.of(space, item.key());
-        stage.met.add(Ingredient.FEEDS);
-        if (LeaseKeys.isLease(item.key(), item.result().values().stream().findAny())) {
-            stage.violation("feed", "the feed returned the lease " + LeaseKeys.nameOf(item.key()));
+        private void follow(Call call, FeedCursor from) {
+            Set<Key> delivered = new HashSet<>();
+            Subscription subscription = call.keyspace().follow(from, new KeyListener() {
+                @Override
+                public void onChange(byte[] key, ReadResult now) {
+                    delivered.add(Key.of(space, key));
+                    take(call, key, now);
+                }
+
+                @Override
+                public void onGap(String reason) {
+                    noteGap(reason);
+                }
+
+                @Override
+                public void onCursor(FeedCursor next) {
+                    moveTo(next);
+                    long now = stage.tick();
+                    delivered.forEach(key -> passed.put(key, now));
+                }
+            });
+            isSubscribed = true;
+            stage.world.after(Duration.ofMillis(random.between(500, 5_000)), () -> {
+                subscription.close();
+                isSubscribed = false;
+            });
         }
-        fed.put(key, stage.tick());
-        if (stage.ledger.knows(key) && key.isPlain()) {
-            stage.ledger.judge(call, "the feed", key, Call.texts(item.result().values()), fact -> false);
+
+        private void take(Call call, FeedCursor from, Changes changes) {
+            if (cursor == from) {
+                changes.gap().ifPresent(this::noteGap);
+                moveTo(changes.next());
+                changes.items().forEach(item -> take(call, item.key(), item.result()));
+            }
+        }
+
+        private void take(Call call, byte[] bytes, ReadResult now) {
+            Key key = Key.of(space, bytes);
+            stage.met.add(Ingredient.FEEDS);
+            if (LeaseKeys.isLease(bytes, now.values().stream().findAny())) {
+                stage.violation("feed", "the feed returned the lease " + LeaseKeys.nameOf(bytes));
+            }
+            if (stage.ledger.knows(key) && !has(key)) {
+                stage.violation("feed", "slice " + slices.indexOf(this) + " returned " + key + " of another slice");
+            }
+            fed.put(key, stage.tick());
+            if (stage.ledger.knows(key) && key.isPlain()) {
+                stage.ledger.judge(call, "the feed", key, Call.texts(now.values()), fact -> false);
+            }
+        }
+
+        private void noteGap(String reason) {
+            stage.note("the feed has a gap: " + reason);
+            completeSince = stage.tick();
+        }
+
+        private void moveTo(FeedCursor next) {
+            cursor = next;
+            completeSince = Math.min(completeSince, stage.tick());
         }
     }
 }

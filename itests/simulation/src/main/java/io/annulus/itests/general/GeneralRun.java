@@ -81,6 +81,7 @@ public final class GeneralRun {
             }
         }
         clients.finish();
+        ViewCheck.run(stage);
     }
 
     /** Operations in flight end, hints are delivered, and regions catch up. That may raise problems again. */

@@ -59,7 +59,12 @@ public enum Ingredient {
     /** Another region becomes the home of the linearizable keyspace. */
     FAIL_OVER(Kind.ACTION, 3, REGIONS, LINEARIZABLE),
     /** The rings begin at the previous feature level. */
-    UPGRADE(Kind.ACTION, 12);
+    UPGRADE(Kind.ACTION, 12),
+
+    /** All nodes update one causal key, or change one counter, at the same moment. */
+    CONTENTION(Kind.FEATURE, 20, CAUSAL),
+    /** The first ring has two or three zones and little space for optional hints. One zone is lost for a while, and at times one more node. */
+    ZONE_LOSS(Kind.ACTION, 10);
 
     enum Kind {
         FEATURE,

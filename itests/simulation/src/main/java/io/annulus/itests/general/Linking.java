@@ -9,6 +9,7 @@ import io.annulus.spi.region.Links;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.testkit.wiring.SimulatedLinks;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -217,8 +218,12 @@ final class Linking {
         if (spaces.contains(Space.DECIDED) && !side.own().isHome) {
             becomeCopy(side.own());
         }
-        List<Endpoint> gateways =
-                side.other().machines().stream().map(SimulatedLinks::gatewayOf).toList();
+        // Repeated addresses stand for the list of a large region, which takes several agreed values.
+        int repeats = stage.world.seed() % 4 == 0 && side.own().isAt(FeatureLevel.THIRD) ? RegionLink.MOST_GATEWAYS : 1;
+        List<Endpoint> gateways = side.other().machines().stream()
+                .flatMap(node -> Collections.nCopies(repeats, node).stream())
+                .map(SimulatedLinks::gatewayOf)
+                .toList();
         RegionLink both = RegionLink.to(
                 side.other().name,
                 gateways,

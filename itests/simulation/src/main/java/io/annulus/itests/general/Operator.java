@@ -1,6 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.replication.TombstoneConfig;
+import io.annulus.simulator.SimulatedRandom;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -20,6 +21,7 @@ final class Operator {
     private final Transfers transfers;
     private final Generations generations;
     private final Decisions decisions;
+    private final SimulatedRandom duringLeaps;
     private int leaps;
 
     Operator(Stage stage, Clients clients, Linking linking) {
@@ -33,6 +35,7 @@ final class Operator {
         transfers = new Transfers(stage, clients.registers, clients.leases, this::leap);
         generations = new Generations(stage);
         decisions = new Decisions(stage);
+        duringLeaps = new SimulatedRandom(stage.plan.seed()).fork("leaps");
     }
 
     void work() {
@@ -118,6 +121,7 @@ final class Operator {
             case ALTER_COPIES -> rings.alter(region);
             case JOIN -> rings.join(region);
             case LEAVE -> rings.leave(region);
+            case ZONE_LOSS -> new ZoneLoss(stage, clients, nodes, weather).strike(stage.regions.get(0));
             case ABSENCE -> absence(region);
             case REMOVE_ABSENT -> (region.absent.isPresent() || nodes.absence(region)) && nodes.removeAbsent(region);
             case LOSE_MAJORITY -> nodes.loseMajority(region, clients);
@@ -175,6 +179,21 @@ final class Operator {
         return isRestored;
     }
 
+    /** A member goes missing and a job begins while tombstones wait for their purge. The job may end without that member. */
+    private void disturbHousekeeping(TombstoneConfig periods) {
+        Region region = stage.regions.get(0);
+        if (stage.plan.has(Ingredient.ABSENCE) && region.absent.isEmpty() && perform(Ingredient.ABSENCE, region)) {
+            stage.met.add(Ingredient.ABSENCE);
+            clients.wake();
+        }
+        if (stage.plan.has(Ingredient.JOIN)) {
+            stage.world.runFor(Duration.ofMillis(duringLeaps.between(0, periods.keepMillis())));
+            if (rings.join(region)) {
+                stage.met.add(Ingredient.JOIN);
+            }
+        }
+    }
+
     /** Long enough for what was deleted before it to be purged, also beside an absent member. */
     private boolean leap() {
         if (leaps++ >= MOST_LEAPS) {
@@ -188,6 +207,9 @@ final class Operator {
                 periods.keepMillis() + stage.random.between(periods.quietMillis(), 4 * periods.quietMillis()));
         stage.note("OPERATOR waits for " + length);
 
+        if (duringLeaps.nextInt(2) == 0) {
+            disturbHousekeeping(periods);
+        }
         stage.world.runFor(length);
         long purged = stage.regions.stream()
                 .flatMap(Region::serving)

@@ -95,6 +95,16 @@ final class PlainClients implements Workload {
         }
     }
 
+    /** Each node puts a new key with the default options into each quorum keyspace. Returns the puts, which the ledger completes. */
+    List<Write> putByDefault(Region region, List<SimulatedAnnulus> nodes) {
+        return nodes.stream()
+                .flatMap(node -> spaces.stream()
+                        .filter(space -> space != Space.DECIDED)
+                        .flatMap(space -> Call.at(stage, region, node, space).stream()))
+                .map(call -> writes.putByDefault(call, new Key(call.space(), "fresh" + freshKeys++)))
+                .toList();
+    }
+
     /** Puts that do not wait for each other share messages, and keep the owners busy enough to hold back their journal entries. */
     private void pipeline(Call call) {
         for (int i = 0; i < PIPELINE_PUTS; i++) {

@@ -6,6 +6,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.SimulatedRandom;
 import io.annulus.spi.ring.Generation;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
@@ -64,7 +65,14 @@ final class Region {
         lowestCopies =
                 founders == 5 && !plan.has(Ingredient.LOSE_MAJORITY) && stage.oneIn(4) ? 5 : stage.oneIn(10) ? 1 : 3;
         settings = new Settings(stage, lowestCopies);
-        nodes = stage.world.addRing(name, founders, spares).stream()
+        int zones = 0;
+        if (isFirst && plan.has(Ingredient.ZONE_LOSS)) {
+            SimulatedRandom random = stage.random.fork("zones");
+            zones = 2 + random.nextInt(2);
+            founders = 5;
+            settings.keys.put("max.optional.hint.bytes", Integer.toString(500 * random.nextInt(3)));
+        }
+        nodes = stage.world.addZonedRing(name, founders, spares, zones).stream()
                 .map(node -> new SimulatedAnnulus(node, settings.wiring(), seams.under(settings), settings.upkeep()))
                 .toList();
     }

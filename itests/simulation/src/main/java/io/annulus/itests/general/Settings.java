@@ -3,7 +3,10 @@ package io.annulus.itests.general;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.SimulatedRandom;
 import io.annulus.support.config.Configuration;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.RepairKeys;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.Upkeep;
 import io.annulus.testkit.wiring.Wiring;
@@ -30,10 +33,13 @@ final class Settings implements Seams {
         versionBound = stage.anyOf(List.of(1, 5));
         tombstones = stage.tombstones;
         isUpgraded = !stage.plan.has(Ingredient.UPGRADE);
+        // Few absences outlast the default, so that a job would seldom end without a member.
+        RepairConfig streaming =
+                new SimulatedRandom(stage.plan.seed()).fork("patience").nextInt(2) == 0
+                        ? RepairConfig.defaults()
+                        : RepairConfig.of(Values.defaults(RepairKeys.FILE).with(RepairKeys.ABSENT_MILLIS, "2000"));
         // Without anti-entropy, an owner that missed a delete can hold up its purge.
-        repair = stage.oneIn(stage.plan.has(Ingredient.PURGE) ? 8 : 16)
-                ? RepairConfig.defaults().comparingIn(30)
-                : RepairConfig.defaults();
+        repair = stage.oneIn(stage.plan.has(Ingredient.PURGE) ? 8 : 16) ? streaming.comparingIn(30) : streaming;
         readmitSeconds = stage.oneIn(2) ? 2 : 0;
         for (Space space : stage.spaces) {
             keys.put(space.setting("mode"), space.mode);
@@ -42,6 +48,12 @@ final class Settings implements Seams {
         }
         if (stage.spaces.contains(Space.BOUNDED)) {
             keys.put(Space.BOUNDED.setting("maxVersionsBehind"), Integer.toString(versionBound));
+        }
+        // An import needs room for the siblings that it brings.
+        if (stage.plan.has(Ingredient.CONTENTION)
+                && !stage.plan.has(Ingredient.IMPORT)
+                && stage.random.fork("sibling limit").nextInt(2) == 0) {
+            keys.put(Space.CAUSAL.setting("maxSiblings"), "2");
         }
         keys.put("max.feed.bytes", stage.oneIn(6) ? "1024" : "1GB");
         if (stage.oneIn(stage.plan.has(Ingredient.REGIONS) ? 4 : 16)) {

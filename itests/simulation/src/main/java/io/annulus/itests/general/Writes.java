@@ -82,6 +82,19 @@ final class Writes {
         });
     }
 
+    /** A put without options, and so without a write id, which would rule out stand-ins. */
+    Write putByDefault(Call call, Key key) {
+        Write write = stage.ledger.begin(call, key, newValue(), Set.of());
+        stage.note(call + " writes " + write + " by default");
+        attempt(
+                call,
+                write,
+                WriteOptions.defaults(),
+                (same, result) -> {},
+                failure -> write.isRefused = failure.effect() == AnnulusException.Effect.NOT_APPLIED);
+        return write;
+    }
+
     private Optional<WriteId> idFor(Call call, Key key) {
         List<Object> place = List.of(call.region().name, call.era(), key);
         if (spareIds.containsKey(place)) {

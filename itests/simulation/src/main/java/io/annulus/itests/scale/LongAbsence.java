@@ -83,7 +83,7 @@ public record LongAbsence(int scale, long journalBytes) implements Measurement {
     /** Runs it once. */
     public Outcome run(long seed) {
         Map<String, String> settings = Map.of(
-                "max.hint.bytes",
+                "max.optional.hint.bytes",
                 "" + (1L << 30) / scale,
                 "max.journal.bytes",
                 "" + journalBytes / scale,

@@ -28,7 +28,9 @@ import io.annulus.versioning.RecordVersioning;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -38,6 +40,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongFunction;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /** Whole simulated nodes with one keyspace of three replicas. Nodes are numbered from 0. One thread. */
@@ -46,6 +50,8 @@ final class ScaleWorld {
 
     private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final Duration STEP = Duration.ofMillis(100);
+
+    private static final int MOST_SHARED_SEEDS = 200;
 
     final SimulatedWorld world;
     final List<SimulatedAnnulus> nodes = new ArrayList<>();
@@ -56,11 +62,35 @@ final class ScaleWorld {
     interface Program extends Function<SimulatedNode, SimulatedAnnulus> {}
 
     ScaleWorld(long seed, int size, StoreKind store, Program program) {
-        world = new SimulatedWorld(seed);
+        this(new SimulatedWorld(seed), size, store, program);
+    }
+
+    ScaleWorld(SimulatedWorld world, int size, StoreKind store, Program program) {
+        this.world = world;
         store.useIn(world);
         this.program = program;
-        world.addNodes(size).forEach(node -> nodes.add(program.apply(node)));
+        (size <= MOST_SHARED_SEEDS ? world.addNodes(size) : addWithFewSeeds(size))
+                .forEach(node -> nodes.add(program.apply(node)));
         awaitUp();
+    }
+
+    /** The ring is the same if only the first node lists all founders. Founders with long lists take most of a minute to form it. */
+    private List<SimulatedNode> addWithFewSeeds(int size) {
+        return IntStream.rangeClosed(1, size)
+                .mapToObj(number -> world.addNode(settings(
+                        number,
+                        number == 1 ? IntStream.rangeClosed(1, size) : IntStream.of(1, 1 + number / 8, number))))
+                .toList();
+    }
+
+    private static NodeSettings settings(int number, IntStream seeds) {
+        return new NodeSettings(
+                new NodeId("n" + number),
+                SimulatedWorld.endpoint(number),
+                "r" + number,
+                100,
+                seeds.distinct().mapToObj(SimulatedWorld::endpoint).toList(),
+                Path.of("/simulated/n" + number));
     }
 
     /** Nodes with the default settings, but for the given keys and values. */
@@ -104,14 +134,7 @@ final class ScaleWorld {
 
     /** Starts a node that is no member of the ring, and returns it as the member that it can become. */
     RingMember add() {
-        int number = nodes.size() + 1;
-        NodeSettings settings = new NodeSettings(
-                new NodeId("n" + number),
-                SimulatedWorld.endpoint(number),
-                "r" + number,
-                100,
-                List.of(SimulatedWorld.endpoint(1)),
-                Path.of("/simulated/n" + number));
+        NodeSettings settings = settings(nodes.size() + 1, IntStream.of(1));
         SimulatedNode node = world.addNode(settings);
         nodes.add(program.apply(node));
         return new RingMember(
@@ -125,11 +148,18 @@ final class ScaleWorld {
     /** Waits until the running nodes serve and see each other. */
     void awaitUp() {
         long running = nodes.stream().filter(node -> node.node().isRunning()).count();
-        boolean isUp = until(LIMIT, () -> nodes.stream()
-                .filter(node -> node.node().isRunning())
-                .allMatch(node -> node.serves()
+        // A status takes time in proportion to the ring, so nodes that have passed are not asked again until all have.
+        Deque<SimulatedAnnulus> left = new ArrayDeque<>(nodes);
+        Predicate<SimulatedAnnulus> isReady = node -> !node.node().isRunning()
+                || node.serves()
                         && node.keyspace(KEYSPACE).isPresent()
-                        && node.annulus().orElseThrow().status().membersUp() == running));
+                        && node.annulus().orElseThrow().status().membersUp() == running;
+        boolean isUp = until(LIMIT, () -> {
+            while (!left.isEmpty() && isReady.test(left.getFirst())) {
+                left.removeFirst();
+            }
+            return left.isEmpty() && nodes.stream().allMatch(isReady);
+        });
         if (!isUp) {
             throw new IllegalStateException("Not all nodes serve after " + LIMIT + " (seed " + world.seed() + ").");
         }
@@ -171,9 +201,17 @@ final class ScaleWorld {
     }
 
     Optional<byte[]> stored(int i, byte[] key) {
+        return stored(nodes.get(i), key);
+    }
+
+    Optional<byte[]> stored(SimulatedAnnulus holder, byte[] key) {
         CompletableFuture<Optional<byte[]>> found = new CompletableFuture<>();
-        Table table = node(i).storage().openTable(keyspace(i).settings().table(new RecordVersioning()));
-        node(i).run(() -> table.read(Token.of(key), key, Completion.of(found::complete, found::completeExceptionally)));
+        Table table = holder.node()
+                .storage()
+                .openTable(holder.keyspace(KEYSPACE).orElseThrow().settings().table(new RecordVersioning()));
+        holder.node()
+                .run(() ->
+                        table.read(Token.of(key), key, Completion.of(found::complete, found::completeExceptionally)));
         return await(found);
     }
 

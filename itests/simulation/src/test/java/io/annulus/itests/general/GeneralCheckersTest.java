@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Tag;
@@ -68,6 +69,7 @@ class GeneralCheckersTest {
         assertFound(
                 "nor a gap",
                 ConsistencyBugs::hiddenGaps,
+                GeneralCheckersTest::hasShortChangeLog,
                 Ingredient.FEEDS,
                 Ingredient.NETWORK_FAULTS,
                 Ingredient.PROCESS_FAULTS);
@@ -108,8 +110,20 @@ class GeneralCheckersTest {
         return !echoes.isEmpty();
     }
 
+    private static boolean hasShortChangeLog(Plan plan) {
+        Region region = new Stage(plan, Seams.NONE, line -> {}).regions.get(0);
+        return region.settings.keys.get("max.feed.bytes").equals("1024");
+    }
+
     private static void assertFound(String symptom, Supplier<Seams> bug, Ingredient... ingredients) {
-        OptionalLong found = LongStream.rangeClosed(1, MOST_SEEDS)
+        assertFound(symptom, bug, any -> true, ingredients);
+    }
+
+    private static void assertFound(
+            String symptom, Supplier<Seams> bug, Predicate<Plan> canShow, Ingredient... ingredients) {
+        OptionalLong found = LongStream.rangeClosed(1, 10 * MOST_SEEDS)
+                .filter(seed -> canShow.test(new Plan(seed, Set.of(ingredients))))
+                .limit(MOST_SEEDS)
                 .filter(seed -> GeneralRun.of(new Plan(seed, Set.of(ingredients)), bug.get()).violations().stream()
                         .anyMatch(text -> text.contains(symptom)))
                 .findFirst();

@@ -99,6 +99,16 @@ abstract class ForwardingRing implements Ring {
     }
 
     @Override
+    public List<RingMember> targetMembers() {
+        return real.targetMembers();
+    }
+
+    @Override
+    public final boolean hasInterruptedJob() {
+        return real.hasInterruptedJob();
+    }
+
+    @Override
     public final int finestArcBits() {
         return real.finestArcBits();
     }

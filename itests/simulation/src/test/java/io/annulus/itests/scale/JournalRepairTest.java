@@ -152,7 +152,7 @@ class JournalRepairTest {
                 StoreKind.MAP,
                 ScaleWorld.configured(
                         KeyspaceMode.LAST_WRITE_WINS,
-                        Map.of("max.hint.bytes", "1048576", "hint.bytes.per.second", "10000")));
+                        Map.of("max.optional.hint.bytes", "1048576", "hint.bytes.per.second", "10000")));
         store.node(2).stop();
         store.each(3_000, i -> store.keyspace(0).put(ScaleWorld.key(i), new byte[1_000]));
         store.world.runFor(Duration.ofMinutes(2));

@@ -16,6 +16,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Integrity;
 import io.annulus.api.storage.Table;
+import io.annulus.itests.figures.Figure;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
@@ -86,6 +87,12 @@ class StoredHashesTest {
 
         assertEquals(round.total(), round.compared());
         assertEquals(0, round.differing() + store.repairReads(0) + store.repairReads(1));
+    }
+
+    @Test
+    void theyOutlastADoublingOfTheArcsAndShowEveryDifference() {
+        Figure figure = new ArcDoubling(4).measure(SEED, 1).get(0);
+        assertTrue(figure.reached(), figure.measured());
     }
 
     @Test

@@ -23,6 +23,8 @@ final class OldVersion implements Seams {
             Verb.OUTLINE_REQUEST,
             Verb.SCAN_REQUEST,
             Verb.FEED_REQUEST,
+            Verb.FEED_SLICE_REQUEST,
+            Verb.VIEW_DIFF_REQUEST,
             Verb.REGION_REQUEST);
 
     private boolean isUpgraded;

@@ -9,6 +9,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
@@ -130,6 +131,46 @@ class RegionPurgeTest {
         assertEquals(0, holders(north));
     }
 
+    @Test
+    void aMemberThatIsDownWithAHintNeitherStopsThePurgeNorBringsTheValueBack() {
+        List<SimulatedAnnulus> north = region("north", 5, Seams.NONE);
+        link(east, north, RegionLink.Direction.BOTH);
+        Replicas replicas = north.get(0)
+                .annulus()
+                .orElseThrow()
+                .ring()
+                .ring()
+                .orElseThrow()
+                .replicas(Token.of(KEY), KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 3));
+        SimulatedNode owner = north.stream()
+                .skip(1)
+                .map(SimulatedAnnulus::node)
+                .filter(node -> replicas.takesWrites(node.settings().node()))
+                .findFirst()
+                .orElseThrow();
+        owner.stop();
+        world.runFor(Duration.ofSeconds(1));
+        put(north);
+        SimulatedAnnulus holder = north.stream()
+                .filter(node -> node.annulus()
+                        .filter(up -> up.status().hints().records() > 0)
+                        .isPresent())
+                .findFirst()
+                .orElseThrow();
+        holder.node().stop();
+        owner.restart();
+        world.runFor(Duration.ofSeconds(3));
+
+        delete(east);
+        world.runFor(A_PURGE);
+        assertEquals(0, holders(east));
+
+        holder.node().restart();
+        world.runFor(Duration.ofSeconds(10));
+        assertEquals(1, holder.annulus().orElseThrow().heldHints().records());
+        assertEquals(List.of(0L, 0L), List.of(holders(east), holders(north)));
+    }
+
     /** A gateway that can be given its first shipment again. */
     private LinkNetwork repeating(LinkNetwork real, List<Runnable> stuck) {
         InvocationHandler handler = (proxy, method, arguments) -> method.invoke(
@@ -168,8 +209,12 @@ class RegionPurgeTest {
     }
 
     private List<SimulatedAnnulus> region(String name, Seams seams) {
+        return region(name, 3, seams);
+    }
+
+    private List<SimulatedAnnulus> region(String name, int size, Seams seams) {
         Upkeep upkeep = new Upkeep(RepairConfig.defaults(), new TombstoneConfig(5_000, 8_000, Integer.MAX_VALUE), 0);
-        List<SimulatedAnnulus> nodes = world.addRing(name, 3, 0).stream()
+        List<SimulatedAnnulus> nodes = world.addRing(name, size, 0).stream()
                 .map(node -> new SimulatedAnnulus(
                         node,
                         List.of(KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 3)),
@@ -194,8 +239,10 @@ class RegionPurgeTest {
                         nameOf(own),
                         RegionLink.to(
                                         nameOf(other),
-                                        List.of(SimulatedLinks.gatewayOf(
-                                                other.get(0).node())),
+                                        other.stream()
+                                                .limit(other.size() > 3 ? 2 : 1)
+                                                .map(node -> SimulatedLinks.gatewayOf(node.node()))
+                                                .toList(),
                                         Set.of(KEYSPACE))
                                 .with(direction),
                         false));

@@ -11,6 +11,7 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.region.RegionLink;
 import io.annulus.itests.simulation.LinkedRings.Region;
 import io.annulus.spi.region.RegionRequest;
+import java.util.Collections;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -48,6 +49,9 @@ class RegionUpgradeTest {
                 rings.failure(
                         east.service().add("east", east.linkTo(west).with(KEYSPACE, RegionLink.Direction.SEND), false)),
                 "needs feature level 3");
+        RegionLink many = RegionLink.to(
+                "west", Collections.nCopies(17, east.linkTo(west).gateways().get(0)), Set.of(KEYSPACE));
+        assertHas(rings.failure(east.service().add("east", many, false)), "(it has 17) needs feature level 3");
 
         east.detach(west);
         east.add(east.linkTo(west));

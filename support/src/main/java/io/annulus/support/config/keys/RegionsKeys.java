@@ -18,7 +18,7 @@ public final class RegionsKeys {
             "gateway.port",
             Types.ints(Unit.COUNT, 0, 65_535),
             "0",
-            "TCP port on which this node takes connections from other regions, such as 7900. Set it on two or three nodes of each region. 0 means that this node is no gateway.");
+            "TCP port on which this node takes connections from other regions, such as 7900. Set it on at least two nodes of each region, or on all. 0 means that this node is no gateway.");
 
     public static final Setting<Optional<String>> GATEWAY_HOST = FILE.declare(
             "gateway.host",

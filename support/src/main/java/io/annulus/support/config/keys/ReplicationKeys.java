@@ -45,9 +45,15 @@ public final class ReplicationKeys {
     public static final Setting<Long> MAX_HINT_BYTES = FILE.declare(
             "max.hint.bytes",
             Types.longs(Unit.BYTES, 0, 1L << 50),
+            "34359738368",
+            "Maximum size of all hints stored for owners that are down. At the limit, writes that need this node as a stand-in fail.");
+
+    public static final Setting<Long> MAX_OPTIONAL_HINT_BYTES = FILE.declare(
+            "max.optional.hint.bytes",
+            Types.longs(Unit.BYTES, 0, 1L << 50),
             "1073741824",
-            "Maximum size of the hints stored for owners that are down. The journal repairs the writes "
-                    + "beyond it; without a journal, anti-entropy does.");
+            "Size of all hints above which the node stores only those that a write needs to reach W. At most half of max.hint.bytes applies. "
+                    + "The journal repairs the other writes; without a journal, anti-entropy does.");
 
     public static final Setting<Long> MAX_HINT_HOURS = FILE.declare(
             "max.hint.hours",

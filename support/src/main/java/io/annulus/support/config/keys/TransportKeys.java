@@ -11,6 +11,9 @@ import java.util.Optional;
 /** The keys of {@code annulus.transport.cfg}. */
 public final class TransportKeys {
 
+    /** The most peers that a node sends to at a time, so that made-up addresses cannot fill its memory. */
+    public static final int MAX_PEERS = 2048;
+
     public static final Schema FILE = Schema.single(
             "annulus.transport",
             "annulus-aeron-transport",
@@ -34,7 +37,7 @@ public final class TransportKeys {
             Types.where(
                     Types.ints(Unit.BYTES, 64 << 10, 128 << 20), "a power of two", bytes -> Long.bitCount(bytes) == 1),
             "524288",
-            "Length of an Aeron term buffer. Each peer takes three in each direction. A busy bulk stream "
+            "Length of an Aeron term buffer. A busy peer takes three in each direction. A busy bulk stream "
                     + "to a distant peer uses terms of at least 4 MiB.");
 
     public static final Setting<Integer> DATAGRAM_BYTES = FILE.declare(
@@ -82,6 +85,13 @@ public final class TransportKeys {
             "60000",
             "Time without outgoing messages after which the connection to a peer is closed. The next "
                     + "message reopens it.");
+
+    public static final Setting<Integer> EXPECTED_PEERS = FILE.declare(
+            "expected.peers",
+            Types.ints(Unit.COUNT, 1024, MAX_PEERS),
+            "1024",
+            "Number of peers for which Aeron reserves counters, at 20 KiB of shared memory each. The node "
+                    + "reports a problem if its ring is larger.");
 
     public static final Setting<Optional<Path>> KEY_FILE = FILE.declare(
             "key.file",

@@ -1,0 +1,63 @@
+package io.annulus.spi.ring;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.ring.Token;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Predicate;
+
+/**
+ * The arcs in which housekeeping that began under one ring may remove data: those that have kept their owners and are not moving. Immutable.
+ *
+ * @param since the ring under which it began
+ */
+public record SettledArcs(Ring since) {
+
+    /** Empty while the node has no place in its ring, and during a topology change below feature level 3. */
+    public static Optional<SettledArcs> of(RingState state) {
+        boolean isPlaced =
+                state.standing() == RingState.Standing.OWNER || state.standing() == RingState.Standing.CLIENT;
+        return state.ring()
+                .filter(ring -> isPlaced && ring.owningMembers() > 0)
+                .filter(ring -> ring.featureLevel() >= FeatureLevel.THIRD
+                        || ring.movement().isEmpty())
+                .map(SettledArcs::new);
+    }
+
+    /** Whether the work may go on at all. Links, generations and the retention are agreed values, and concern every arc. */
+    public boolean holdIn(RingState state) {
+        return of(state)
+                .map(SettledArcs::since)
+                .filter(now -> now.epoch() == since.epoch()
+                        || since.featureLevel() >= FeatureLevel.THIRD
+                                && now.agreed().equals(since.agreed()))
+                .isPresent();
+    }
+
+    /** Whether the arc of a token was settled when the work began. */
+    public boolean include(Token token, KeyspaceSettings keyspace) {
+        return since.replicas(token, keyspace).write().size() == 1;
+    }
+
+    /** Tests whether the arc of a token is still settled. */
+    public Predicate<Token> in(RingState state, KeyspaceSettings keyspace) {
+        if (!holdIn(state)) {
+            return token -> false;
+        }
+        Ring now = state.ring().orElseThrow();
+        return token -> include(token, keyspace)
+                && (now == since || directories(now, token, keyspace).equals(directories(since, token, keyspace)));
+    }
+
+    /** A moving arc has two lists. Addresses and weights may change. */
+    private static List<List<String>> directories(Ring ring, Token token, KeyspaceSettings keyspace) {
+        return ring.replicas(token, keyspace).write().stream()
+                .map(set -> set.list().owners().stream()
+                        .map(owner -> owner.node() + "/" + owner.storeId())
+                        .toList())
+                .toList();
+    }
+}

@@ -1,0 +1,33 @@
+package io.annulus.replication.write;
+
+import io.annulus.api.ReplicaAnswer.Outcome;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.replication.hint.HintKeeper;
+import java.util.List;
+
+/** Stores hints for the owners that are not known to hold a write. Used on the event loop. */
+final class MissingCopies {
+
+    private MissingCopies() {}
+
+    /** For the unreachable owners that have no stand-in. */
+    static void hintUncovered(HintKeeper hints, WriteRound round, String keyspace, byte[] key, byte[] record) {
+        for (NodeId owner : round.takeUncovered()) {
+            hints.leave(owner, keyspace, key, record, round.holders());
+        }
+    }
+
+    /** This includes this node, whose commit log may have failed after it accepted the record. */
+    static void hintAll(HintKeeper hints, WriteRound round, String keyspace, byte[] key, byte[] record) {
+        hintUncovered(hints, round, keyspace, key, record);
+        for (int i = 0; i < round.targets().size(); i++) {
+            Target target = round.targets().get(i);
+            if (target.reachable() && round.quorum().outcome(i) != Outcome.ACKNOWLEDGED) {
+                // If neither the stand-in nor this node has room, asking the owners too would only double the traffic
+                // of a long outage.
+                boolean isLeftToJournals = round.isDeclined(i) && round.quorum().isHeldByOwners();
+                hints.leave(target.owner(), keyspace, key, record, isLeftToJournals ? List.of() : round.holders());
+            }
+        }
+    }
+}

@@ -1,0 +1,53 @@
+package io.annulus.shell.command;
+
+import io.annulus.api.HotKey;
+import io.annulus.shell.Answers;
+import io.annulus.shell.Bytes;
+import io.annulus.shell.Node;
+import io.annulus.shell.Spans;
+import io.annulus.support.config.Unit;
+import java.io.PrintStream;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+
+/** {@code kv:hot-keys}. */
+@Service
+@Command(
+        scope = "kv",
+        name = "hot-keys",
+        description = "Samples the calls of this node's clients, and lists the 20 keys that are read and written most.")
+public final class HotKeysCommand extends ListAction {
+
+    private static final int MOST_SECONDS = 600;
+
+    @Option(name = "--hex", description = "Print keys as hexadecimal digits.")
+    boolean hex;
+
+    @Option(name = "--seconds", description = "Sampling time, in seconds or with a unit such as 30s or 5m, up to 10m.")
+    String time = "5";
+
+    @Override
+    protected void run(Node node, PrintStream out) throws Exception {
+        int millis = (int) TimeUnit.SECONDS.toMillis(Spans.parse("--seconds", time, Unit.SECONDS, 1, MOST_SECONDS));
+        printList(
+                out,
+                Answers.await(node.annulus().hotKeys(millis), millis),
+                this::fields,
+                List.of("Keyspace", "Key", "Reads", "Writes"),
+                hot -> List.of(hot.keyspace(), Bytes.show(hot.key(), hex), hot.reads(), hot.writes()));
+    }
+
+    private Map<String, Object> fields(HotKey hot) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("keyspace", hot.keyspace());
+        fields.putAll(Bytes.fields("key", hot.key(), hex));
+        fields.put("reads", hot.reads());
+        fields.put("writes", hot.writes());
+        return fields;
+    }
+}

@@ -1,0 +1,278 @@
+package io.annulus.itests.scale;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.itests.figures.Figure;
+import io.annulus.itests.simulation.StoreKind;
+import io.annulus.repair.RepairConfig;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.SimulatedWorld;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.RepairKeys;
+import io.annulus.testkit.wiring.Seams;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
+import io.annulus.testkit.wiring.SimulatedLinks;
+import io.annulus.testkit.wiring.Upkeep;
+import io.annulus.versioning.RecordVersioning;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** One run of {@link Housekeeping}. It looks into the nodes' tables, so that it counts what is gone and not what was reported. */
+final class HousekeepingRun {
+    private static final int JOINS = 3;
+    private static final int HOUR_SECONDS = 20;
+    private static final TombstoneConfig PERIODS = new TombstoneConfig(8_000, 6_000, Integer.MAX_VALUE);
+    private static final int ABSENT_MILLIS = 1_000;
+
+    /** Of each kind and in each hour. Every node with a tombstone tells all others, which is most of the cost. */
+    private static final int KEYS = 20;
+
+    /** More origins than a key may keep. */
+    private static final int WRITERS = 9;
+
+    /** A key, and the nodes that owned it when it was written. */
+    private record Written(byte[] key, List<Integer> owners) {}
+
+    private final ScaleWorld store;
+    private final SimulatedLinks links;
+    private final int size;
+    private final List<RingMember> joining;
+    private final List<SimulatedAnnulus> linked;
+    private final Set<Integer> down;
+    private final List<Written> deleted = new ArrayList<>();
+    private final List<Written> moved = new ArrayList<>();
+    private final List<Written> grown = new ArrayList<>();
+    private long lastKey;
+    private int jobsEnded;
+    private int jobSeconds;
+
+    HousekeepingRun(long seed, int size, int linkedSize) {
+        SimulatedWorld world = new SimulatedWorld(seed);
+        this.size = size;
+        links = new SimulatedLinks(world, Duration.ofMillis(80));
+        store = new ScaleWorld(world, size, StoreKind.MAP, this::program);
+        joining = Stream.generate(store::add).limit(JOINS).toList();
+        linked =
+                world.addRing("west", linkedSize, 0).stream().map(this::program).toList();
+        down = new SplittableRandom(seed)
+                .ints(1, size)
+                .distinct()
+                .limit(Math.max(1, size / 100))
+                .boxed()
+                .collect(Collectors.toCollection(TreeSet::new));
+    }
+
+    private SimulatedAnnulus program(SimulatedNode node) {
+        RepairConfig repair = RepairConfig.of(
+                Values.defaults(RepairKeys.FILE).with(RepairKeys.ABSENT_MILLIS, Integer.toString(ABSENT_MILLIS)));
+        return new SimulatedAnnulus(
+                node,
+                List.of(KeyspaceSettings.of(ScaleWorld.KEYSPACE, KeyspaceMode.CAUSAL, 3)),
+                links.under(Seams.NONE),
+                new Upkeep(repair, PERIODS, 0));
+    }
+
+    Figure run() {
+        if (!linked.isEmpty()) {
+            link();
+        }
+        down.forEach(node -> store.node(node).crash());
+        store.awaitUp();
+        if (linked.isEmpty()) {
+            keys(KEYS, key -> isAllUp(store.owners(key))).forEach(this::grow);
+        }
+        joining.forEach(this::passHour);
+        for (int second = 0; second < 3 * HOUR_SECONDS && !isDone(); second++) {
+            store.world.runFor(Duration.ofSeconds(1));
+        }
+        boolean isDone = isDone();
+        String done = String.format(
+                Locale.ROOT,
+                "%d of %d jobs ended within their hour, and ran for %d %% of the time; %s tombstones purged; %s moved keys cleaned up; %s",
+                jobsEnded,
+                JOINS,
+                100 * jobSeconds / (JOINS * HOUR_SECONDS),
+                share(deleted, this::isPurged),
+                share(moved, this::isCleanedUp),
+                linked.isEmpty()
+                        ? share(grown, this::isRetired) + " grown keys retired"
+                        : "a linked keyspace has no retirement");
+        long wrong = wrongAfterTheReturn();
+        return new Figure(
+                String.format(
+                        Locale.ROOT,
+                        "Simulated: %,d whole nodes%s, %d of them always down, with a join every hour. Scaled: an hour to %d s, `tombstone.hours` to %d s, the quiet time to %d s, `absent.millis` to %d",
+                        size,
+                        linked.isEmpty() ? "" : " (linked both ways to " + linked.size() + " with one down)",
+                        down.size(),
+                        HOUR_SECONDS,
+                        PERIODS.keepMillis() / 1_000,
+                        PERIODS.quietMillis() / 1_000,
+                        ABSENT_MILLIS),
+                "every job ends, and housekeeping goes on in all arcs whose owners are up",
+                done + "; " + wrong + " keys lost or resurrected after all nodes returned",
+                isDone && jobsEnded == JOINS && wrong == 0);
+    }
+
+    private void link() {
+        store.until(Duration.ofMinutes(1), () -> linked.stream().allMatch(SimulatedAnnulus::serves));
+        link(store.nodes.get(0), "east", linked.get(0), "west");
+        link(linked.get(0), "west", store.nodes.get(0), "east");
+        linked.get(linked.size() - 1).node().crash();
+    }
+
+    private void link(SimulatedAnnulus own, String name, SimulatedAnnulus gateway, String other) {
+        store.await(own.regions()
+                .orElseThrow()
+                .add(
+                        name,
+                        RegionLink.to(
+                                other, List.of(SimulatedLinks.gatewayOf(gateway.node())), Set.of(ScaleWorld.KEYSPACE)),
+                        false));
+    }
+
+    /** Random keys would hardly ever lie in an arc that moves or has an owner down, so some are chosen there. */
+    private void passHour(RingMember member) {
+        long began = store.world.nanos();
+        store.commit(new RingChange.Join(member));
+        store.until(
+                Duration.ofSeconds(HOUR_SECONDS), () -> store.ring().movement().isPresent());
+        List<byte[]> moving = keys(
+                KEYS + 2,
+                key -> store.ring()
+                                .replicas(Token.of(key), store.keyspace(0).settings())
+                                .write()
+                                .size()
+                        > 1);
+        moving.subList(2, moving.size()).forEach(key -> moved.add(put(key)));
+        Stream.of(moving.subList(0, 2), keys(KEYS, key -> true), keys(2, key -> !isAllUp(store.owners(key))))
+                .flatMap(List::stream)
+                .forEach(key -> {
+                    deleted.add(put(key));
+                    store.await(store.keyspace(0).delete(key, WriteOptions.overwriting()));
+                });
+        while (store.seconds(began) < HOUR_SECONDS) {
+            jobSeconds += store.ring().movement().isPresent() ? 1 : 0;
+            store.world.runFor(Duration.ofSeconds(1));
+        }
+        jobsEnded += store.ring().members().contains(member) ? 1 : 0;
+    }
+
+    /** New keys that have a read quorum. */
+    private List<byte[]> keys(int count, Predicate<byte[]> fits) {
+        return Stream.generate(() -> ScaleWorld.key(++lastKey))
+                .filter(fits)
+                .filter(key -> store.owners(key).stream().filter(down::contains).count() < 2)
+                .limit(count)
+                .toList();
+    }
+
+    private Written put(byte[] key) {
+        Written written = new Written(key, store.owners(key));
+        store.await(store.keyspace(0).put(key, key));
+        return written;
+    }
+
+    /** A write id has the origin of the node that made it. */
+    private void grow(byte[] key) {
+        Written written = put(key);
+        IntStream.range(0, store.nodes.size())
+                .filter(node -> !down.contains(node))
+                .limit(WRITERS)
+                .mapToObj(store::keyspace)
+                .forEach(keyspace -> store.await(keyspace.put(
+                        key,
+                        key,
+                        WriteOptions.replacing(store.await(keyspace.get(key)).context())
+                                .withWriteId(keyspace.newWriteId(key)))));
+        if (isRetired(written)) {
+            throw new IllegalStateException("The context of a key has not grown.");
+        }
+        grown.add(written);
+    }
+
+    private boolean isDone() {
+        return due(deleted).allMatch(this::isPurged)
+                && due(moved).allMatch(this::isCleanedUp)
+                && due(grown).allMatch(this::isRetired);
+    }
+
+    private String share(List<Written> all, Predicate<Written> isDone) {
+        return due(all).filter(isDone).count() + " of " + due(all).count();
+    }
+
+    /** Those whose owners are up in both regions. */
+    private Stream<Written> due(List<Written> all) {
+        return all.stream()
+                .filter(written -> isAllUp(store.owners(written.key()))
+                        && linkedOwners(written.key())
+                                .allMatch(owner -> owner.node().isRunning()));
+    }
+
+    private Stream<SimulatedAnnulus> linkedOwners(byte[] key) {
+        return linked.stream().filter(node -> linked.get(0)
+                .annulus()
+                .orElseThrow()
+                .ring()
+                .ring()
+                .orElseThrow()
+                .replicas(Token.of(key), store.keyspace(0).settings())
+                .takesWrites(node.node().settings().node()));
+    }
+
+    private boolean isAllUp(List<Integer> nodes) {
+        return Collections.disjoint(down, nodes);
+    }
+
+    private boolean isPurged(Written written) {
+        return Stream.concat(store.owners(written.key()).stream().map(store.nodes::get), linkedOwners(written.key()))
+                .allMatch(owner -> store.stored(owner, written.key()).isEmpty());
+    }
+
+    private boolean isCleanedUp(Written written) {
+        List<Integer> owners = store.owners(written.key());
+        return !owners.containsAll(written.owners())
+                && written.owners().stream()
+                        .allMatch(node ->
+                                owners.contains(node) || down.contains(node) || !store.holds(node, written.key()));
+    }
+
+    private boolean isRetired(Written written) {
+        return store.owners(written.key()).stream().allMatch(node -> store.stored(node, written.key())
+                .filter(record -> new RecordVersioning().contextSize(record) < WRITERS / 2)
+                .isPresent());
+    }
+
+    private long wrongAfterTheReturn() {
+        store.world.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::restart);
+        store.awaitUp();
+        store.world.runFor(Duration.ofSeconds(5));
+        return deleted.stream().filter(written -> values(written) != 0).count()
+                + Stream.concat(moved.stream(), grown.stream())
+                        .filter(written -> values(written) != 1)
+                        .count();
+    }
+
+    private int values(Written written) {
+        return store.await(store.keyspace(0).get(written.key(), ReadOptions.all()))
+                .values()
+                .size();
+    }
+}

@@ -1,0 +1,194 @@
+package io.annulus.itests.scale;
+
+import io.annulus.api.Annulus;
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.ReplicaAnswer;
+import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.Measurement;
+import io.annulus.itests.simulation.StoreKind;
+import io.annulus.replication.ReplicationConfig;
+import io.annulus.simulator.SimulatedNode;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * The largest zone of nine nodes loses power, and later one more node does. The others take default puts of new keys throughout, in a causal
+ * and a last-write-wins keyspace. The limits of hints and of the journal are scaled so that they fill as in six hours of 250 writes a second
+ * for each of the nine.
+ *
+ * @param minutes until the further node is lost; all return a twelfth of that later
+ * @param writes the puts in those minutes
+ */
+public record ZoneOutage(int minutes, int writes) implements Measurement {
+
+    private static final int NODES = 9;
+    private static final long FULL_WRITES = NODES * 250L * 6 * 3_600;
+    private static final int VALUE_BYTES = 1_000;
+    private static final List<String> KEYSPACES = List.of(ScaleWorld.KEYSPACE, "causal");
+
+    /** Further puts in the seconds after each loss, in which it is detected. */
+    private static final int EARLY_WRITES = 100;
+
+    private static final Duration DETECTION = Duration.ofSeconds(4);
+    private static final int CATCH_UP_SECONDS = 1_800;
+
+    @Override
+    public String name() {
+        return "zone-outage";
+    }
+
+    @Override
+    public List<Figure> measure(long seed, int runs) {
+        return List.of(new Run(this, seed, 3).measure(), new Run(this, seed, 2).measure());
+    }
+
+    private static final class Run {
+        private final ZoneOutage size;
+        private final int zones;
+        private final long scale;
+        private final ScaleWorld store;
+        private final List<Integer> acknowledged = new ArrayList<>();
+        private int begun;
+        private int forwardedToLost;
+
+        Run(ZoneOutage size, long seed, int zones) {
+            this.size = size;
+            this.zones = zones;
+            scale = FULL_WRITES / size.writes;
+            ReplicationConfig usual = ReplicationConfig.defaults();
+            ScaleWorld.Program program = ScaleWorld.configured(
+                    KeyspaceMode.LAST_WRITE_WINS,
+                    Map.of(
+                            "annulus.keyspace-causal/mode", "causal",
+                            "max.hint.bytes", "" + usual.maxHintBytes() / scale,
+                            "max.optional.hint.bytes", "" + usual.optionalHintBytes() / scale,
+                            "max.journal.bytes", "" + usual.journalBytes() / scale));
+            store = new ScaleWorld(seed, 0, StoreKind.MAP, program);
+            store.world.addZonedRing("n", NODES, 0, zones).forEach(node -> store.nodes.add(program.apply(node)));
+            store.awaitUp();
+            store.world.runFor(Duration.ofSeconds(10));
+        }
+
+        Figure measure() {
+            IntStream.range(0, NODES).filter(i -> i % zones == 0).forEach(i -> store.node(i)
+                    .crash());
+            write(EARLY_WRITES, DETECTION, this::noteIfForwarded);
+            write(size.writes, Duration.ofMinutes(size.minutes), failure -> {});
+            store.world.runFor(Duration.ofSeconds(1));
+            store.node(1).crash();
+            write(EARLY_WRITES, DETECTION, this::noteIfForwarded);
+            write(size.writes / 12, Duration.ofMinutes(size.minutes).dividedBy(12), failure -> {});
+            store.world.runFor(Duration.ofSeconds(6));
+            long hintBytes = mostHintBytes();
+            int failed = begun - acknowledged.size() - forwardedToLost;
+
+            long start = store.world.nanos();
+            store.world.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::restart);
+            store.awaitUp();
+            List<Integer> missing = new ArrayList<>(acknowledged);
+            double seconds;
+            boolean isHealthy;
+            do {
+                store.world.runFor(Duration.ofSeconds(10));
+                isHealthy = store.until(Duration.ofSeconds(CATCH_UP_SECONDS), this::isHealthy);
+                seconds = store.seconds(start);
+                missing = lacking(missing);
+            } while (!missing.isEmpty() && seconds < CATCH_UP_SECONDS);
+            return new Figure(
+                    String.format(
+                            Locale.ROOT,
+                            "Simulated: one of %d zones of 9 nodes lost for %d minutes, then one more node; writes (6 hours of 2,250 a second)"
+                                    + " and the limits of hints and journal divided by %,d",
+                            zones,
+                            size.minutes,
+                            scale),
+                    "every default write succeeds; nothing is lost; the zone catches up by itself",
+                    String.format(
+                            Locale.ROOT,
+                            "%d of %,d puts failed, besides %d causal ones with unknown outcome that were forwarded to a node before it was marked down;"
+                                    + " up to %.1f GiB of hints on a node, scaled back; %d keys lack a replica %.0f s after the return",
+                            failed,
+                            begun,
+                            forwardedToLost,
+                            (double) hintBytes * scale / (1 << 30),
+                            missing.size(),
+                            seconds),
+                    failed == 0 && missing.isEmpty() && isHealthy);
+        }
+
+        /** A put counts as failed unless it is acknowledged or the receiver of its failure notes it. */
+        private void write(int count, Duration time, Consumer<Throwable> failures) {
+            List<Annulus> running = running().toList();
+            for (int i = 0; i < count; i++) {
+                int number = begun++;
+                running.get(number / KEYSPACES.size() % running.size())
+                        .keyspace(keyspaceOf(number))
+                        .orElseThrow()
+                        .put(ScaleWorld.key(number), ScaleWorld.value(number, VALUE_BYTES))
+                        .whenComplete((result, failure) -> {
+                            if (failure == null) {
+                                acknowledged.add(number);
+                            } else {
+                                failures.accept(failure);
+                            }
+                        });
+                store.world.runFor(time.dividedBy(count));
+            }
+        }
+
+        private void noteIfForwarded(Throwable failure) {
+            forwardedToLost += failure.toString().contains("has not replied to the forwarded write") ? 1 : 0;
+        }
+
+        /** The puts that one of their owners lacks. Unlike a read, the question repairs nothing. */
+        private List<Integer> lacking(List<Integer> numbers) {
+            List<Integer> lacking = new ArrayList<>();
+            store.each(numbers.size(), i -> {
+                int number = numbers.get((int) i);
+                byte[] value = ScaleWorld.value(number, VALUE_BYTES);
+                return store.annulus(number % NODES)
+                        .endpoints(keyspaceOf(number), ScaleWorld.key(number), 5_000)
+                        .thenAccept(replicas -> {
+                            if (replicas.stream()
+                                            .filter(replica -> replica.role() == ReplicaAnswer.Role.OWNER)
+                                            .flatMap(replica -> replica.siblings().stream())
+                                            .filter(sibling -> Arrays.equals(sibling.value(), value))
+                                            .count()
+                                    != 3) {
+                                lacking.add(number);
+                            }
+                        });
+            });
+            return lacking;
+        }
+
+        private boolean isHealthy() {
+            return mostHintBytes() == 0
+                    && running().allMatch(node -> node.diagnose().isEmpty());
+        }
+
+        private long mostHintBytes() {
+            return running()
+                    .mapToLong(node -> node.status().hints().bytes())
+                    .max()
+                    .orElseThrow();
+        }
+
+        private Stream<Annulus> running() {
+            return store.nodes.stream()
+                    .filter(node -> node.node().isRunning())
+                    .flatMap(node -> node.annulus().stream());
+        }
+
+        private static String keyspaceOf(int number) {
+            return KEYSPACES.get(number % KEYSPACES.size());
+        }
+    }
+}

@@ -1,0 +1,120 @@
+package io.annulus.itests.scale;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.ReadResult;
+import io.annulus.api.feed.FeedCursor;
+import io.annulus.api.feed.KeyListener;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.spi.scan.FeedSliceRequest;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
+
+/** Feeds on whole nodes. */
+class LargeFeedTest {
+    private final Map<ByteBuffer, Integer> readerOf = new HashMap<>();
+    private final List<String> faults = new ArrayList<>();
+    private int written;
+
+    /** There are more members than a poll asks at once. */
+    @Test
+    void feedsAndCommandsReachTheirGoals() {
+        new FeedAndStatus(24).measure(1, 1).forEach(figure -> assertTrue(figure.reached(), figure.toString()));
+    }
+
+    @Test
+    void slicesLoseNothingWhileMembersJoinAndLeave() {
+        ScaleWorld store = FeedAndStatus.ring(1, 4);
+        RingMember joining = store.add();
+        store.awaitUp();
+        FeedCursor start =
+                store.await(store.keyspace(0).changes(FeedCursor.now())).next();
+        for (int reader = 0; reader < 3; reader++) {
+            store.keyspace(reader).follow(start.slice(reader, 3), listener(reader));
+        }
+        for (RingChange change : List.of(
+                new RingChange.Join(joining),
+                new RingChange.Leave(store.node(3).settings().node()))) {
+            store.commit(change);
+            assertTrue(store.until(Duration.ofMinutes(5), () -> {
+                store.await(store.keyspace(0).put(ScaleWorld.key(written++), new byte[1]));
+                return store.ring().movement().isEmpty();
+            }));
+            store.awaitSettled();
+        }
+        store.world.runFor(Duration.ofSeconds(1));
+        assertEquals(List.of(), faults);
+        assertEquals(written, readerOf.size());
+    }
+
+    @Test
+    void followerWaitsThroughOtherSlicesAndGetsItsOwnKeyWithTheNextPoll() {
+        ScaleWorld store = withFollowerOfTheFirstHalf();
+        List<Integer> asked = new ArrayList<>();
+        store.world
+                .network()
+                .deliverOnly((from, message) ->
+                        !(message instanceof FeedSliceRequest request) || asked.add(request.mostKeys()));
+        keysOf(1).forEach(key -> put(store, key, 110));
+        assertEquals(Set.of(0), Set.copyOf(asked));
+        for (byte[] key : keysOf(0)) {
+            put(store, key, 115);
+            assertEquals(++written, readerOf.size());
+        }
+        assertEquals(List.of(), faults);
+    }
+
+    @Test
+    void followerRecoversFromLostProbes() {
+        ScaleWorld store = withFollowerOfTheFirstHalf();
+        store.world.network().deliverOnly((from, message) -> message.verb() != Verb.FEED_POSITION_REPLY);
+        put(store, keysOf(0).get(0), 1_400);
+        assertEquals(1, readerOf.size());
+    }
+
+    private ScaleWorld withFollowerOfTheFirstHalf() {
+        ScaleWorld store = FeedAndStatus.ring(1, 3);
+        store.keyspace(0).follow(FeedCursor.now().slice(0, 2), listener(0));
+        store.world.runFor(Duration.ofMillis(100));
+        return store;
+    }
+
+    private static void put(ScaleWorld store, byte[] key, int thenMillis) {
+        store.await(store.keyspace(1).put(key, new byte[1]));
+        store.world.runFor(Duration.ofMillis(thenMillis));
+    }
+
+    private static List<byte[]> keysOf(int half) {
+        return LongStream.range(0, 20)
+                .mapToObj(ScaleWorld::key)
+                .filter(key -> Token.of(key).high() >>> 63 == half)
+                .toList();
+    }
+
+    private KeyListener listener(int reader) {
+        return new KeyListener() {
+            @Override
+            public void onChange(byte[] key, ReadResult now) {
+                if (readerOf.computeIfAbsent(ByteBuffer.wrap(key), any -> reader) != reader) {
+                    faults.add("reader " + reader + " got a key of another");
+                }
+            }
+
+            @Override
+            public void onGap(String reason) {
+                faults.add(reason);
+            }
+        };
+    }
+}
