@@ -66,7 +66,7 @@
             <configuration>
               <archive combine.self="override" />
               <includes>
-                <include>io/annulus/watch/Fake*</include>
+                <include>io/annulus/watch/**/Fake*</include>
               </includes>
             </configuration>
           </execution>

@@ -1,7 +1,5 @@
 package io.annulus.http;
 
-import static io.annulus.http.ClusterMetrics.name;
-
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.NodeOpinion;
@@ -22,6 +20,7 @@ import io.annulus.watch.quorum.Quorums;
 import io.annulus.watch.quorum.Shares;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -231,6 +230,10 @@ public final class PageState {
                 "explanation", job.cause().map(Throwable::getMessage).orElse(""),
                 "done", job.done(),
                 "total", job.total());
+    }
+
+    private static String name(Enum<?> value) {
+        return value.name().toLowerCase(Locale.ROOT);
     }
 
     private static Map<String, Object> map(Object... entries) {

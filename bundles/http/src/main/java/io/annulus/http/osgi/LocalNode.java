@@ -8,7 +8,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Reporting;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.StorageEngine;
-import io.annulus.http.Figures;
+import io.annulus.watch.metrics.Figures;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;

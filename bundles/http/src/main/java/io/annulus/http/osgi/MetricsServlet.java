@@ -1,6 +1,6 @@
 package io.annulus.http.osgi;
 
-import io.annulus.http.Metrics;
+import io.annulus.watch.metrics.Metrics;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import javax.servlet.Servlet;

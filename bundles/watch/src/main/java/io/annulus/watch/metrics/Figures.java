@@ -1,4 +1,4 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.net.PeerTraffic;

@@ -1,6 +1,6 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
-import static io.annulus.http.Metric.gauge;
+import static io.annulus.watch.metrics.Metric.gauge;
 
 import io.annulus.api.net.PeerTraffic;
 import java.util.List;

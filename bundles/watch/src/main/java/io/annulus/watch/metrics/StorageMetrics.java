@@ -1,8 +1,8 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
-import static io.annulus.http.ClusterMetrics.one;
-import static io.annulus.http.Metric.counter;
-import static io.annulus.http.Metric.gauge;
+import static io.annulus.watch.metrics.ClusterMetrics.one;
+import static io.annulus.watch.metrics.Metric.counter;
+import static io.annulus.watch.metrics.Metric.gauge;
 
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.StorageStatus.State;

@@ -1,4 +1,4 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -35,7 +35,7 @@ class MetricsTest {
     }
 
     private String text() {
-        return Metrics.text(FakeScene.figures(node));
+        return Metrics.text(FakeFigures.of(node));
     }
 
     private void assertLines(String... lines) {

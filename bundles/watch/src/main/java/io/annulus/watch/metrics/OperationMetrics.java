@@ -1,10 +1,10 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
-import static io.annulus.http.ClusterMetrics.name;
-import static io.annulus.http.ClusterMetrics.of;
-import static io.annulus.http.ClusterMetrics.one;
-import static io.annulus.http.Metric.counter;
-import static io.annulus.http.Metric.gauge;
+import static io.annulus.watch.metrics.ClusterMetrics.name;
+import static io.annulus.watch.metrics.ClusterMetrics.of;
+import static io.annulus.watch.metrics.ClusterMetrics.one;
+import static io.annulus.watch.metrics.Metric.counter;
+import static io.annulus.watch.metrics.Metric.gauge;
 
 import io.annulus.api.Latencies;
 import io.annulus.api.OperationFigures;

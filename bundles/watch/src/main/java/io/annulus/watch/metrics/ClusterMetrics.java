@@ -1,7 +1,7 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
-import static io.annulus.http.Metric.counter;
-import static io.annulus.http.Metric.gauge;
+import static io.annulus.watch.metrics.Metric.counter;
+import static io.annulus.watch.metrics.Metric.gauge;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.HintStatus;

@@ -1,4 +1,4 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
 import java.util.Locale;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
 import java.util.List;
 import java.util.function.Function;

@@ -1,4 +1,4 @@
-package io.annulus.http;
+package io.annulus.watch.metrics;
 
 import io.annulus.api.region.LinkStatus;
 import java.util.List;
