@@ -45,6 +45,9 @@ public record Problem(String kind, Impact impact, String message) {
     /** A link to another region is down, paused, refused or far behind. */
     public static final String REGIONS = "regions";
 
+    /** The last backup failed or is too old, or a restore is unfinished. */
+    public static final String BACKUP = "backup";
+
     /** A typed map has discarded a concurrent {@code compute} within the last hour. */
     public static final String LOST_UPDATES = "lost-updates";
 
