@@ -646,6 +646,8 @@
                 <exclude>io/annulus/support/config/system/**</exclude>
                 <exclude>io/annulus/support/config/generate/**</exclude>
                 <exclude>io/annulus/storage/disk/**</exclude>
+                <exclude>io/annulus/repair/backup/disk/**</exclude>
+                <exclude>io/annulus/support/path/**</exclude>
                 <exclude>io/annulus/transport/aeron/**</exclude>
                 <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/resp/**</exclude>

@@ -48,6 +48,7 @@ The feature annulus-demo starts a trial cluster on this machine.</details>
     <config name="annulus.ring"/>
     <config name="annulus.replication"/>
     <config name="annulus.repair"/>
+    <config name="annulus.backup"/>
     <config name="annulus.keyspace-default"/>
     <config name="annulus.client-default"/>
     <config name="org.apache.karaf.command.acl.kv">
@@ -106,6 +107,7 @@ hot-keys = admin
 watch = admin
 export = admin
 export-verify = admin
+backup = admin
 import = admin
 truncate = admin
 keyspace-create = admin

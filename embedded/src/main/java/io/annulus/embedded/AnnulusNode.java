@@ -3,6 +3,7 @@ package io.annulus.embedded;
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.admin.DoubtReport;
+import io.annulus.api.backup.Backups;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.net.Network;
@@ -22,6 +23,10 @@ import io.annulus.regions.tls.TlsNetwork;
 import io.annulus.repair.Repair;
 import io.annulus.repair.RepairConfig;
 import io.annulus.repair.RepairEnvironment;
+import io.annulus.repair.backup.BackupConfig;
+import io.annulus.repair.backup.BackupEnvironment;
+import io.annulus.repair.backup.disk.NodeBackups;
+import io.annulus.repair.backup.disk.Surroundings;
 import io.annulus.replication.Environment;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
@@ -42,6 +47,7 @@ import io.annulus.support.config.Configuration;
 import io.annulus.support.config.History;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.BackupKeys;
 import io.annulus.support.config.keys.ClientKeys;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import io.annulus.support.config.keys.MembershipKeys;
@@ -104,6 +110,7 @@ public final class AnnulusNode implements AutoCloseable {
     private Replication replication;
     private Repair repair;
     private RegionNode regions;
+    private NodeBackups backups;
     private boolean closed;
 
     private AnnulusNode(Configuration keys, TimeSource time) {
@@ -235,6 +242,18 @@ public final class AnnulusNode implements AutoCloseable {
         DotSource dots = new DotSource(storage.identity(), storage.system(), DotSource.DEFAULT_BLOCK);
         loop.await(dots::start);
         serve(messenger, storage, dots, config.limits().replication(keys.values(ReplicationKeys.FILE)));
+        backups = new NodeBackups(
+                new BackupEnvironment(
+                        settings,
+                        runtime,
+                        rings.service(),
+                        annulus(),
+                        new RecordVersioning(),
+                        BackupConfig.of(keys.values(BackupKeys.FILE))),
+                Surroundings.REAL);
+        parts.push(backups::awaitEnd);
+        loop.run(backups::start);
+        parts.push(() -> loop.run(backups::close));
     }
 
     private void serve(AeronMessenger messenger, DiskStorage storage, DotSource dots, ReplicationConfig config)
@@ -338,6 +357,11 @@ public final class AnnulusNode implements AutoCloseable {
     /** States that all unreachable nodes are stopped, as {@code kv:repair --holders-stopped} does, and returns the epoch of the ring that records it. */
     public long confirmHoldersStopped() {
         return loop.await(repair::confirmHoldersStopped);
+    }
+
+    /** Takes, lists, verifies and restores backups of the whole cluster, as {@code kv:backup} does. */
+    public Backups backups() {
+        return backups;
     }
 
     /** The links to other regions. */

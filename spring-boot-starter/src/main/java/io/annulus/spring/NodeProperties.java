@@ -23,7 +23,7 @@ import org.springframework.core.env.Environment;
 /** Turns {@code annulus.FILE.KEY} and {@code annulus.keyspace.NAME.KEY} into the keys of the configuration files. */
 final class NodeProperties {
     private static final Logger LOG = LoggerFactory.getLogger(NodeProperties.class);
-    private static final String FILES = "node|storage|transport|membership|ring|replication|repair|regions";
+    private static final String FILES = "node|storage|transport|membership|ring|replication|repair|backup|regions";
 
     /** The groups are the file and the key. An index at the end marks an element of a list. */
     private static final Pattern SETTING =

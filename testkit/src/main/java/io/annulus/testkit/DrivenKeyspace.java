@@ -239,6 +239,11 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
     public Records records() {
         return new Records() {
             @Override
+            public Map<String, String> configuration() {
+                return whileUp(real -> real.records().configuration());
+            }
+
+            @Override
             public CompletionStage<Chunk<StoredRecord>> read(Cursor cursor) {
                 return reading(0, real -> real.records().read(cursor));
             }

@@ -72,6 +72,11 @@ public interface Records {
         return Optional.empty();
     }
 
+    /** The keyspace's settings in force on this node, as {@link io.annulus.api.Annulus#createKeyspace(String, Map)} takes them. */
+    default Map<String, String> configuration() {
+        throw new UnsupportedOperationException(getClass() + " cannot describe its keyspace.");
+    }
+
     /** The data that this node serves now. Pages that were read between two calls with the same generation are of that generation. */
     default CompletionStage<DataIdentity> identity() {
         return CompletableFuture.completedStage(new DataIdentity(0, List.of()));

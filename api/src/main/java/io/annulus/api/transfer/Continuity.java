@@ -47,6 +47,10 @@ final class Continuity {
         identity = now;
     }
 
+    void checkSameGeneration(Continuity other) {
+        checkGeneration(other.identity);
+    }
+
     private void checkGeneration(DataIdentity other) {
         if (other.generation() != identity.generation()) {
             throw new IllegalStateException("Keyspace '" + keyspace.settings().name()

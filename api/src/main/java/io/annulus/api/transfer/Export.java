@@ -35,7 +35,7 @@ public final class Export {
     private long keys;
     private boolean isResumable = true;
 
-    private Export(Keyspace keyspace, Path file, FileFormat format, Progress progress) throws InterruptedException {
+    Export(Keyspace keyspace, Path file, FileFormat format, Progress progress) throws InterruptedException {
         this.keyspace = keyspace;
         this.format = format;
         this.progress = progress;
@@ -136,6 +136,20 @@ public final class Export {
                     source.origin().stream()
                             .mapToLong(FileFormat.Origin::startMillis)
                             .findAny());
+        }
+    }
+
+    /** @param whole that of all slices, which must be of one generation */
+    long slice(Cursor slice, Path file, Continuity whole, long wholeStartMillis)
+            throws IOException, InterruptedException {
+        continuity.checkSameGeneration(whole);
+        isResumable = false;
+        try (PartialFile partial = new PartialFile(file)) {
+            partial.lock();
+            partial.keep(0);
+            format.begin(
+                    partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), wholeStartMillis));
+            return write(partial, slice).keys();
         }
     }
 

@@ -23,6 +23,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /** Writes the keys of a file to a keyspace of any cluster. It checks the whole file before it writes anything. */
 public final class Import {
@@ -65,6 +66,7 @@ public final class Import {
     private long records;
     private long keys;
     private boolean joins;
+    private boolean savesProgress = true;
 
     /** The wall time since which the file may have missed deletes that matter; {@link #ANY_AGE} if none does. */
     private long asOfMillis = ANY_AGE;
@@ -114,6 +116,38 @@ public final class Import {
         work.check();
         work.checkStillThere(done);
         return work.write(done);
+    }
+
+    /**
+     * Merges an exact export into a keyspace of the same mode, as {@link Records#join(List, long)} does. It writes no file.
+     *
+     * @param asOfMillis the wall time since which the keyspace's deletes must prevail, such as one at which it was empty
+     */
+    public static Result merge(Keyspace keyspace, Path file, long asOfMillis, Progress progress)
+            throws IOException, InterruptedException {
+        Import work = new Import(keyspace, file, FileFormat.EXACT, progress);
+        work.joins = true;
+        work.savesProgress = false;
+        work.asOfMillis = asOfMillis;
+        work.check();
+        if (!work.joins) {
+            throw new IOException("The export is not of a keyspace with mode "
+                    + keyspace.settings().modeText() + ". Import it into one of its own mode.");
+        }
+        return work.write(0);
+    }
+
+    /** Whether a keyspace or a slice of it has a matching record or tombstone. It retries as an import does. */
+    public static boolean anyMatch(Keyspace keyspace, Cursor start, Predicate<StoredRecord> wanted, Progress progress)
+            throws InterruptedException {
+        for (Optional<Cursor> next = Optional.of(start); next.isPresent(); ) {
+            Chunk<StoredRecord> page = Retries.page(progress, keyspace, next.get());
+            if (page.items().stream().anyMatch(wanted)) {
+                return true;
+            }
+            next = page.next();
+        }
+        return false;
     }
 
     private void save(long done) throws IOException {
@@ -239,7 +273,7 @@ public final class Import {
         if (existing == Existing.OVERWRITE || existing == Existing.MERGE_ANY_AGE && joins) {
             return;
         }
-        if (isEmpty()) {
+        if (!anyMatch(keyspace, Cursor.start(), any -> true, progress)) {
             asOfMillis = System.currentTimeMillis();
             return;
         }
@@ -274,20 +308,10 @@ public final class Import {
         return !retention.isZero() && asOfMillis < System.currentTimeMillis() - retention.toMillis();
     }
 
-    private boolean isEmpty() throws InterruptedException {
-        for (Optional<Cursor> next = Optional.of(Cursor.start()); next.isPresent(); ) {
-            Chunk<StoredRecord> page = Retries.page(progress, keyspace, next.get());
-            if (!page.items().isEmpty()) {
-                return false;
-            }
-            next = page.next();
-        }
-        return true;
-    }
-
     /** A key that comes again ends the batch, so that its later value wins. */
     private Result write(long skipped) throws IOException, InterruptedException {
-        boolean isResumable = Files.isWritable(file.toAbsolutePath().getParent());
+        boolean isResumable =
+                savesProgress && Files.isWritable(file.toAbsolutePath().getParent());
         if (isResumable) {
             save(skipped);
         }

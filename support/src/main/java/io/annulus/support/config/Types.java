@@ -1,7 +1,7 @@
 package io.annulus.support.config;
 
 import io.annulus.api.cluster.Endpoint;
-import java.nio.file.InvalidPathException;
+import io.annulus.support.path.UserPaths;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -22,7 +22,7 @@ public final class Types {
                 default -> throw new IllegalArgumentException();
             });
 
-    public static final ValueType<Path> PATH = new ValueType<>("a path", Types::path);
+    public static final ValueType<Path> PATH = new ValueType<>("a path", text -> UserPaths.of(nonEmpty(text)));
 
     public static final ValueType<String> HOST =
             new ValueType<>("an IP address or a host name, without a port", Addresses::host);
@@ -107,15 +107,6 @@ public final class Types {
                 .filter(choice -> Texts.fold(name.apply(choice)).equals(Texts.fold(text)))
                 .findFirst()
                 .orElseThrow(IllegalArgumentException::new));
-    }
-
-    private static Path path(String text) {
-        try {
-            return Path.of(nonEmpty(text));
-        } catch (InvalidPathException e) {
-            throw new IllegalArgumentException(
-                    e.getReason() + "; a path with non-ASCII letters needs a UTF-8 locale, such as LC_ALL=C.UTF-8", e);
-        }
     }
 
     private static String nonEmpty(String text) {

@@ -30,6 +30,10 @@ import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.version.RecordKinds;
+import io.annulus.support.config.KeyspaceValues;
+import io.annulus.support.config.Setting;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.KeyspaceKeys;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -39,6 +43,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
+import java.util.stream.Collectors;
 
 /** Exports and imports whole records for one consumer. Any thread; never blocks. */
 public final class KeyspaceRecords implements Records {
@@ -140,6 +145,22 @@ public final class KeyspaceRecords implements Records {
                 standIns.await(writes, ageNanos, leftMillis, done);
             }
         });
+    }
+
+    @Override
+    public Map<String, String> configuration() {
+        Values values = KeyspaceValues.of(caller.settings())
+                .with(KeyspaceKeys.MERGE, caller.merging().name())
+                .with(KeyspaceKeys.FEED, Boolean.toString(caller.rules().hasFeed()))
+                .with(
+                        KeyspaceKeys.MAX_VERSIONS_BEHIND,
+                        Integer.toString(caller.rules().maxVersionsBehind()))
+                .with(
+                        KeyspaceKeys.DEFAULT_TTL_MILLIS,
+                        Long.toString(caller.rules().defaultTtlMillis()));
+        return KeyspaceKeys.FILE.settings().stream()
+                .filter(setting -> setting != KeyspaceKeys.NAME)
+                .collect(Collectors.toUnmodifiableMap(Setting::key, values::text));
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.shell.Node;
 import io.annulus.shell.transfer.JsonLines;
+import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import org.apache.karaf.shell.api.action.Argument;
@@ -53,7 +54,7 @@ public final class ExportCommand extends KeyspaceAction {
                         throw new IllegalArgumentException("Invalid --format '" + format + "'. Use exact or jsonl.");
                 };
         Keyspace keyspace = node.keyspace(keyspaceName);
-        Path path = Path.of(file).toAbsolutePath();
+        Path path = UserPaths.of(file).toAbsolutePath();
         long keys = withProgress(
                 node,
                 out,

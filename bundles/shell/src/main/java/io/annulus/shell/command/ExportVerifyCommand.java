@@ -6,6 +6,7 @@ import io.annulus.api.transfer.Export;
 import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.NodeAction;
+import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -32,7 +33,7 @@ public final class ExportVerifyCommand extends NodeAction {
                 .findFirst()
                 .orElseThrow(() -> Keyspaces.unknown("default", annulus))
                 .name());
-        Path path = Path.of(file).toAbsolutePath();
+        Path path = UserPaths.of(file).toAbsolutePath();
         Export.Summary summary = KeyspaceAction.withProgress(
                 node, out, "Run it again.", progress -> Export.verify(any, path, ExportFiles.formatOf(path), progress));
         out.println(

@@ -4,6 +4,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.shell.Node;
+import io.annulus.support.path.UserPaths;
 import java.io.PrintStream;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -44,7 +45,7 @@ public final class ImportCommand extends KeyspaceAction {
                 .orElseThrow(() -> new IllegalArgumentException(
                         "Invalid --existing '" + existing + "'. Use refuse, merge, merge-any-age or overwrite."));
         Keyspace keyspace = node.keyspace(keyspaceName);
-        Path path = Path.of(file).toAbsolutePath();
+        Path path = UserPaths.of(file).toAbsolutePath();
         Import.Result result = withProgress(node, out, "Continue it with --resume.", progress -> {
             FileFormat format = ExportFiles.formatOf(path);
             return resume

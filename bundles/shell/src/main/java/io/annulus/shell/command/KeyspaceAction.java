@@ -19,8 +19,6 @@ import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -60,7 +58,7 @@ abstract class KeyspaceAction extends NodeAction {
     static <T> T withProgress(Node node, PrintStream out, String afterOutage, Work<T> work)
             throws CommandException, InterruptedException {
         ProgressLine line = new ProgressLine(out, node.console().columns());
-        List<String> notes = new ArrayList<>();
+
         try {
             return work.run(new Progress() {
                 private int shownPercent = -1;
@@ -75,7 +73,9 @@ abstract class KeyspaceAction extends NodeAction {
 
                 @Override
                 public void note(String text) {
-                    notes.add(text);
+                    line.end();
+                    out.println(text);
+                    shownPercent = -1;
                 }
 
                 @Override
@@ -94,7 +94,6 @@ abstract class KeyspaceAction extends NodeAction {
             throw new CommandException("It stopped midway. " + afterOutage + " Cause: " + e.getMessage());
         } finally {
             line.end();
-            notes.forEach(out::println);
         }
     }
 }

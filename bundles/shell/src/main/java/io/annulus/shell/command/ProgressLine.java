@@ -39,11 +39,13 @@ final class ProgressLine {
 
     /** What comes next is printed below; the last line stands there in full. */
     void end() {
-        if (columns > 0) {
+        if (columns > 0 && !text.isEmpty()) {
             TerminalStream.raw(out).println("\r" + text + CLEAR_TO_END);
         } else if (!text.equals(printed)) {
             print();
         }
+        text = "";
+        printed = "";
     }
 
     private void print() {

@@ -57,6 +57,8 @@ class WiringDriftTest {
 
     /** The test kit simulates disk and network, starts from empty disks, and stops nodes without draining. */
     private static final Set<String> NOT_SIMULATED = Set.of(
+            "BackupKeys.FILE",
+            "BackupConfig.of",
             "StorageKeys.FILE",
             "DiskStorageConfig.of",
             "TransportKeys.FILE",

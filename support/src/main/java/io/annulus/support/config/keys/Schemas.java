@@ -17,6 +17,7 @@ public final class Schemas {
             RingKeys.FILE,
             ReplicationKeys.FILE,
             RepairKeys.FILE,
+            BackupKeys.FILE,
             RegionsKeys.FILE,
             KeyspaceKeys.FILE,
             ClientKeys.FILE);

@@ -1,0 +1,35 @@
+package io.annulus.api.transfer;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.bulk.Cursor;
+import java.io.IOException;
+import java.nio.file.Path;
+
+/** An export of a keyspace to several files. Together they have every key that existed from {@link #begin} to the end of the last. Thread-safe. */
+public final class SlicedExport {
+    private final Keyspace keyspace;
+    private final Continuity continuity;
+
+    private SlicedExport(Keyspace keyspace, Continuity continuity) {
+        this.keyspace = keyspace;
+        this.continuity = continuity;
+    }
+
+    /** @throws io.annulus.api.AnnulusException if unreachable nodes and hints could hide a write, in 60 tries */
+    public static SlicedExport begin(Keyspace keyspace, Progress progress) throws InterruptedException {
+        Continuity continuity = new Continuity(keyspace, progress, "export");
+        Retries.standIns(progress, keyspace, false);
+        return new SlicedExport(keyspace, continuity);
+    }
+
+    /**
+     * As {@link Export#run}, for the keys of one {@link Cursor#slice}. It cannot be resumed.
+     *
+     * @param startMillis recorded in the file; a wall time before {@link #begin}
+     * @param progress gets the {@link Cursor#position} as its share, and 1 at the end
+     */
+    public long write(Cursor slice, Path file, FileFormat format, long startMillis, Progress progress)
+            throws IOException, InterruptedException {
+        return new Export(keyspace, file, format, progress).slice(slice, file, continuity, startMillis);
+    }
+}

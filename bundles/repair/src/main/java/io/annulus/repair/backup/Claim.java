@@ -1,0 +1,37 @@
+package io.annulus.repair.backup;
+
+import io.annulus.api.backup.BackupStatus;
+import io.annulus.api.cluster.NodeId;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.time.format.DateTimeFormatter;
+import java.util.Locale;
+
+/**
+ * One attempt at a backup. As text it is its components, separated by spaces.
+ *
+ * @param series 16 random hexadecimal digits
+ * @param number rises with each attempt of the series. It orders backups, because clocks may jump
+ */
+public record Claim(String series, long number, long startMillis, NodeId node) {
+    private static final DateTimeFormatter TIME =
+            DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
+
+    public static Claim parse(String text) {
+        String[] words = text.split(" ", 4);
+        return new Claim(words[0], Long.parseLong(words[1]), Long.parseLong(words[2]), new NodeId(words[3]));
+    }
+
+    public String text() {
+        return series + " " + number + " " + startMillis + " " + node.name();
+    }
+
+    /** The name of its folder. */
+    public String name() {
+        return TIME.format(Instant.ofEpochMilli(startMillis)) + "-" + series + "-" + number;
+    }
+
+    BackupStatus.Attempt attempt() {
+        return new BackupStatus.Attempt(name(), node.name(), startMillis);
+    }
+}

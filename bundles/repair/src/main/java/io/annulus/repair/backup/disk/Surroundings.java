@@ -1,0 +1,35 @@
+package io.annulus.repair.backup.disk;
+
+import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.transfer.FileFormat;
+import io.annulus.api.transfer.Progress;
+import io.annulus.repair.backup.BackupJob;
+import io.annulus.support.loop.LoopCall;
+import java.util.concurrent.CompletableFuture;
+
+/** The threads, waits and writes of backups, which the simulation replaces. */
+public interface Surroundings {
+    Surroundings REAL = new Surroundings() {};
+
+    /** Starts the thread of a scheduled backup. */
+    default Thread start(BackupJob job, Runnable task) {
+        Thread thread = new Thread(task, "kv-backup");
+        thread.setDaemon(true);
+        thread.start();
+        return thread;
+    }
+
+    /** Waits for a task of the event loop. */
+    default <T> T await(EventLoop loop, CompletableFuture<T> result) {
+        return LoopCall.await(loop, result);
+    }
+
+    /** The progress of a scheduled backup. */
+    default Progress progress() {
+        return Progress.NONE;
+    }
+
+    default FileFormat format() {
+        return FileFormat.EXACT;
+    }
+}

@@ -1,0 +1,171 @@
+package io.annulus.shell.command;
+
+import io.annulus.api.backup.Backup;
+import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.BackupStatus;
+import io.annulus.api.backup.Backups;
+import io.annulus.shell.CommandException;
+import io.annulus.shell.Node;
+import io.annulus.shell.Spans;
+import io.annulus.support.json.Json;
+import io.annulus.support.path.UserPaths;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+import org.apache.karaf.shell.api.action.Argument;
+import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Completion;
+import org.apache.karaf.shell.api.action.Option;
+import org.apache.karaf.shell.api.action.lifecycle.Service;
+import org.apache.karaf.shell.support.completers.StringsCompleter;
+
+/** {@code kv:backup}. */
+@Service
+@Command(
+        scope = "kv",
+        name = "backup",
+        description =
+                "Takes, lists, verifies and restores backups of the whole cluster. annulus.backup.cfg schedules them.")
+public final class BackupCommand extends ListAction {
+
+    @Argument(
+            index = 0,
+            name = "action",
+            description =
+                    "list, status (exit code 2 after a failure, if a backup is overdue or a restore unfinished), create, verify, restore, or abandon to give up an unfinished restore.")
+    @Completion(
+            value = StringsCompleter.class,
+            values = {"list", "status", "create", "verify", "restore", "abandon"})
+    String action = "list";
+
+    @Argument(
+            index = 1,
+            name = "path",
+            description =
+                    "For list, verify and restore: the folder of a backup on this node, or a directory, of which the last backup is used. By default the configured directory.")
+    String path;
+
+    @Option(
+            name = "-k",
+            aliases = "--keyspace",
+            multiValued = true,
+            description = "Restore only this keyspace. May be repeated.")
+    List<String> keyspaces;
+
+    @Override
+    protected void run(Node node, PrintStream out) throws Exception {
+        if (keyspaces != null && !action.equals("restore")) {
+            throw new CommandException("kv:backup " + action + " takes no -k. Only a restore can choose keyspaces.");
+        }
+        if (path != null && Set.of("status", "create", "abandon").contains(action)) {
+            throw new CommandException("kv:backup " + action + " takes no path, but got '" + path
+                    + "'. Put options before the action, and the directory in annulus.backup.cfg.");
+        }
+        Backups backups = node.await(Backups.class);
+        Set<String> chosen = keyspaces == null ? Set.of() : new TreeSet<>(keyspaces);
+        switch (action) {
+            case "list" -> list(backups.list(place(backups)), out);
+            case "status" -> status(backups.status(), out);
+            case "create" -> follow(node, out, "Created", backups::create);
+            case "verify" -> follow(node, out, "Verified", progress -> backups.verify(place(backups), progress));
+            case "restore" ->
+                follow(node, out, "Restored", progress -> backups.restore(place(backups), chosen, progress));
+            case "abandon" -> {
+                backups.abandonRestore();
+                out.println(
+                        json
+                                ? Json.of(Map.of("abandoned", true))
+                                : "Abandoned the restore. The keys that it has written stay.");
+            }
+            default ->
+                throw new CommandException(
+                        "Unknown action '" + action + "'. Use list, status, create, verify, restore or abandon.");
+        }
+    }
+
+    private Path place(Backups backups) {
+        return path != null
+                ? UserPaths.of(path).toAbsolutePath()
+                : backups.status()
+                        .directory()
+                        .orElseThrow(() -> new IllegalStateException(
+                                "This node has no backup directory. Name one, or set path in annulus.backup.cfg."));
+    }
+
+    private void follow(Node node, PrintStream out, String verb, KeyspaceAction.Work<BackupFolder> work)
+            throws CommandException, InterruptedException {
+        PrintStream display =
+                json ? new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8) : out;
+        BackupFolder folder = KeyspaceAction.withProgress(node, display, "Run it again.", work);
+        Backup backup = folder.backup().orElseThrow();
+        out.println(
+                json
+                        ? Json.of(fields(folder))
+                        : verb + " " + folder.path() + ": " + backup.totalKeys() + " keys of "
+                                + backup.keys().keySet() + " as of " + Instant.ofEpochMilli(backup.startMillis()) + ", "
+                                + Spans.size(backup.bytes()) + ".");
+    }
+
+    private void list(List<BackupFolder> folders, PrintStream out) {
+        printList(
+                out,
+                folders,
+                BackupCommand::fields,
+                List.of("Backup", "Node", "Keys", "Size", "State"),
+                folder -> List.of(
+                        String.valueOf(folder.path().getFileName()),
+                        folder.backup().map(Backup::node).orElse(""),
+                        folder.backup()
+                                .map(backup -> Long.toString(backup.totalKeys()))
+                                .orElse(""),
+                        folder.backup()
+                                .map(backup -> Spans.size(backup.bytes()))
+                                .orElse(""),
+                        folder.fault().orElse("complete")));
+    }
+
+    private void status(BackupStatus status, PrintStream out) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        status.directory().ifPresent(directory -> fields.put("directory", directory.toString()));
+        status.running().ifPresent(attempt -> add(fields, "running", attempt));
+        status.lastGood().ifPresent(attempt -> add(fields, "lastGood", attempt));
+        fields.put("ageSeconds", status.ageMillis() / 1_000);
+        fields.put("overdue", status.isOverdue());
+        status.failure().ifPresent(failure -> fields.put("failure", failure));
+        status.restoring().ifPresent(name -> fields.put("restoring", name));
+        printMap(out, fields, "Backups");
+        if (status.isOverdue()
+                || status.failure().isPresent()
+                || status.restoring().isPresent()) {
+            answerNo();
+        }
+    }
+
+    private static void add(Map<String, Object> fields, String name, BackupStatus.Attempt attempt) {
+        fields.put(name, attempt.name());
+        fields.put(name + "Node", attempt.node());
+    }
+
+    private static Map<String, Object> fields(BackupFolder folder) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("path", folder.path().toString());
+        fields.put("complete", folder.fault().isEmpty());
+        folder.fault().ifPresent(fault -> fields.put("fault", fault));
+        folder.backup().ifPresent(backup -> {
+            fields.put("series", backup.series());
+            fields.put("number", backup.number());
+            fields.put("startMillis", backup.startMillis());
+            fields.put("node", backup.node());
+            fields.put("keys", backup.keys());
+            fields.put("bytes", backup.bytes());
+        });
+        return fields;
+    }
+}
