@@ -653,6 +653,25 @@
     <data name="subject" id="16" type="Text"/>
     <data name="note" id="17" type="Text"/>
   </sbe:message>
+  <sbe:message name="JoinRequest" id="110" description="A node asks a voter to add it to the ring; from feature level 3 on">
+    <field name="ringHash" id="1" type="int64"/>
+    <field name="generation" id="2" type="int64"/>
+    <field name="settleSeconds" id="3" type="int32"/>
+  </sbe:message>
+
+  <sbe:message name="JoinReply" id="111" description="The leading voter names what prevents the join, if anything does; from feature level 3 on">
+    <data name="obstacle" id="1" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="PlanRequest" id="112" description="A node is asked whether an operator has an open plan there; from feature level 3 on">
+    <field name="requestId" id="1" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="PlanReply" id="113" description="The node answers with the number of planned changes; from feature level 3 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="changes" id="2" type="int32"/>
+  </sbe:message>
+
   <sbe:message name="PurgedRequest" id="73" description="A node is told up to when tombstones may be purged; from feature level 3 on">
     <field name="requestId" id="1" type="int64"/>
     <group name="times" id="10" dimensionType="groupSizeEncoding">

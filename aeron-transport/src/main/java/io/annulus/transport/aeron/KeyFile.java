@@ -29,10 +29,7 @@ public final class KeyFile {
     private static final String HEAD =
             "# Annulus cluster keys. Anyone who has this file can read and change all data in the cluster.\n";
     private static final Set<PosixFilePermission> OTHERS = EnumSet.of(
-            PosixFilePermission.GROUP_READ,
-            PosixFilePermission.GROUP_WRITE,
-            PosixFilePermission.OTHERS_READ,
-            PosixFilePermission.OTHERS_WRITE);
+            PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private final Path path;
 
@@ -87,7 +84,7 @@ public final class KeyFile {
         return keys.isEmpty() ? Optional.empty() : Optional.of(new Keyring(keys));
     }
 
-    /** Whether others than its owner can read or change it. */
+    /** Whether anybody but its owner can change it, or anybody outside its group can read it. Kubernetes mounts secrets group-readable. */
     public boolean isOpenToOthers() throws IOException {
         return Files.getFileStore(path).supportsFileAttributeView("posix")
                 && Files.getPosixFilePermissions(path).stream().anyMatch(OTHERS::contains);

@@ -79,6 +79,10 @@ final class Codecs {
             case WRITE_BATCH -> new WriteBatchCodec.OfWriteBatch();
             case WRITE_REPLIES -> new WriteBatchCodec.OfWriteReplies();
             case WRITES_CONFIRMED -> new WriteBatchCodec.OfWritesConfirmed();
+            case JOIN_REQUEST -> new JoinCodec.OfRequest();
+            case JOIN_REPLY -> new JoinCodec.OfReply();
+            case PLAN_REQUEST -> new JoinCodec.OfPlanRequest();
+            case PLAN_REPLY -> new JoinCodec.OfPlanReply();
         };
     }
 }

@@ -90,7 +90,7 @@ public final class TransportComponent extends NodePart {
             Optional<Keyring> keyring = file.keyring();
             if (keyring.isPresent() && file.isOpenToOthers()) {
                 LOG.warn(
-                        "Users other than its owner can read or change {}. Run: chmod 600 {}",
+                        "All users can read {}, or users other than its owner can change it. Run: chmod 600 {}",
                         file.path(),
                         file.path());
             }

@@ -51,6 +51,10 @@ class KeyFileTest {
         file.renew();
         assertFalse(file.isOpenToOthers());
         Files.setPosixFilePermissions(file.path(), PosixFilePermissions.fromString("rw-r-----"));
+        assertFalse(file.isOpenToOthers());
+        Files.setPosixFilePermissions(file.path(), PosixFilePermissions.fromString("rw-rw----"));
+        assertTrue(file.isOpenToOthers());
+        Files.setPosixFilePermissions(file.path(), PosixFilePermissions.fromString("rw-r--r--"));
         assertTrue(file.isOpenToOthers());
     }
 

@@ -132,6 +132,14 @@ public enum Verb {
     WRITE_REPLIES(TrafficKind.REQUEST),
     /** A coordinator names writes that all their owners have synced. */
     WRITES_CONFIRMED(TrafficKind.REQUEST),
+    /** A node asks a voter to add it to the ring. */
+    JOIN_REQUEST(TrafficKind.CONTROL),
+    /** The leading voter names what prevents the join, if anything does. */
+    JOIN_REPLY(TrafficKind.CONTROL),
+    /** A node is asked whether an operator has an open plan there. */
+    PLAN_REQUEST(TrafficKind.CONTROL),
+    /** The node answers with the number of planned changes. */
+    PLAN_REPLY(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

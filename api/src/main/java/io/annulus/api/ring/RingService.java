@@ -7,6 +7,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.spi.identity.DirectoryCheck;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Amendment;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -62,6 +63,14 @@ public interface RingService {
      */
     default int supportedLevel(NodeId node, long sinceNanos) {
         return 0;
+    }
+
+    /**
+     * For the store: supplies the agreed values under which every node serves the named keyspace, for the automatic join of a node that lacks
+     * its file. The function refuses with an {@link IllegalStateException}. On the event loop.
+     */
+    default Cancellable shareWith(BiFunction<AgreedValues, String, AgreedValues> sharing) {
+        return () -> {};
     }
 
     /** For the store: whether only an operator may cause a vote, because it would declare a copied data directory to be the latest. */

@@ -66,6 +66,7 @@ final class OpenKeyspace {
     private boolean isOverdue;
     private List<Problem> lastProblems = List.of();
     private boolean hasDifferedInMode;
+    private boolean wasFiledFirst;
     private boolean isPreparing;
     private boolean isListed;
     private boolean isClosed;
@@ -105,6 +106,11 @@ final class OpenKeyspace {
         return agreed().flatMap(Definition::defaults).isPresent();
     }
 
+    /** Such a keyspace keeps its OSGi service when the ring gives it to every node, so that a join restarts no consumer. */
+    boolean wasFiledFirst() {
+        return wasFiledFirst;
+    }
+
     boolean isClosed() {
         return isClosed;
     }
@@ -127,6 +133,7 @@ final class OpenKeyspace {
             close();
             return;
         }
+        wasFiledFirst = file.isPresent() && agreed().isPresent() && (wasFiledFirst || !isCreated());
         Definition definition = definition();
         KeyspaceDefinition wanted = wanted(definition);
         hasDifferedInMode |= file.filter(

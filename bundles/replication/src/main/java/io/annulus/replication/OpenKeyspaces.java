@@ -9,11 +9,13 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.definition.Definition;
 import io.annulus.replication.definition.DefinitionKeeper;
 import io.annulus.replication.definition.KnownDefinitions;
 import io.annulus.replication.definition.LocalKeyspaces;
 import io.annulus.replication.definition.Terms;
 import io.annulus.replication.operation.MergeFunctions;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayDeque;
@@ -64,6 +66,7 @@ final class OpenKeyspaces implements LocalKeyspaces {
         keeper.register(routes);
         routes.add(node.runtime().problems().add(() -> problems));
         routes.add(means.environment().rings().listen(state -> onRing()));
+        routes.add(means.environment().rings().shareWith(this::shared));
         routes.add(() -> open.values().forEach(keyspace -> keyspace.unconfigure(stopping())));
         onRing();
     }
@@ -140,6 +143,24 @@ final class OpenKeyspaces implements LocalKeyspaces {
         return new StoreClosedException("The node is stopping.", Receipt.none(0));
     }
 
+    private AgreedValues shared(AgreedValues agreed, String name) {
+        Optional<Definition> definition = Definition.of(agreed, name);
+        if (definition.flatMap(Definition::defaults).isPresent()) {
+            return agreed;
+        }
+        KeyspaceDefinition file = Optional.ofNullable(open.get(name))
+                .flatMap(OpenKeyspace::file)
+                .orElseThrow(() ->
+                        new IllegalStateException("Keyspace '" + name + "' is configured on some members, but not on "
+                                + node.self() + ". Give every member its file, or run kv:keyspace-create."));
+        return definition
+                .filter(found -> found.pause().isEmpty()
+                        && found.terms().mode().equals(file.terms().mode()))
+                .orElseThrow(() -> new IllegalStateException("The definition of keyspace '" + name
+                        + "' is changing, or differs from the file on " + node.self() + ". Run kv:doctor there."))
+                .sharedIn(agreed, file.settings(), file.rules());
+    }
+
     private void onRing() {
         means.known().all().forEach((name, definition) -> {
             if (definition.defaults().isPresent()) {
@@ -174,7 +195,8 @@ final class OpenKeyspaces implements LocalKeyspaces {
     private void publish() {
         open.values().removeIf(OpenKeyspace::isClosed);
         Set<String> everywhere = new TreeSet<>(open.keySet());
-        everywhere.removeIf(name -> !open.get(name).isCreated());
+        everywhere.removeIf(
+                name -> !open.get(name).isCreated() || open.get(name).wasFiledFirst());
         created = Set.copyOf(everywhere);
         List<Problem> found = open.values().stream()
                 .flatMap(keyspace -> keyspace.problems().stream())
@@ -185,7 +207,7 @@ final class OpenKeyspaces implements LocalKeyspaces {
         problems = found;
     }
 
-    /** The keyspaces that every node serves. Any thread. */
+    /** The keyspaces that every node serves, except those that this node served from a file before. Any thread. */
     Set<String> created() {
         return created;
     }

@@ -4,10 +4,12 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Movement.Phase;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingMember;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * A movement as the ring holds it.
@@ -60,6 +62,16 @@ record Move(
             }
         }
         return dead;
+    }
+
+    /** Members that changes bring into the ring. */
+    static Stream<RingMember> newcomersOf(List<RingChange> changes) {
+        return changes.stream().flatMap(change -> {
+            if (change instanceof RingChange.Join join) {
+                return Stream.of(join.member());
+            }
+            return change instanceof RingChange.Replace replace ? Stream.of(replace.by()) : Stream.empty();
+        });
     }
 
     Move paused(boolean now) {

@@ -24,6 +24,8 @@ public final class NodeRing {
     private final Readmission readmission;
     private final int readmitSeconds;
     private final CopyNote copyNote;
+    private final JoinLeader joins;
+    private final JoinApplicant applicant;
 
     /** A ring that does nothing before {@link #start}. */
     public NodeRing(
@@ -46,6 +48,9 @@ public final class NodeRing {
                 runtime, formation, mover, agreement, upgrade, new Recovery(membership, formation, agreement, upgrade));
         readmission = new Readmission(settings, runtime, membership, formation, agreement);
         readmitSeconds = config.readmitSeconds();
+        RingPeers peers = new RingPeers(runtime, messenger, membership, settings.node());
+        joins = new JoinLeader(peers, formation, mover, agreement, operator);
+        applicant = new JoinApplicant(peers, formation, storage, settings.weight() > 0 ? config.joinAfterSeconds() : 0);
     }
 
     /**
@@ -61,10 +66,14 @@ public final class NodeRing {
         formation.ring().ifPresent(copyNote::store);
         mover.start();
         readmission.start(readmitSeconds);
+        joins.start();
+        applicant.start();
     }
 
     /** Stops; what waits for agreement fails. */
     public void close() {
+        applicant.close();
+        joins.close();
         readmission.close();
         mover.close();
         formation.close();

@@ -1,6 +1,7 @@
 package io.annulus.ring;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.support.config.Types;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RingKeys;
 
@@ -10,8 +11,9 @@ import io.annulus.support.config.keys.RingKeys;
  * @param requestIntervalMillis milliseconds between two looks at what others use, 50 to 60000
  * @param readmitSeconds how long a node that lost its data waits until it takes its own place anew, 1 to 604800; 0 for ever
  * @param supportedLevel the highest feature level that the node announces; below that of this version only to simulate an older node
+ * @param joinAfterSeconds the settling time of an automatic join; 0 if only an operator joins this node
  */
-public record RingConfig(int requestIntervalMillis, int readmitSeconds, int supportedLevel) {
+public record RingConfig(int requestIntervalMillis, int readmitSeconds, int supportedLevel, int joinAfterSeconds) {
 
     public RingConfig {
         RingKeys.REQUEST_INTERVAL_MILLIS.check(requestIntervalMillis);
@@ -20,11 +22,16 @@ public record RingConfig(int requestIntervalMillis, int readmitSeconds, int supp
 
     /** For a node that supports all that this version does. */
     public RingConfig(int requestIntervalMillis, int readmitSeconds) {
-        this(requestIntervalMillis, readmitSeconds, FeatureLevel.highest());
+        this(requestIntervalMillis, readmitSeconds, FeatureLevel.highest(), 0);
     }
 
     /** Reads {@code annulus.ring}. */
     public static RingConfig of(Values values) {
-        return new RingConfig(values.get(RingKeys.REQUEST_INTERVAL_MILLIS), values.get(RingKeys.READMIT_SECONDS));
+        int settleSeconds = values.get(RingKeys.JOIN_SETTLE_SECONDS);
+        return new RingConfig(
+                values.get(RingKeys.REQUEST_INTERVAL_MILLIS),
+                values.get(RingKeys.READMIT_SECONDS),
+                FeatureLevel.highest(),
+                values.get(RingKeys.JOIN).equals(Types.AUTO) ? settleSeconds : 0);
     }
 }

@@ -40,6 +40,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -109,6 +110,7 @@ final class RingFormation implements RingService {
     private Supplier<Optional<String>> voting = Optional::empty;
     private Optional<Agreement> agreement = Optional.empty();
     private Supplier<AgreedValues> founding = () -> AgreedValues.NONE;
+    private Optional<BiFunction<AgreedValues, String, AgreedValues>> sharing = Optional.empty();
     private Cancellable timer = () -> {};
 
     /** Written by the loop, read by any thread that takes a snapshot. */
@@ -206,6 +208,19 @@ final class RingFormation implements RingService {
     @Override
     public boolean votesOnlyOnRequest() {
         return directory.isMoved();
+    }
+
+    @Override
+    public Cancellable shareWith(BiFunction<AgreedValues, String, AgreedValues> function) {
+        sharing = Optional.of(function);
+        return () -> sharing = Optional.empty();
+    }
+
+    /** The values under which every node serves a keyspace. */
+    AgreedValues shared(AgreedValues values, String keyspace) {
+        return sharing.orElseThrow(
+                        () -> new IllegalStateException(settings.node() + " serves no keyspaces. Run kv:doctor there."))
+                .apply(values, keyspace);
     }
 
     void voteBy(Agreement votes) {

@@ -79,8 +79,12 @@ final class RingMover {
 
     /** Asks all members that are concerned how far they are; their answers come to {@link #reports}. */
     void ask(EvenRing ring) {
+        ask(ring, Progress.concerned(ring.value()));
+    }
+
+    void ask(EvenRing ring, List<RingMember> nodes) {
         MoveRequest request = new MoveRequest(idOf(ring.value()));
-        for (RingMember member : Progress.concerned(ring.value())) {
+        for (RingMember member : nodes) {
             if (membership.statusOf(member.node()) != MemberStatus.DOWN) {
                 messenger.send(formation.whereabouts().locate(member).endpoint(), request);
             }
@@ -142,7 +146,7 @@ final class RingMover {
         return voters;
     }
 
-    private boolean leads(EvenRing ring) {
+    boolean leads(EvenRing ring) {
         return votersOf(ring).electors().stream()
                 .map(RingMember::node)
                 .filter(node -> membership.statusOf(node) != MemberStatus.DOWN)

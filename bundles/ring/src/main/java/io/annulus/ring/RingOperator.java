@@ -183,6 +183,11 @@ final class RingOperator implements Topology {
         return onLoop(completion -> informed(completion, () -> task.accept(completion)));
     }
 
+    /** On the event loop. */
+    int plannedChanges() {
+        return planned.size();
+    }
+
     private EvenRing ring() {
         return formation.ring().orElseThrow(formation::noRing);
     }
@@ -193,14 +198,14 @@ final class RingOperator implements Topology {
     }
 
     /** The keyspace with the most copies. */
-    private KeyspaceQuorum widest(EvenRing ring) {
+    KeyspaceQuorum widest(EvenRing ring) {
         return mover.keyspaces(ring).stream()
                 .max(Comparator.comparingInt(KeyspaceQuorum::copies))
                 .orElse(Plans.usual());
     }
 
     /** On the very ring that the changes are made to: what others commit at the same time counts too. */
-    private static void checkRefusals(RingValue ring, List<RingChange> changes, KeyspaceQuorum widest) {
+    static void checkRefusals(RingValue ring, List<RingChange> changes, KeyspaceQuorum widest) {
         List<String> refusals = changes.isEmpty() ? List.of() : Plans.refusals(ring, changes, widest);
         if (!refusals.isEmpty()) {
             throw new IllegalStateException("The plan was refused: " + String.join("; ", refusals)

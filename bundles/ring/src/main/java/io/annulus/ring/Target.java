@@ -51,6 +51,11 @@ record Target(Layout layout, List<RingChange> changes) {
         return new Target(draft.layout(), changes);
     }
 
+    /** Why a node cannot join a layout. It computes no placement. */
+    static Optional<String> objectionToJoin(Layout layout, RingMember node) {
+        return new Draft(layout, layout).objectionTo(node);
+    }
+
     /** The members and quorums as changes are applied to them one by one. */
     private static final class Draft {
 

@@ -13,7 +13,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -80,8 +79,9 @@ record Upgrade(NodeRuntime runtime, Membership membership, RingFormation formati
      */
     Consumer<RingValue> askNewcomers(List<RingChange> changes) {
         long since = now();
-        List<RingMember> newcomers =
-                changes.stream().flatMap(change -> newcomer(change).stream()).toList();
+        List<RingMember> newcomers = Move.newcomersOf(changes)
+                .filter(member -> !member.node().equals(membership.self().node()))
+                .toList();
         newcomers.forEach(member ->
                 formation.levels().ask(formation.whereabouts().locate(member).endpoint()));
         return ring -> newcomers.forEach(member -> formation
@@ -93,16 +93,6 @@ record Upgrade(NodeRuntime runtime, Membership membership, RingFormation formati
                             member.node() + " supports feature level " + level + ", but the cluster is at level "
                                     + ring.level() + ". Nothing was changed. Upgrade that node, then commit again.");
                 }));
-    }
-
-    private Optional<RingMember> newcomer(RingChange change) {
-        Optional<RingMember> member = Optional.empty();
-        if (change instanceof RingChange.Join join) {
-            member = Optional.of(join.member());
-        } else if (change instanceof RingChange.Replace replace) {
-            member = Optional.of(replace.by());
-        }
-        return member.filter(other -> !other.node().equals(membership.self().node()));
     }
 
     /** Checked on the very ring that is voted on, so that a member that joined during the survey counts too. */

@@ -113,6 +113,7 @@ public final class SimulatedAnnulus {
                 storage.identity(),
                 runtime,
                 messenger);
+        RingConfig ringFile = RingConfig.of(keys.values(RingKeys.FILE));
         NodeRing rings = new NodeRing(
                 self.settings(),
                 runtime,
@@ -120,9 +121,10 @@ public final class SimulatedAnnulus {
                 membership,
                 storage,
                 new RingConfig(
-                        RingConfig.of(keys.values(RingKeys.FILE)).requestIntervalMillis(),
+                        ringFile.requestIntervalMillis(),
                         care.readmitSeconds(),
-                        seams.featureLevel(self, FeatureLevel.highest())));
+                        seams.featureLevel(self, FeatureLevel.highest()),
+                        ringFile.joinAfterSeconds()));
         rings.start();
         self.beforeStop(() -> {
             regions.ifPresent(RegionNode::close);

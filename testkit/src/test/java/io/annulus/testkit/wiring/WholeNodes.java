@@ -18,6 +18,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Topology;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.support.config.Configuration;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -55,12 +56,16 @@ final class WholeNodes {
 
     /** Starts one more node. */
     void add() {
+        add(1);
+    }
+
+    void add(int weight) {
         int i = nodes.size() + 1;
         SimulatedNode node = world.addNode(new NodeSettings(
                 id(i),
                 SimulatedWorld.endpoint(i),
                 "r" + i,
-                1,
+                weight,
                 IntStream.rangeClosed(1, founders)
                         .mapToObj(founder ->
                                 founder < i ? node(founder).settings().endpoint() : SimulatedWorld.endpoint(founder))
@@ -68,6 +73,17 @@ final class WholeNodes {
                 Path.of("/simulated/n" + i)));
         nodes.add(new SimulatedAnnulus(
                 node, List.of(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)), seams, upkeep));
+    }
+
+    /** Restarts a node with only these settings, each as {@code key=value}. */
+    void configure(int i, String... settings) {
+        Configuration configuration = Configuration.EMPTY;
+        for (String setting : settings) {
+            configuration = configuration.with(setting.split("=")[0], setting.split("=")[1]);
+        }
+        node(i).stop();
+        nodes.get(i - 1).configure(new Wiring(configuration, List.of(), List.of()), upkeep);
+        node(i).restart();
     }
 
     static NodeId id(int i) {

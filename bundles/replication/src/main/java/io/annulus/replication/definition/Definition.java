@@ -1,5 +1,6 @@
 package io.annulus.replication.definition;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.spi.ring.AgreedValues;
@@ -67,6 +68,13 @@ public record Definition(
 
     AgreedValues addTo(AgreedValues agreed, String keyspace) {
         return agreed.with(Definitions.KEYSPACE + keyspace, text());
+    }
+
+    /** The agreed values under which nodes without a file serve the keyspace, with the other settings of a member's file. */
+    public AgreedValues sharedIn(AgreedValues agreed, KeyspaceSettings file, KeyspaceRules rules) {
+        Values values =
+                KeyspaceValues.of(file).with(KeyspaceKeys.DEFAULT_TTL_MILLIS, Long.toString(rules.defaultTtlMillis()));
+        return withDefaults(createdAs(file.name(), values).defaults()).addTo(agreed, file.name());
     }
 
     /** The terms with N, R and W as the ring has them. */

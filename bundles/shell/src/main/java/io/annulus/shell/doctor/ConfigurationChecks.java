@@ -66,7 +66,7 @@ final class ConfigurationChecks {
         return patient.host().text(file).isEmpty() || !patient.host().isOpenToOthers(file)
                 ? Stream.empty()
                 : Fault.error(
-                        "users other than its owner can read " + file,
+                        "users other than its owner can read or change " + file,
                         "anyone who can read it can act as a member of the cluster",
                         "chmod 600 " + file + "; if somebody may have read it, change the key: kv:cluster-key --new");
     }

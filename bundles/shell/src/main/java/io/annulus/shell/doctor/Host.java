@@ -37,7 +37,7 @@ public interface Host {
     /** How long it takes to write 4 KiB in a directory and have them on the disk, in microseconds; -1 when it cannot be done. */
     long syncMicros(String directory);
 
-    /** Whether others than its owner can read a file. */
+    /** Whether anybody but its owner can change a file, or anybody outside its group can read it. */
     boolean isOpenToOthers(String path);
 
     /** The process that has bound a UDP port, as far as this user may know; empty when it is free. */

@@ -32,8 +32,8 @@ public final class SystemHost implements Host {
     private static final int SYNC_BYTES = 4096;
     private static final int PORT_FIELD = 1;
     private static final int INODE_FIELD = 9;
-    private static final Set<PosixFilePermission> OTHERS =
-            EnumSet.of(PosixFilePermission.GROUP_READ, PosixFilePermission.OTHERS_READ);
+    private static final Set<PosixFilePermission> OTHERS = EnumSet.of(
+            PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private final Supplier<List<SettingsNotices>> notices;
 

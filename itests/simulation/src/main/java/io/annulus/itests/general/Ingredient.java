@@ -64,7 +64,9 @@ public enum Ingredient {
     /** All nodes update one causal key, or change one counter, at the same moment. */
     CONTENTION(Kind.FEATURE, 20, CAUSAL),
     /** The first ring has two or three zones and little space for optional hints. One zone is lost for a while, and at times one more node. */
-    ZONE_LOSS(Kind.ACTION, 10);
+    ZONE_LOSS(Kind.ACTION, 10),
+    /** Nodes get {@code join = auto}, at times beside an open plan or without the files of the keyspaces. */
+    AUTO_JOIN(Kind.ACTION, 15);
 
     enum Kind {
         FEATURE,

@@ -296,7 +296,7 @@ final class NodeWork {
     }
 
     void start(Region region, SimulatedAnnulus node) {
-        node.configure(region.settings.wiring(), region.settings.upkeep());
+        node.configure(region.settings.wiring(node.node()), region.settings.upkeep());
         unedited.remove(node);
         misfiled.remove(node);
         node.node().store().setFull(false);
@@ -318,7 +318,7 @@ final class NodeWork {
         stage.world.after(Duration.ofSeconds(1), look[0]);
     }
 
-    private void restart(Region region, List<SimulatedAnnulus> nodes) {
+    void restart(Region region, List<SimulatedAnnulus> nodes) {
         for (SimulatedAnnulus node : nodes) {
             if (node.node().isRunning() && region.absent.filter(node::equals).isEmpty()) {
                 stage.note("OPERATOR restarts " + node.node());

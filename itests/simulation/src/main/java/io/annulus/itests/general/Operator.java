@@ -21,6 +21,7 @@ final class Operator {
     private final Transfers transfers;
     private final Generations generations;
     private final Decisions decisions;
+    private final AutoJoins joins;
     private final SimulatedRandom duringLeaps;
     private int leaps;
 
@@ -35,6 +36,7 @@ final class Operator {
         transfers = new Transfers(stage, clients.registers, clients.leases, this::leap);
         generations = new Generations(stage);
         decisions = new Decisions(stage);
+        joins = new AutoJoins(stage, nodes, rings, weather);
         duringLeaps = new SimulatedRandom(stage.plan.seed()).fork("leaps");
     }
 
@@ -96,7 +98,7 @@ final class Operator {
     }
 
     private boolean tend(Region region) {
-        boolean isAtRest = rings.tend(region) & generations.createDropped(region);
+        boolean isAtRest = rings.tend(region) & generations.createDropped(region) & joins.tend(region);
         decisions.take(region);
         return isAtRest;
     }
@@ -120,6 +122,7 @@ final class Operator {
             case UPGRADE -> nodes.upgrade(region);
             case ALTER_COPIES -> rings.alter(region);
             case JOIN -> rings.join(region);
+            case AUTO_JOIN -> joins.step(region);
             case LEAVE -> rings.leave(region);
             case ZONE_LOSS -> new ZoneLoss(stage, clients, nodes, weather).strike(stage.regions.get(0));
             case ABSENCE -> absence(region);

@@ -10,6 +10,7 @@ import io.annulus.simulator.SimulatedRandom;
 import io.annulus.spi.ring.Generation;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
@@ -48,6 +49,9 @@ final class Region {
     /** Nodes that were declared dead and may not know it yet. What they acknowledge is not promised to last. */
     final Set<String> writtenOff = new HashSet<>();
 
+    /** The nodes that the operator has tried to add, once for each attempt. */
+    final List<NodeId> invited = new ArrayList<>();
+
     private final Stage stage;
     private long lossNanos = Long.MIN_VALUE / 2;
 
@@ -62,6 +66,9 @@ final class Region {
                         ? 4
                         : stage.anyOf(isFirst ? List.of(3, 3, 3, 4, 4, 5) : List.of(1, 2, 3, 3, 3));
         int spares = plan.has(Ingredient.JOIN) || stage.oneIn(4) ? 1 : 0;
+        if (plan.has(Ingredient.AUTO_JOIN)) {
+            spares = isFirst ? 2 : 1;
+        }
         lowestCopies =
                 founders == 5 && !plan.has(Ingredient.LOSE_MAJORITY) && stage.oneIn(4) ? 5 : stage.oneIn(10) ? 1 : 3;
         settings = new Settings(stage, lowestCopies);
@@ -72,8 +79,14 @@ final class Region {
             founders = 5;
             settings.keys.put("max.optional.hint.bytes", Integer.toString(500 * random.nextInt(3)));
         }
-        nodes = stage.world.addZonedRing(name, founders, spares, zones).stream()
-                .map(node -> new SimulatedAnnulus(node, settings.wiring(), seams.under(settings), settings.upkeep()))
+        List<SimulatedNode> machines = stage.world.addZonedRing(name, founders, spares, zones);
+        if (plan.has(Ingredient.AUTO_JOIN)) {
+            settings.keys.put("join.settle.seconds", Integer.toString(stage.anyOf(List.of(1, 2, 5))));
+            settings.automatic.addAll(machines.subList(0, founders));
+        }
+        nodes = machines.stream()
+                .map(node ->
+                        new SimulatedAnnulus(node, settings.wiring(node), seams.under(settings), settings.upkeep()))
                 .toList();
     }
 

@@ -131,6 +131,7 @@ final class RingWork {
     }
 
     private boolean commit(Region region, boolean despiteRefusals, List<RingChange> changes) {
+        changes.stream().flatMap(RingWork::newcomer).forEach(member -> region.invited.add(member.node()));
         return region.desk()
                 .flatMap(SimulatedAnnulus::topology)
                 .flatMap(topology -> {

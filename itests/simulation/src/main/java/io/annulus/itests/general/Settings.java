@@ -10,8 +10,10 @@ import io.annulus.support.config.keys.RepairKeys;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.Upkeep;
 import io.annulus.testkit.wiring.Wiring;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 
@@ -22,6 +24,9 @@ final class Settings implements Seams {
 
     /** The keys of the files, by their full names. */
     final Map<String, String> keys = new TreeMap<>();
+
+    /** The nodes whose file says {@code join = auto}. */
+    final Set<SimulatedNode> automatic = new HashSet<>();
 
     TombstoneConfig tombstones;
     boolean isUpgraded;
@@ -62,8 +67,10 @@ final class Settings implements Seams {
         keys.put("sync.seconds", stage.oneIn(10) ? "20" : "0");
     }
 
-    Wiring wiring() {
-        return wiring(keys);
+    Wiring wiring(SimulatedNode node) {
+        Map<String, String> own = new TreeMap<>(keys);
+        own.put("join", automatic.contains(node) ? "auto" : "manual");
+        return wiring(own);
     }
 
     static Wiring wiring(Map<String, String> keys) {

@@ -26,5 +26,19 @@ public final class RingKeys {
             "Time that a node which lost its data waits before it takes its place again and streams its "
                     + "arcs from other replicas. 0 leaves that to kv:replace.");
 
+    public static final Setting<String> JOIN = FILE.declare(
+            "join",
+            Types.choice(new String[] {"manual", Types.AUTO}, name -> name),
+            "manual",
+            "With auto, this node becomes a member without kv:join, unless it has weight 0 or was a member before. "
+                    + "Needs feature level 3.");
+
+    public static final Setting<Integer> JOIN_SETTLE_SECONDS = FILE.declare(
+            "join.settle.seconds",
+            Types.ints(Unit.SECONDS, 1, 3_600),
+            "30",
+            "Time that this node must be up before it joins automatically. Nodes that start within this time "
+                    + "join in one job.");
+
     private RingKeys() {}
 }

@@ -1,0 +1,115 @@
+package io.annulus.ring;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.admin.Problem;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.storage.StorageEngine;
+import io.annulus.spi.loop.Ticks;
+import io.annulus.spi.ring.Joining;
+import io.annulus.support.peer.Peers;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** The part of a node with {@code join = auto} that asks the voters to add it, and reports why they do not. Owned by the event loop. */
+final class JoinApplicant {
+
+    private static final String PROBLEM = "join";
+    private static final long TICK_NANOS = 1_000_000_000L;
+
+    /** Longer than a survey of the plans and a vote take. */
+    private static final int GRACE_SECONDS = 15;
+
+    private final Peers peers;
+    private final RingFormation formation;
+    private final MemberMark mark;
+    private final int settleSeconds;
+    private final List<Cancellable> subscriptions = new ArrayList<>();
+    private Cancellable timer = () -> {};
+    private long waitedSeconds;
+    private long silentSeconds;
+    private String reply = "";
+
+    /** Written on the event loop, read by health checks. */
+    private volatile List<Problem> problems = List.of();
+
+    /** @param settleSeconds 0 for a node that never asks */
+    JoinApplicant(Peers peers, RingFormation formation, StorageEngine storage, int settleSeconds) {
+        this.peers = peers;
+        this.formation = formation;
+        this.mark = new MemberMark(peers.self(), storage);
+        this.settleSeconds = settleSeconds;
+    }
+
+    void start() {
+        subscriptions.add(peers.messenger().listen(Set.of(Verb.JOIN_REPLY), (from, message) -> {
+            reply = ((Joining.Reply) message).obstacle();
+            silentSeconds = 0;
+        }));
+        if (settleSeconds > 0) {
+            subscriptions.add(peers.runtime().problems().add(() -> problems));
+            subscriptions.add(formation.listen(state -> noteRing()));
+            tick();
+        }
+    }
+
+    void close() {
+        timer.cancel();
+        subscriptions.forEach(Cancellable::cancel);
+    }
+
+    private void noteRing() {
+        formation
+                .ring()
+                .ifPresent(ring ->
+                        mark.note(ring.value(), formation.directoryCheck().storeId()));
+    }
+
+    /** A node without a ring, or with a conflicting one, already reports its standing. */
+    private void tick() {
+        timer = peers.loop().schedule(Ticks.untilNext(peers.runtime().time(), TICK_NANOS), this::tick);
+        noteRing();
+        problems = formation
+                .ring()
+                .filter(ring ->
+                        formation.state().standing() == RingState.Standing.CLIENT && !mark.isNamedIn(ring.value()))
+                .flatMap(this::apply)
+                .map(why -> List.of(
+                        Problem.degraded(PROBLEM, peers.self() + " has join = auto, but does not join. " + why)))
+                .orElse(List.of());
+    }
+
+    /** Returns what the operator must know. */
+    private Optional<String> apply(EvenRing ring) {
+        if (mark.isSet()) {
+            return Optional.of(
+                    "It has left the ring or was removed, or its join was cancelled. Stop it, set join = manual, or add it with kv:join.");
+        }
+        if (ring.featureLevel() < FeatureLevel.THIRD) {
+            return Optional.of(
+                    "That needs feature level 3. Upgrade every node and run kv:upgrade --commit, or use kv:join.");
+        }
+        List<RingMember> voters = ring.value().voters().electors();
+        Joining.Request request =
+                new Joining.Request(ring.hash(), peers.membership().self().generation(), settleSeconds);
+        voters.forEach(voter -> peers.send(voter, request));
+        // A job may take hours, and is a problem of its own if it stalls.
+        boolean isQueued = ring.value().move().filter(move -> !move.paused()).isPresent();
+        waitedSeconds = isQueued ? 0 : waitedSeconds + 1;
+        if (++silentSeconds > GRACE_SECONDS) {
+            return Optional.of("The leading voter does not answer. Check the voters "
+                    + voters.stream().map(RingMember::node).sorted().toList() + " and the network connection to them.");
+        }
+        if (!reply.isEmpty() && waitedSeconds > settleSeconds + GRACE_SECONDS) {
+            return Optional.of(reply);
+        }
+        return waitedSeconds > JoinQueue.MOST_SETTLING_TIMES * settleSeconds + GRACE_SECONDS
+                ? Optional.of("The voters have not seen it up with their ring for " + settleSeconds
+                        + " s without a break. Check its network connection and its disk with kv:doctor.")
+                : Optional.empty();
+    }
+}

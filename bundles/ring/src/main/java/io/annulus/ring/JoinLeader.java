@@ -1,0 +1,173 @@
+package io.annulus.ring;
+
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.message.Verb;
+import io.annulus.api.ring.KeyspaceQuorum;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Sender;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Joining;
+import io.annulus.support.peer.Majority;
+import io.annulus.support.peer.Peers;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * A voter's part of automatic joins. Every voter queues the nodes that ask, and the one that leads jobs commits them. Their requests drive it,
+ * so it costs nothing while nobody asks. See "Automatic join" in docs/design/ring.md. Owned by the event loop.
+ */
+final class JoinLeader {
+
+    private static final Logger LOG = LoggerFactory.getLogger(JoinLeader.class);
+    private static final long REPORTS_MILLIS = 1_000;
+
+    /** An attempt takes messages to every node. */
+    private static final long RETRY_MILLIS = 5_000;
+
+    private final Peers peers;
+    private final RingFormation formation;
+    private final RingMover mover;
+    private final Agreement agreement;
+    private final RingOperator operator;
+    private final PlanSurvey plans;
+    private final JoinQueue queue = new JoinQueue();
+    private Cancellable listening = () -> {};
+    private Cancellable timer = () -> {};
+    private boolean isBusy;
+    private String lastFailure = "";
+
+    JoinLeader(Peers peers, RingFormation formation, RingMover mover, Agreement agreement, RingOperator operator) {
+        this.peers = peers;
+        this.formation = formation;
+        this.mover = mover;
+        this.agreement = agreement;
+        this.operator = operator;
+        plans = new PlanSurvey(peers, operator::plannedChanges);
+    }
+
+    void start() {
+        plans.start();
+        listening = peers.messenger().listen(Set.of(Verb.JOIN_REQUEST), (from, message) -> formation
+                .ring()
+                .ifPresent(ring -> onRequest(ring, from, (Joining.Request) message)));
+    }
+
+    void close() {
+        listening.cancel();
+        timer.cancel();
+        plans.close();
+    }
+
+    private void onRequest(EvenRing ring, Sender from, Joining.Request request) {
+        if (request.ringHash() != ring.hash()) {
+            formation.compareWith(from.endpoint());
+        }
+        Optional<RingMember> applicant = peers.membership()
+                .member(from.node())
+                .filter(view -> view.status() == MemberStatus.UP && request.ringHash() == ring.hash())
+                .map(MemberView::member)
+                .filter(node -> node.storeId() == from.storeId() && node.generation() == request.generation())
+                .map(node -> new RingMember(node.node(), node.endpoint(), node.storeId(), node.rack(), node.weight()));
+        Optional<String> objection =
+                applicant.flatMap(node -> Target.objectionToJoin(ring.value().layout(), node));
+        applicant.filter(node -> objection.isEmpty()).ifPresent(node -> queue.add(node, request, peers.now()));
+        if (mover.leads(ring)) {
+            Optional<String> obstacle = objection.or(() -> obstacle(ring.value()));
+            if (obstacle.isEmpty() && !isBusy) {
+                attempt(ring, queue.due(ring.hash(), peers.now()));
+            }
+            peers.messenger().send(from.endpoint(), new Joining.Reply(obstacle.orElse(lastFailure)));
+        }
+    }
+
+    private Optional<String> obstacle(RingValue ring) {
+        if (ring.move().isPresent() || !ring.waiting().isEmpty()) {
+            return Optional.of(
+                    "Another job must end first. Find it with kv:jobs, and resume or cancel it if it is paused.");
+        }
+        if (formation.votesOnlyOnRequest()) {
+            return Optional.of(
+                    peers.self()
+                            + " runs on a copied data directory that nothing has confirmed. See docs/runbooks/moved-directory.md, or use kv:join.");
+        }
+        return formation.state().standing() == RingState.Standing.CONFLICT
+                ? Optional.of("The ring of " + peers.self() + " conflicts with another. Run kv:doctor there.")
+                : Optional.empty();
+    }
+
+    private void attempt(EvenRing ring, List<RingMember> nodes) {
+        if (nodes.isEmpty()) {
+            lastFailure = "";
+            return;
+        }
+        isBusy = true;
+        mover.ask(ring);
+        mover.ask(ring, nodes);
+        timer = peers.after(
+                REPORTS_MILLIS,
+                () -> plans.findObstacle(obstacle -> obstacle.ifPresentOrElse(this::fail, () -> commit(ring, nodes))));
+    }
+
+    /** A node that does not report its keyspaces could not stream them either, and would stall the job of the others. */
+    private void commit(EvenRing ring, List<RingMember> nodes) {
+        List<RingMember> ready = nodes.stream()
+                .filter(node -> mover.reportOf(ring.value(), node).isPresent())
+                .toList();
+        if (ready.isEmpty()) {
+            fail("It does not report its keyspaces. Run kv:doctor on it.");
+            return;
+        }
+        agreement.take(
+                latest -> joined(ring, latest, ready),
+                Completion.of(
+                        next -> {
+                            LOG.info(
+                                    "Job {} joins {} automatically.",
+                                    next.epoch(),
+                                    ready.stream().map(RingMember::node).toList());
+                            lastFailure = "";
+                            isBusy = false;
+                        },
+                        failure -> fail(String.valueOf(failure.getMessage()))));
+    }
+
+    private RingValue joined(EvenRing ring, RingValue latest, List<RingMember> nodes) {
+        if (latest.epoch() != ring.epoch()) {
+            throw new IllegalStateException("Another change of the ring came first. The join is tried again.");
+        }
+        List<RingChange> joins =
+                nodes.stream().<RingChange>map(RingChange.Join::new).toList();
+        RingOperator.checkRefusals(latest, joins, operator.widest(ring));
+        List<RingMember> owners = Progress.concerned(latest);
+        if (!Majority.among(owners, owner -> mover.reportOf(latest, owner).isPresent())) {
+            throw new IllegalStateException(
+                    "No majority of the members has reported its keyspaces. Start those that kv:status shows as down.");
+        }
+        AgreedValues values = latest.agreed();
+        for (KeyspaceQuorum quorum : mover.keyspaces(ring)) {
+            if (!nodes.stream().allMatch(node -> serves(latest, node, quorum.keyspace()))) {
+                values = formation.shared(values, quorum.keyspace());
+            }
+        }
+        return RingSteps.committed(latest.with(values), joins);
+    }
+
+    private boolean serves(RingValue ring, RingMember node, String keyspace) {
+        return mover.reportOf(ring, node).stream()
+                .flatMap(report -> report.complete().stream())
+                .anyMatch(quorum -> quorum.keyspace().equals(keyspace));
+    }
+
+    private void fail(String why) {
+        lastFailure = why;
+        timer = peers.after(RETRY_MILLIS, () -> isBusy = false);
+    }
+}
