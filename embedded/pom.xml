@@ -75,6 +75,11 @@
       <artifactId>annulus-storage-engine</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-watch</artifactId>
+      <optional>true</optional>
+    </dependency>
     <!-- Not relocated, because its native library is bound to its class names. -->
     <dependency>
       <groupId>at.yawk.lz4</groupId>

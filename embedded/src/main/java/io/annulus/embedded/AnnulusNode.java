@@ -111,6 +111,8 @@ public final class AnnulusNode implements AutoCloseable {
     private Repair repair;
     private RegionNode regions;
     private NodeBackups backups;
+    private NodeMonitor monitor;
+    private NodeSnapshots snapshots;
     private boolean closed;
 
     private AnnulusNode(Configuration keys, TimeSource time) {
@@ -282,6 +284,10 @@ public final class AnnulusNode implements AutoCloseable {
         });
         parts.push(() -> loop.run(repair::close));
         linkRegions(messenger, storage, versioning);
+        monitor = new NodeMonitor(annulus(), runtime, storage, messenger, regions());
+        parts.push(monitor::close);
+        snapshots = new NodeSnapshots(runtime.loop(), storage.snapshots());
+        parts.push(snapshots::close);
         parts.push(this::drain);
     }
 
@@ -317,6 +323,16 @@ public final class AnnulusNode implements AutoCloseable {
     /** The cluster as this node sees it. */
     public Annulus annulus() {
         return replication.annulus();
+    }
+
+    /** Prometheus metrics and health checks. */
+    public NodeMonitor monitor() {
+        return monitor;
+    }
+
+    /** Takes, lists, deletes and restores snapshots of this node's data. */
+    public NodeSnapshots snapshots() {
+        return snapshots;
     }
 
     /** The ranges in doubt of all members, as {@code kv:repair --doubts} lists them; waits a few seconds at most. */

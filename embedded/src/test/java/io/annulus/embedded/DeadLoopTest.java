@@ -12,6 +12,7 @@ import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.watch.NodeWatch;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,9 @@ class DeadLoopTest {
         assertEquals(
                 Problem.Impact.NEEDS_RESTART, node.annulus().diagnose().get(0).impact());
         assertTrue(node.annulus().problems().get(0).contains("the event loop has died"));
+        assertTrue(node.monitor().objections(NodeWatch.Question.LIVE).get(0).contains("the event loop has died"));
+        assertTrue(node.monitor().metrics().contains("annulus_problem{kind=\"loop\",impact=\"needs_restart\"} 1"));
+        assertThrows(IllegalStateException.class, () -> node.snapshots().create("late"));
 
         assertThrows(IllegalStateException.class, node::close);
         try (AnnulusNode next = LoneNode.serving(config)) {

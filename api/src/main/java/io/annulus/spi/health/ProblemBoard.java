@@ -3,16 +3,19 @@ package io.annulus.spi.health;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.Cancellable;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Supplier;
 
 /**
- * The problems of one node. Each part adds a source when it starts and cancels it when it stops; status, doctor, health checks,
+ * The problems of one node, and the metrics of its features. Each part adds a source when it starts and cancels it when it stops; status, doctor, health checks,
  * metrics and events all show what the sources report. Any thread.
  */
 public final class ProblemBoard {
 
     private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
+    private final List<Supplier<Map<String, Long>>> meters = new CopyOnWriteArrayList<>();
 
     /**
      * Adds a source until it is cancelled.
@@ -22,6 +25,19 @@ public final class ProblemBoard {
     public Cancellable add(Supplier<List<Problem>> source) {
         sources.add(source);
         return () -> sources.remove(source);
+    }
+
+    /** The same for metrics, by names such as {@code resp.connections}. The watch bundle gives them their Prometheus names. */
+    public Cancellable addMetrics(Supplier<Map<String, Long>> source) {
+        meters.add(source);
+        return () -> meters.remove(source);
+    }
+
+    /** The current metrics. Values of the same name, as from two Redis ports, are added up. */
+    public Map<String, Long> metrics() {
+        Map<String, Long> all = new TreeMap<>();
+        meters.forEach(source -> source.get().forEach((name, value) -> all.merge(name, value, Long::sum)));
+        return all;
     }
 
     /** What the sources report now. */

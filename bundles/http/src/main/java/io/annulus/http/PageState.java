@@ -45,6 +45,7 @@ public final class PageState {
         Map<String, Object> state = new LinkedHashMap<>();
         state.put("at", scene.wallMillis());
         state.put("self", annulus.status().self().node().name());
+        state.put("region", scene.figures().region());
         state.put("standing", name(annulus.ring().standing()));
         state.put("explanation", annulus.ring().explanation());
         state.put("serving", annulus.status().serving());

@@ -94,8 +94,8 @@ class RingPageTest {
 
     @Test
     void showsTheClusterAsANodeSeesIt() throws IOException, InterruptedException {
-        assertAnswer("\"Annulus: n0\"", "document.title");
-        assertAnswer("\"as seen by n0\"", text("#opinion"));
+        assertAnswer("\"Annulus: n0 in region east\"", "document.title");
+        assertAnswer("\"as seen by n0 in region east\"", text("#opinion"));
         assertAnswer("4", "document.querySelectorAll('#ring .node').length");
         assertAnswer("\"n2\"", "document.querySelector('#ring .node.down').dataset.name");
         assertAnswer("\"n0 streams from n3\"", text("#ring .move title"));

@@ -3,6 +3,8 @@ package io.annulus.resp;
 import io.annulus.api.Annulus;
 import io.annulus.api.DrainStatus;
 import io.annulus.api.admin.Problem;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.spi.health.Monitored;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -16,7 +18,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * A port on which Redis clients use the keyspaces of a node. In Karaf, the feature {@code annulus-resp} runs it. A program that embeds a
- * node starts it after the node, and closes it first. Thread-safe.
+ * node starts it after the node, and closes it first. The node reports the port's problems and metrics with its own. Thread-safe.
  */
 public final class RespServer implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(RespServer.class);
@@ -25,6 +27,7 @@ public final class RespServer implements AutoCloseable {
     private final Annulus annulus;
     private final Shared shared;
     private final Listener listener;
+    private final List<Cancellable> reports;
 
     /** Whether the listener has ended because it was closed. */
     private final CompletableFuture<Boolean> ended = new CompletableFuture<>();
@@ -33,6 +36,9 @@ public final class RespServer implements AutoCloseable {
         this.annulus = annulus;
         shared = new Shared(annulus, config);
         listener = new Listener(shared, () -> annulus.drainStatus().phase() != DrainStatus.Phase.NONE);
+        reports = annulus instanceof Monitored node
+                ? List.of(node.board().add(this::problems), node.board().addMetrics(this::metrics))
+                : List.of();
     }
 
     /**
@@ -106,6 +112,7 @@ public final class RespServer implements AutoCloseable {
     /** Takes no further commands, answers those that it has taken for up to 5 s, and closes all connections. Idempotent. */
     @Override
     public void close() {
+        reports.forEach(Cancellable::cancel);
         listener.stop();
         ended.completeOnTimeout(false, CLOSE_SECONDS, TimeUnit.SECONDS).join();
     }

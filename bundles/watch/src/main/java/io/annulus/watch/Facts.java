@@ -2,6 +2,7 @@ package io.annulus.watch;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.NodeStatus;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Ring;
@@ -13,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What events tell of, in each look at a node. It remembers the last one as far as a look alone does not say all. One thread. */
@@ -22,9 +22,7 @@ final class Facts {
     /** So many looks without a refused operation end an overload. */
     private static final int CALM_LOOKS = 10;
 
-    /** A number that stands alone, unlike the digits in node2, node-2 or 10.0.0.2. */
-    private static final Pattern FIGURE = Pattern.compile("(?<![\\w.-])-?\\d++(?:[.,]\\d++)?+(?!\\w|[.-]\\w)");
-
+    private final ProblemIds problems = new ProblemIds();
     private Map<String, Long> damaged = Map.of();
     private long refused = -1;
     private int looksSinceRefusal = CALM_LOOKS;
@@ -49,13 +47,15 @@ final class Facts {
         damage(sight.damage(), facts);
         sight.work().stream().filter(Facts::isTold).forEach(job -> facts.put("job " + job.number(), job(job)));
         load(node.load().refused(), facts);
-        // Their figures change all the time.
-        annulus.problems()
-                .forEach(problem -> facts.put(
-                        "problem " + FIGURE.matcher(problem).replaceAll("#"),
-                        new Fact("problem/found", "there", "problem found: " + problem, Map.of("problem", problem))
-                                .endingWith("problem/gone", "problem resolved: " + problem)));
+        problems.of(annulus.diagnose()).forEach((id, problem) -> facts.put("problem " + id, problem(id, problem)));
         return facts;
+    }
+
+    private static Fact problem(long id, Problem problem) {
+        Map<String, Object> details = Map.of(
+                "problem", problem.message(), "id", id, "kind", problem.kind(), "impact", word(problem.impact()));
+        return new Fact("problem/found", "there", "problem found: " + problem.message(), details)
+                .endingWith("problem/gone", "problem resolved: " + problem.message());
     }
 
     private static void ring(Annulus annulus, Map<String, Fact> facts) {

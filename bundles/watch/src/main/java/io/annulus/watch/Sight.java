@@ -1,8 +1,12 @@
 package io.annulus.watch;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.QuarantinedRange;
+import io.annulus.api.storage.StorageEngine;
+import io.annulus.watch.metrics.LoopProbe;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -24,5 +28,26 @@ public record Sight(
         Objects.requireNonNull(pulse, "pulse");
         damage = List.copyOf(damage);
         work = List.copyOf(work);
+    }
+
+    /** Reads the parts of a node that are running. It waits up to 5 seconds for the event loop, so do not call it there. */
+    public static Sight of(
+            Optional<Annulus> annulus,
+            Optional<NodeRuntime> runtime,
+            Optional<StorageEngine> storage,
+            long wallMillis) {
+        return new Sight(
+                annulus,
+                runtime.map(node -> LoopProbe.ask(node.loop(), () -> pulse(node.clock()))
+                                .orElse(Pulse.NONE))
+                        .orElse(Pulse.STEADY),
+                storage.map(engine -> engine.integrity().quarantined()).orElse(List.of()),
+                storage.map(StorageEngine::jobs).orElse(List.of()),
+                wallMillis);
+    }
+
+    /** A clock that has not been compared with others yet counts as correct. */
+    private static Pulse pulse(HybridClock clock) {
+        return clock.isTrusted() || clock.isUndecided() ? Pulse.STEADY : Pulse.DOUBTS_CLOCK;
     }
 }

@@ -3,6 +3,7 @@ package io.annulus.watch;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.admin.Problem;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.StorageStatus.State;
@@ -13,6 +14,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -116,25 +118,58 @@ class EventsTest {
     @Test
     void aProblemIsToldOnceWhateverItsFigures() {
         assertTold();
-        node.problem = "the clock is 700 ms ahead";
-        assertTold(
-                "problem/found: problem found: the clock is 700 ms ahead", "problem/gone: problem resolved: a problem");
-        node.problem = "the clock is 701 ms ahead";
+        report(Problem.MEMBERSHIP, "the clock is 700 ms ahead");
+        assertTold("problem/found: problem found: the clock is 700 ms ahead");
+        report(Problem.MEMBERSHIP, "the clock is 701 ms ahead");
         assertTold();
     }
 
     @Test
     void problemsOfNodesWhoseNamesDifferInDigitsAreToldApart() {
         for (String name : List.of("node", "node-", "10.0.0.")) {
-            node.problem = "hints for " + name + "2 wait for 9.5 s";
+            report(Problem.MEMBERSHIP, "hints for " + name + "2 wait for 9.5 s");
             events.look(node.sight(millis));
-            node.problem = "hints for " + name + "2 wait for 61.5 s";
+            report(Problem.MEMBERSHIP, "hints for " + name + "2 wait for 61.5 s");
             assertTold();
-            node.problem = "hints for " + name + "3 wait for 61.5 s";
+            report(Problem.MEMBERSHIP, "hints for " + name + "3 wait for 61.5 s");
             assertTold(
-                    "problem/found: problem found: " + node.problem,
+                    "problem/found: problem found: " + node.diagnosed.get(0).message(),
                     "problem/gone: problem resolved: hints for " + name + "2 wait for 61.5 s");
         }
+    }
+
+    @Test
+    void aLinkThatIsDownStaysOneProblemWhileItsCauseChanges() {
+        String west = "The link to region west is held up: ";
+        String north = "The link to region north is held up: ";
+        assertTold();
+        report(Problem.REGIONS, west + "connecting");
+        assertTold("problem/found: problem found: " + west + "connecting");
+        report(Problem.REGIONS, north + "connecting", west + "connection refused");
+        assertTold("problem/found: problem found: " + north + "connecting");
+        report(Problem.REGIONS, north + "no reply");
+        assertTold("problem/gone: problem resolved: " + west + "connection refused");
+        assertEquals(
+                List.of(1L, 2L, 1L),
+                events.latest().stream().map(event -> event.details().get("id")).toList());
+    }
+
+    @Test
+    void ofTwoProblemsWithOneHeadlineTheRightOneIsResolved() {
+        report(Problem.STORAGE, "Storage: 9 bytes left", "Storage: 9 files left");
+        assertTold();
+        report(Problem.STORAGE, "Storage: 8 files left");
+        assertTold("problem/gone: problem resolved: Storage: 9 bytes left");
+    }
+
+    @Test
+    void theOnlyProblemOfItsKindIsToldAgainOnlyWithAnotherImpact() {
+        report(Problem.READS, "Reads of carts fail");
+        assertTold();
+        report(Problem.READS, "Reads of notes fail");
+        assertTold();
+        node.diagnosed = List.of(new Problem(Problem.READS, Problem.Impact.NOT_SERVING, "All fail"));
+        assertTold("problem/found: problem found: All fail", "problem/gone: problem resolved: Reads of notes fail");
     }
 
     @Test
@@ -158,6 +193,12 @@ class EventsTest {
         assertEquals(
                 "10 more events occurred at the same time and were omitted",
                 told.get(50).message());
+    }
+
+    private void report(String kind, String... messages) {
+        node.diagnosed = Stream.of(messages)
+                .map(message -> Problem.degraded(kind, message))
+                .toList();
     }
 
     private void assertTold(String... expected) {

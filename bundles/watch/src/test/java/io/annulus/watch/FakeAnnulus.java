@@ -30,6 +30,7 @@ import io.annulus.api.storage.Job;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.api.storage.StorageStatus.State;
+import io.annulus.spi.ring.AgreedValues;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -52,7 +53,6 @@ public final class FakeAnnulus {
     public Standing standing = Standing.OWNER;
     public State storage = State.OPEN;
     public String cause = "";
-    public String problem = "a problem";
     public List<Problem> diagnosed = List.of();
     public boolean isStrict;
 
@@ -88,7 +88,7 @@ public final class FakeAnnulus {
     public Annulus annulus() {
         return fake(Annulus.class, (method, arguments) -> switch (method) {
             case "status" -> status();
-            case "problems" -> List.of(problem);
+            case "problems" -> List.of("a problem");
             case "mapLosses" -> List.of(new MapLosses("carts", 5, 2));
             case "diagnose" -> diagnosed;
             case "members" -> IntStream.range(0, nodes).mapToObj(this::view).toList();
@@ -162,6 +162,7 @@ public final class FakeAnnulus {
     private RingState ring() {
         Ring ring = fake(Ring.class, (method, arguments) -> switch (method) {
             case "epoch" -> 7L;
+            case "agreed" -> AgreedValues.NONE.with("region", "east");
             case "owningMembers" -> nodes;
             case "movement" -> Optional.empty();
             case "arcBits" -> Integer.numberOfTrailingZeros(nodes);

@@ -200,8 +200,9 @@ function drawProblems(state) {
 
 function draw(state) {
   shown = state;
-  document.title = `Annulus: ${state.self}`;
-  at('opinion').textContent = `as seen by ${state.self}`;
+  const here = state.region ? `${state.self} in region ${state.region}` : state.self;
+  document.title = `Annulus: ${here}`;
+  at('opinion').textContent = `as seen by ${here}`;
   learnRates(state);
   offerOthers(state);
   drawProblems(state);

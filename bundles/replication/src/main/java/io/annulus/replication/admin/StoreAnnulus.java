@@ -47,8 +47,9 @@ import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.truncate.GenerationChange;
 import io.annulus.spi.health.Callbacks;
+import io.annulus.spi.health.Monitored;
+import io.annulus.spi.health.ProblemBoard;
 import io.annulus.spi.ring.Generation;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -62,7 +63,7 @@ import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** The {@link Annulus} service of a node. Any thread. */
-public final class StoreAnnulus implements Annulus {
+public final class StoreAnnulus implements Annulus, Monitored {
 
     /** The maximum age of the statistics that this node reports. */
     public static final long STATUS_MILLIS = 250;
@@ -115,8 +116,7 @@ public final class StoreAnnulus implements Annulus {
         this.members = new KnownMembers(node);
         // An answer to a question of an earlier life of this node meets nobody.
         long firstId = node.runtime().random().nextLong();
-        this.health = new NodeHealth(
-                this, node.membership(), storage, clients, node.runtime().problems(), handoff);
+        this.health = new NodeHealth(this, node.membership(), storage, clients, board(), handoff);
         this.views = new ClusterViews(node, this::status, firstId);
         this.reports = new ClusterReports(node, () -> OwnReport.of(node, storage, retention, kept, this), firstId);
     }
@@ -164,6 +164,11 @@ public final class StoreAnnulus implements Annulus {
     }
 
     @Override
+    public ProblemBoard board() {
+        return node.runtime().problems();
+    }
+
+    @Override
     public List<MemberView> members() {
         return members.all();
     }
@@ -175,14 +180,10 @@ public final class StoreAnnulus implements Annulus {
 
     @Override
     public List<KeyspaceSettings> keyspaces() {
-        List<KeyspaceSettings> served = new ArrayList<>();
-        for (Keyspace keyspace : keyspaces.values()) {
-            KeyspaceSettings settings = keyspace.settings();
-            if (isDefined(settings.name()) && !isDropped(settings.name())) {
-                served.add(settings);
-            }
-        }
-        return Collections.unmodifiableList(served);
+        return keyspaces.values().stream()
+                .map(Keyspace::settings)
+                .filter(settings -> isDefined(settings.name()) && !isDropped(settings.name()))
+                .toList();
     }
 
     @Override

@@ -3,7 +3,6 @@ package io.annulus.resp.osgi;
 import io.annulus.api.Annulus;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.NodeRuntime;
-import io.annulus.api.runtime.Reporting;
 import io.annulus.resp.RespServer;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
@@ -21,7 +20,7 @@ import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** Listens while the node runs, and reports problems and metrics to it. A port that cannot open leaves the node serving. */
+/** Listens while the node runs. A port that cannot open leaves the node serving. */
 @Component(
         immediate = true,
         service = {},
@@ -58,14 +57,7 @@ public final class RespComponent extends NodePart {
 
     private void listen(Resources resources, Values values) {
         values.requireNoDoubts("An ignored key could leave the port unprotected.");
-        RespServer server = resources.add(RespServer.start(
+        resources.add(RespServer.start(
                 annulus, RespKeys.FILE.settings().stream().collect(Collectors.toMap(Setting::key, values::text))));
-        resources.onClose(runtime.problems().add(server::problems)::cancel);
-        resources.offer(Reporting.class, new Reporting() {
-            @Override
-            public Map<String, Long> reportedFigures() {
-                return server.metrics();
-            }
-        });
     }
 }

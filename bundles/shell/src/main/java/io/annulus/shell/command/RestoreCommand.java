@@ -14,10 +14,9 @@ import io.annulus.shell.osgi.SnapshotCompleter;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.storage.SnapshotNames;
 import java.io.PrintStream;
-import java.util.Set;
 import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -34,9 +33,6 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class RestoreCommand extends NodeAction {
 
     private static final long PATIENCE_MILLIS = 600_000;
-
-    /** Of the 63 that a name may have, so many leave room for "before-" and a number. */
-    private static final int NAME_LETTERS = 50;
 
     @Argument(name = "name", description = "Snapshot to restore. kv:snapshot list shows the snapshots.")
     @Completion(SnapshotCompleter.class)
@@ -108,7 +104,7 @@ public final class RestoreCommand extends NodeAction {
     }
 
     private String keepPresent(Node node, Snapshots snapshots) throws CommandException, InterruptedException {
-        String present = freeName(snapshots);
+        String present = SnapshotNames.before(name, snapshots.list());
         try {
             this.<Snapshot>await(node, done -> snapshots.create(present, done));
             return present;
@@ -118,16 +114,6 @@ public final class RestoreCommand extends NodeAction {
                             + Sentences.ended(e.getMessage()) + " Use --discard to restore without saving it.",
                     e);
         }
-    }
-
-    private String freeName(Snapshots snapshots) {
-        Set<String> taken = snapshots.list().stream().map(Snapshot::name).collect(Collectors.toSet());
-        String stem = "before-" + name.substring(0, Math.min(name.length(), NAME_LETTERS)) + "-";
-        int number = 1;
-        while (taken.contains(stem + number)) {
-            number++;
-        }
-        return stem + number;
     }
 
     private <T> T await(Node node, Consumer<io.annulus.api.runtime.Completion<T>> operation)

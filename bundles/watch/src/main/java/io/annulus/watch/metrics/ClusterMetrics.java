@@ -32,6 +32,10 @@ final class ClusterMetrics {
                             .map(annulus -> annulus.status().serving())
                             .orElse(false)))),
             gauge(
+                    "annulus_info",
+                    "Always 1. The labels are node_name, cluster_name and own_region, which is empty without links.",
+                    ClusterMetrics::info),
+            gauge(
                     "annulus_standing",
                     "1 for the node's current ring state, 0 for the other states.",
                     of(annulus -> Stream.of(Standing.values())
@@ -79,6 +83,19 @@ final class ClusterMetrics {
     private static final String MAINTENANCE = "maintenance";
 
     private ClusterMetrics() {}
+
+    /** The labels avoid node, cluster and region, which scrape configurations often set. */
+    private static Stream<Sample> info(Figures figures) {
+        return figures.annulus().stream()
+                .map(annulus -> Sample.of(
+                        1,
+                        "node_name",
+                        annulus.status().self().node().name(),
+                        "cluster_name",
+                        figures.clusterName(),
+                        "own_region",
+                        figures.region()));
+    }
 
     private static Stream<Sample> problems(Annulus annulus) {
         return annulus.diagnose().stream()

@@ -1,9 +1,15 @@
 package io.annulus.watch.metrics;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.net.Network;
 import io.annulus.api.net.PeerTraffic;
 import io.annulus.api.region.LinkStatus;
+import io.annulus.api.region.Regions;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,6 +19,7 @@ import java.util.Optional;
  * What metrics are made of. Some of it is asked for at once, the rest when a metric wants it.
  *
  * @param annulus the cluster as the node sees it; empty while the node has not started
+ * @param clusterName its {@code cluster.name}; empty while it has no transport
  * @param storage figures of its storage
  * @param quarantined ranges that it cannot read
  * @param counters counts of its transport
@@ -22,6 +29,7 @@ import java.util.Optional;
  */
 public record Figures(
         Optional<Annulus> annulus,
+        String clusterName,
         Optional<StorageFigures> storage,
         int quarantined,
         Map<String, Long> counters,
@@ -36,5 +44,30 @@ public record Figures(
         peers = List.copyOf(peers);
         links = List.copyOf(links);
         reported = Map.copyOf(reported);
+    }
+
+    /** Reads the parts of a node that are running. It waits up to 5 seconds for the event loop, so do not call it there. */
+    public static Figures of(
+            Optional<Annulus> annulus,
+            Optional<NodeRuntime> runtime,
+            Optional<StorageEngine> storage,
+            Optional<Network> network,
+            Optional<Regions> regions) {
+        return new Figures(
+                annulus,
+                network.map(Network::clusterName).orElse(""),
+                storage.map(StorageEngine::figures),
+                storage.map(engine -> engine.integrity().quarantined().size()).orElse(0),
+                network.map(Network::counters).orElse(Map.of()),
+                runtime.flatMap(node -> network.flatMap(transport -> LoopProbe.ask(node.loop(), transport::peers)))
+                        .orElse(List.of()),
+                regions.map(Regions::links).orElse(List.of()),
+                runtime.map(node -> node.problems().metrics()).orElse(Map.of()));
+    }
+
+    /** The name of the node's own region; empty while its ring has no link. */
+    public String region() {
+        return annulus.map(node -> new Links(AgreedValues.of(node.ring())).name())
+                .orElse("");
     }
 }

@@ -40,6 +40,11 @@ record Metric(String name, Kind kind, String help, Function<Figures, Stream<Samp
         return new Metric(name, Kind.GAUGE, help, samples);
     }
 
+    /** The value that a feature reports under a name, if it is running. */
+    static Function<Figures, Stream<Sample>> reported(String name) {
+        return figures -> Stream.ofNullable(figures.reported().get(name)).map(value -> Sample.of(value.doubleValue()));
+    }
+
     /** Its lines in the text that Prometheus reads; none when it has no numbers. */
     void write(Figures figures, StringBuilder out) {
         int begin = out.length();

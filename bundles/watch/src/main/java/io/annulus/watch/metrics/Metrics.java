@@ -15,6 +15,7 @@ public final class Metrics {
                     StorageMetrics.ALL,
                     TransportMetrics.ALL,
                     RegionMetrics.ALL,
+                    LeaseMetrics.ALL,
                     BackupMetrics.ALL,
                     RespMetrics.ALL)
             .flatMap(List::stream)

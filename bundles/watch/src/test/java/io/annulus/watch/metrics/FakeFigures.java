@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Inputs that give every metric a value. */
 public final class FakeFigures {
@@ -31,6 +33,7 @@ public final class FakeFigures {
         Endpoint peer = owner(1).endpoint();
         return new Figures(
                 Optional.of(node.annulus()),
+                "shop",
                 Optional.of(stored),
                 3,
                 Map.of("transport.sent.bytes", 77L),
@@ -45,22 +48,20 @@ public final class FakeFigures {
                         1_700_000_000_000L,
                         77,
                         "gateway does not reply")),
-                Map.of(
-                        "resp.connections",
-                        1L,
-                        "resp.connections.refused",
-                        2L,
-                        "resp.connections.evicted",
-                        3L,
-                        "resp.buffer.bytes",
-                        4L,
-                        "resp.commands",
-                        5L,
-                        "resp.errors",
-                        6L,
-                        "resp.logins.failed",
-                        7L,
-                        "resp.siblings.resolved",
-                        8L));
+                Stream.of(
+                                "resp.connections",
+                                "resp.connections.refused",
+                                "resp.connections.evicted",
+                                "resp.buffer.bytes",
+                                "resp.commands",
+                                "resp.errors",
+                                "resp.logins.failed",
+                                "resp.siblings.resolved",
+                                "leases.held",
+                                "leases.lost",
+                                "singletons.offered",
+                                "singletons.running",
+                                "singletons.missing")
+                        .collect(Collectors.toMap(name -> name, name -> 1L)));
     }
 }

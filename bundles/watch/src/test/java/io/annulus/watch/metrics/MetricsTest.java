@@ -25,7 +25,7 @@ class MetricsTest {
     private static final Path PAGE = Path.of("../../docs/monitoring.md");
     private static final Path MONITORING = Path.of("../../docs/monitoring");
     private static final Pattern LINE = Pattern.compile(
-            "# (HELP|TYPE) annulus_[a-z_]+ .+|annulus_[a-z_]+(\\{[a-z]+=\"[^\"]*\"(,[a-z]+=\"[^\"]*\")*})? [-0-9.E]+");
+            "# (HELP|TYPE) annulus_[a-z_]+ .+|annulus_[a-z_]+(\\{[a-z_]+=\"[^\"]*\"(,[a-z_]+=\"[^\"]*\")*})? [-0-9.E]+");
     private static final Pattern NAME = Pattern.compile("annulus_[a-z_]+");
 
     private final FakeAnnulus node = new FakeAnnulus();
@@ -80,6 +80,7 @@ class MetricsTest {
         node.isStrict = true;
         assertLines(
                 "annulus_serving 1",
+                "annulus_info{node_name=\"n0\",cluster_name=\"shop\",own_region=\"east\"} 1",
                 "annulus_problem{kind=\"hints\",impact=\"degraded\"} 2",
                 "annulus_standing{standing=\"owner\"} 1",
                 "annulus_standing{standing=\"amnesiac\"} 0",
@@ -125,8 +126,8 @@ class MetricsTest {
                 # TYPE annulus_serving gauge
                 annulus_serving 0
                 """,
-                Metrics.text(
-                        new Figures(Optional.empty(), Optional.empty(), 0, Map.of(), List.of(), List.of(), Map.of())));
+                Metrics.text(Figures.of(
+                        Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty(), Optional.empty())));
     }
 
     @Test

@@ -75,6 +75,10 @@ class AccessTest extends OnOneNode {
         assertEquals(
                 "-ERR max number of clients reached", connect(server.port()).reply());
         assertTrue(server.problems().get(0).message().contains("max.connections"));
+        assertEquals(server.problems(), node.annulus().diagnose());
+        assertTrue(node.monitor().metrics().contains("\nannulus_resp_connections_refused_total 1\n"));
+        server.close();
+        assertEquals(List.of(), node.annulus().diagnose());
     }
 
     @Test
