@@ -209,6 +209,11 @@ public final class Replication {
         return closed;
     }
 
+    /** Reports a problem if a registered singleton does not run, until the result is cancelled once. Any thread. */
+    public Cancellable expectSingleton(String keyspace, String name) {
+        return path.leases.singletons().expect(keyspace, name);
+    }
+
     /** Whether the node is about to be stopped, so that keyspaces are offered no more. Any thread. */
     public boolean isWithdrawn() {
         return path.drain.isWithdrawn();

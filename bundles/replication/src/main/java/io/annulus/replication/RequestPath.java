@@ -122,7 +122,7 @@ final class RequestPath {
     private final Pages pages;
     private final ByKind<KeyProtocol> protocols;
     private final Semaphore subscriptions = new Semaphore(Subscription.MOST);
-    private final NodeLeases leases;
+    final NodeLeases leases;
     final Consensus consensus;
     final PurgeHorizon horizon;
     final PurgedTimes purged;

@@ -50,6 +50,7 @@ import io.annulus.spi.health.Callbacks;
 import io.annulus.spi.health.Monitored;
 import io.annulus.spi.health.ProblemBoard;
 import io.annulus.spi.ring.Generation;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -180,10 +181,14 @@ public final class StoreAnnulus implements Annulus, Monitored {
 
     @Override
     public List<KeyspaceSettings> keyspaces() {
-        return keyspaces.values().stream()
-                .map(Keyspace::settings)
-                .filter(settings -> isDefined(settings.name()) && !isDropped(settings.name()))
-                .toList();
+        List<KeyspaceSettings> served = new ArrayList<>();
+        for (Keyspace keyspace : keyspaces.values()) {
+            KeyspaceSettings settings = keyspace.settings();
+            if (isDefined(settings.name()) && !isDropped(settings.name())) {
+                served.add(settings);
+            }
+        }
+        return Collections.unmodifiableList(served);
     }
 
     @Override

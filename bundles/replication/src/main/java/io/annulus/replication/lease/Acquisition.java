@@ -108,6 +108,7 @@ final class Acquisition extends Underway {
     /** An own claim comes from a try with an unknown outcome. It is written again, because it is not known how old it is. */
     private void saw(Stored stored) {
         isFailing = false;
+        key.watch().ifPresent(watch -> watch.saw(stored));
         if (!goesOn()) {
             return;
         }
@@ -152,6 +153,7 @@ final class Acquisition extends Underway {
     }
 
     private void waitOut(Obstacle obstacle, Stored seen) {
+        key.watch().ifPresent(watch -> watch.hindered(obstacle.why()));
         if (obstacle.isBrief() && node.now() - deadlineNanos < GRACE_NANOS) {
             briefMillis = Math.min(MOST_BRIEF_MILLIS, briefMillis + 1 + briefMillis / 4);
             timer = node.after(briefMillis, () -> take(seen));
@@ -163,6 +165,7 @@ final class Acquisition extends Underway {
     }
 
     private void holdBack(Obstacle obstacle) {
+        key.watch().ifPresent(watch -> watch.hindered(obstacle.why()));
         if (!isHeldBack && key.leases().mayWarn()) {
             isHeldBack = true;
             LOG.warn("Lease '{}' cannot be acquired yet. {}", key.name(), obstacle.why());
@@ -201,6 +204,7 @@ final class Acquisition extends Underway {
     }
 
     private void failed(Throwable cause) {
+        key.watch().ifPresent(watch -> watch.hindered(cause.getMessage()));
         if (cause instanceof WrongTypeException || cause instanceof StoreClosedException) {
             fail(cause);
         } else if (key.leases().refusesNewHolders()) {

@@ -252,6 +252,7 @@ final class HeldLease extends Underway implements Lease {
     /** Any thread. */
     void reportLoss() {
         if (!isOver.getAndSet(true)) {
+            key.leases().countLoss();
             lost.deliver(this);
         }
     }

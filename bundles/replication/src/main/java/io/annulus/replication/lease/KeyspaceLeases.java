@@ -65,7 +65,10 @@ public record KeyspaceLeases(
                                 SINGLETON_PAUSE.toNanos(),
                                 stage)
                         .start());
-        node.loop().execute(runner::compete);
+        node.loop().execute(() -> {
+            leases.singletons().add(key, runner);
+            runner.compete();
+        });
         return runner;
     }
 

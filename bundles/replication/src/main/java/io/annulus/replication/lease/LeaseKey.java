@@ -18,6 +18,11 @@ record LeaseKey(
         return Token.of(LeaseKeys.shared(name));
     }
 
+    /** Present if this node offers a singleton under this lease. */
+    Optional<SingletonWatch> watch() {
+        return leases.singletons().of(this);
+    }
+
     void read(Completion<Stored> done) {
         record.read(leases.calls().counted(done));
     }

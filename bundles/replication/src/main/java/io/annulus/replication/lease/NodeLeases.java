@@ -25,6 +25,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 
 /**
  * Keeps a lease to one holder when its key is lost. As a holder, the node registers in the ring, stays in contact with the voters, and gives its leases
@@ -68,6 +69,7 @@ public final class NodeLeases {
     private final ClockTokens clockTokens;
     private final Observations observations = new Observations();
     private final LeaseCalls calls;
+    private final Singletons singletons;
     private final Set<HeldLease> held = new LinkedHashSet<>();
 
     /** By group of names, the allowances that acquisitions have asked for. */
@@ -83,10 +85,17 @@ public final class NodeLeases {
     /** Written on the event loop, read by any thread. */
     private volatile List<Problem> problems = List.of();
 
+    /** Written on the event loop, read by any thread. */
+    private volatile long heldCount;
+
+    /** Any thread may find a lease lost. */
+    private final AtomicLong losses = new AtomicLong();
+
     public NodeLeases(NodeContext node, RingService rings, StorageEngine storage) {
         this.node = node;
         this.nextWarningNanos = node.now();
         this.calls = new LeaseCalls(node);
+        this.singletons = new Singletons(node);
         this.vote = new RingVote(node, rings);
         this.contact = new RingContact(node, this::onContact);
         this.breakWait = new BreakWait(node, contact);
@@ -97,6 +106,11 @@ public final class NodeLeases {
 
     public void register(Routes routes) {
         routes.add(node.runtime().problems().add(() -> problems));
+        routes.add(node.runtime().problems().add(singletons::problems));
+        routes.add(node.runtime().problems().addMetrics(singletons::metrics));
+        routes.add(node.runtime()
+                .problems()
+                .addMetrics(() -> Map.of("leases.held", heldCount, "leases.lost", losses.get())));
         routes.add(() -> timer.cancel());
         calls.register(routes);
         tick();
@@ -162,6 +176,15 @@ public final class NodeLeases {
             nextWarningNanos = node.now() + WARNING_NANOS;
         }
         return isDue;
+    }
+
+    public Singletons singletons() {
+        return singletons;
+    }
+
+    /** Any thread. */
+    void countLoss() {
+        losses.incrementAndGet();
     }
 
     LeaseCalls calls() {
@@ -308,6 +331,8 @@ public final class NodeLeases {
 
     private void tick() {
         timer = node.atNextTick(TICK_MILLIS, this::tick);
+        heldCount = held.size();
+        singletons.tick(!isDraining && node.ring().current().isPresent());
         node.ring().current().ifPresent(ring -> {
             copy.tick(ring, !linearizable().isEmpty());
             if (!held.isEmpty() && !hasContactWithin(isMember() ? MEMBER_CONTACT_NANOS : CONTACT_NANOS)) {

@@ -78,6 +78,7 @@ final class SingletonRunner implements Candidacy {
     }
 
     private void failed(Throwable cause) {
+        key.watch().ifPresent(watch -> watch.hindered(cause.getMessage()));
         if (!isOver() && !key.leases().isDraining() && !lastFailure.equals(cause.toString())) {
             lastFailure = cause.toString();
             LOG.warn("Singleton '{}' could not get its lease, and tries again: {}", key.name(), cause.getMessage());
@@ -85,7 +86,12 @@ final class SingletonRunner implements Candidacy {
         node.after(RETRY_MILLIS, this::compete);
     }
 
-    private boolean isOver() {
+    /** See {@link SingletonTerm#runs}. */
+    boolean runs(long leastStartNanos) {
+        return term.filter(current -> current.runs(leastStartNanos)).isPresent();
+    }
+
+    boolean isOver() {
         return isWithdrawn || node.isClosed() || key.access().isClosed();
     }
 }

@@ -11,7 +11,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * One run of a singleton, from the grant of its lease to its stop. The lease is renewed throughout, however long the singleton's calls take. Only
- * {@link #begin} runs on the event loop, which never waits for a monitor.
+ * {@link #begin} and {@link #runs} run on the event loop, which never waits for a monitor.
  */
 final class SingletonTerm {
     private static final Logger LOG = LoggerFactory.getLogger(SingletonTerm.class);
@@ -34,6 +34,7 @@ final class SingletonTerm {
 
     private final HeldLease lease;
     private final Singleton singleton;
+    private final long grantedNanos;
 
     /** Held during the singleton's start. The term's own monitor is held during its stop. */
     private final Object starting = new Object();
@@ -47,6 +48,7 @@ final class SingletonTerm {
     SingletonTerm(HeldLease lease, Singleton singleton) {
         this.lease = lease;
         this.singleton = singleton;
+        this.grantedNanos = lease.key().node().now();
     }
 
     /** The result completes when the singleton has stopped and its lease is lost or being released. */
@@ -58,6 +60,15 @@ final class SingletonTerm {
         lease.lost().thenRun(this::lose);
         threads.execute(this::start);
         return ended.thenRun(alarm::cancel);
+    }
+
+    /** Whether the singleton has started, or has been starting for the given time. */
+    boolean runs(long leastStartNanos) {
+        return lease.isValid() && (state == State.RUNNING || state == State.STARTING && ageNanos() >= leastStartNanos);
+    }
+
+    private long ageNanos() {
+        return lease.key().node().now() - grantedNanos;
     }
 
     /** Waits for a running start, stops the singleton, and then releases the lease. */
@@ -92,9 +103,15 @@ final class SingletonTerm {
                         e);
                 state = state.to(State.OVER);
                 lease.letExpire();
+                reportFailure(e.toString());
             }
         }
         started.complete(null);
+    }
+
+    private void reportFailure(String cause) {
+        LeaseKey key = lease.key();
+        key.node().loop().execute(() -> key.watch().ifPresent(watch -> watch.startFailed(cause, ageNanos())));
     }
 
     private synchronized boolean mayStart() {

@@ -73,6 +73,7 @@ public final class ReplicationComponent extends NodePart {
                 new Environment(runtime, messenger, membership, rings, storage, versioning, dots, config);
         Replication replication = resources.startOn(
                 runtime.loop(), () -> new Replication(environment), Replication::start, Replication::close);
+        resources.add(new ExpectedSingletons(resources.context(), replication)).open();
         resources.offer(Annulus.class, replication.annulus());
         resources.offer(RegionHost.class, replication.regionHost());
         resources.offer(StaleRecords.class, replication.staleRecords());

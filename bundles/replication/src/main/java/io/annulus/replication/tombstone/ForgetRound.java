@@ -70,6 +70,9 @@ final class ForgetRound implements PurgeScan.Round {
         /** Reports the tombstones purged since the last report, those still waiting, and what holds up others. */
         void tell(int gone, long waiting, String problem);
 
+        /** A live key needs a step of retirement. */
+        void due(KeyspaceState keyspace, Tombstone tagged);
+
         /** @param isComplete whether nothing held it up */
         void ended(boolean isComplete);
 
@@ -152,6 +155,7 @@ final class ForgetRound implements PurgeScan.Round {
 
     @Override
     public void due(KeyspaceState keyspace, Tombstone tagged) {
+        teller.due(keyspace, tagged);
         means.log().add(new LoggedKey(LIVE + keyspace.name(), tagged.key(), tagged.digest()));
     }
 

@@ -7,10 +7,12 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ForgetReply;
 import io.annulus.api.message.ForgetRequest;
+import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
@@ -76,6 +78,7 @@ public final class Forgetter {
     private final Supplier<HintClearance> clearances;
     private final PurgeHorizon horizon;
     private final ForgetRound.Means means;
+    private final StuckRetirements retirements = new StuckRetirements();
     private Optional<ForgetRound> round = Optional.empty();
     private Cancellable timer = () -> {};
     private boolean isLogOpen;
@@ -121,6 +124,7 @@ public final class Forgetter {
         routes.replies(Verb.HINT_CHECK_REPLY, HintCheckReply.class, HintCheckReply::requestId);
         routes.add(node.runtime().problems().add(this::problems));
         routes.add(node.runtime().problems().add(age::problems));
+        routes.add(node.runtime().problems().add(retirements::problems));
         routes.replies(Verb.FORGET_REPLY, ForgetReply.class, ForgetReply::requestId);
     }
 
@@ -167,6 +171,7 @@ public final class Forgetter {
 
     private void begin() {
         if (retention.keepMillis() == 0) {
+            judgeRetirements();
             incompleteSinceNanos = OptionalLong.empty();
             begin(Long.MAX_VALUE);
             return;
@@ -180,6 +185,10 @@ public final class Forgetter {
         } else {
             begin(LEAST_PAUSE_MILLIS);
         }
+    }
+
+    private void judgeRetirements() {
+        retirements.roundEnded(retention.keepMillis(), retention.quietMillis());
     }
 
     private List<Problem> problems() {
@@ -209,12 +218,19 @@ public final class Forgetter {
         }
 
         @Override
+        public void due(KeyspaceState keyspace, Tombstone tagged) {
+            retirements.due(keyspace.name(), tagged.key(), tagged.digest(), node.now());
+        }
+
+        @Override
         public void interrupted() {
+            judgeRetirements();
             begin(FIRST_PAUSE_MILLIS);
         }
 
         @Override
         public void ended(boolean isComplete) {
+            judgeRetirements();
             if (isComplete) {
                 incompleteSinceNanos = OptionalLong.empty();
             }

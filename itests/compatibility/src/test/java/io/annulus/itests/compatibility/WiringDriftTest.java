@@ -45,6 +45,7 @@ class WiringDriftTest {
     private static final Set<String> ONLY_IN_KARAF = Set.of(
             "Replication.withdraw",
             "Replication.unlisten",
+            "Replication.expectSingleton",
             "Replication.retuneKeyspace",
             "Replication.closeKeyspace",
             "Replication.newHandle",

@@ -1,6 +1,7 @@
 package io.annulus.itests.scale;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Context;
@@ -10,6 +11,7 @@ import io.annulus.api.Session;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.message.Verb;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.versioning.RecordVersioning;
@@ -82,6 +84,7 @@ class RetirementTest {
         store.node(owner).crash();
         store.awaitUp();
         OriginRetirement.write(store, 0);
+        assertFalse(store.until(Duration.ofSeconds(90), this::isReported), "a short outage is no problem");
         store.world.runFor(row.timeToRetire());
         store.node(owner).restart();
         store.awaitUp();
@@ -98,6 +101,16 @@ class RetirementTest {
     }
 
     @Test
+    void stepsThatKeepFailingAreAProblemUntilTheySucceed() {
+        store.world.network().deliverOnly((from, message) -> message.verb() != Verb.READ_REQUEST);
+        assertFalse(store.until(Duration.ofSeconds(90), this::isReported), "a short failure is no problem");
+        assertTrue(store.until(row.timeToRetire(), this::isReported));
+
+        store.world.network().deliverOnly((from, message) -> true);
+        assertTrue(store.until(Duration.ofSeconds(90), () -> !isReported()));
+    }
+
+    @Test
     void aWriteIdWhoseVersionIsMarkedStillResolvesAsApplied() {
         Keyspace keyspace = store.keyspace(0);
         WriteId id = keyspace.newWriteId(VALUE);
@@ -111,6 +124,14 @@ class RetirementTest {
                         != 0));
 
         assertEquals(WriteFate.APPLIED, store.await(keyspace.outcome(VALUE, id)));
+    }
+
+    private boolean isReported() {
+        return store.nodes.stream()
+                .filter(node -> node.node().isRunning())
+                .flatMap(node -> node.annulus().stream())
+                .flatMap(node -> node.diagnose().stream())
+                .anyMatch(problem -> problem.kind().equals("retirement"));
     }
 
     private void assertSmall() {
