@@ -2,6 +2,29 @@
 groups:
   - name: annulus
     rules:
+      - alert: AnnulusAllNodesDown
+        expr: absent(annulus_serving)
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "No Annulus node answers Prometheus", mend: "Start the nodes, or fix the scrape configuration.", runbook: docs/runbooks/node-lost.md}
+      # A ring gets its region name with its first link and loses it with its last, so a ring without one is compared by its cluster name only.
+      - alert: AnnulusRingDown
+        expr: >-
+          group by (job, cluster_name, own_region) (last_over_time(annulus_info{own_region!=""}[1d]))
+          unless on (job, cluster_name, own_region) annulus_info
+          unless on (job, cluster_name) annulus_info{own_region=""}
+          or group by (job, cluster_name) (last_over_time(annulus_info{own_region=""}[1d]))
+          unless on (job, cluster_name) annulus_info
+        for: 30s
+        labels: {severity: critical}
+        annotations: {summary: "No node of {{ $labels.cluster_name }} {{ $labels.own_region }} is running or reachable", mend: "Start the nodes, or check the network.", runbook: docs/runbooks/node-lost.md}
+      - alert: AnnulusScrapeFailing
+        expr: >-
+          up == 0 and on (job, instance) last_over_time(annulus_serving[1d])
+          unless on (job) annulus_members{status="maintenance"} > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} does not answer Prometheus, so its other alerts cannot fire", mend: "Start the node, or check its HTTP port and the login.", runbook: docs/runbooks/node-lost.md}
       - alert: AnnulusNotServing
         expr: annulus_serving == 0
         for: 2m
@@ -52,10 +75,12 @@ groups:
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }} has seen members down for 15 minutes", mend: "Start them, or replace them with kv:replace.", runbook: docs/runbooks/node-lost.md}
       - alert: AnnulusRingsDiffer
-        expr: max(annulus_ring_epoch) - min(annulus_ring_epoch) > 0
+        expr: >-
+          max by (job, cluster_name, own_region) (annulus_ring_epoch * on (job, instance) group_left (cluster_name, own_region) annulus_info)
+          - min by (job, cluster_name, own_region) (annulus_ring_epoch * on (job, instance) group_left (cluster_name, own_region) annulus_info) > 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "Nodes use different ring epochs", mend: "Check the network between them with kv:net.", runbook: docs/runbooks/network-cut.md}
+        annotations: {summary: "Nodes of {{ $labels.cluster_name }} {{ $labels.own_region }} use different ring epochs", mend: "Check the network between them with kv:net.", runbook: docs/runbooks/network-cut.md}
       - alert: AnnulusOldHints
         expr: annulus_hint_oldest_seconds > 3600 unless on(instance) annulus_members{status="maintenance"} > 0
         labels: {severity: warning}
@@ -80,6 +105,31 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "{{ $labels.instance }}: tombstones are not being purged", mend: "Run kv:tombstones on the node to see the cause.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusRetirementFailing
+        expr: annulus_problem{kind="retirement"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }}: old version vector entries are not being retired", mend: "Run kv:tombstones and kv:doctor on the node.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusSingletonMissing
+        expr: annulus_singletons_missing > 0
+        for: 1m
+        labels: {severity: critical}
+        annotations: {summary: "{{ $labels.instance }} offers a singleton that is not known to run anywhere", mend: "Run kv:status on the node to see its name and the cause.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusLeasesHeldBack
+        expr: annulus_problem{kind="leases"} > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} cannot grant a lease, because an earlier holder may be left", mend: "Run kv:status on the node to see what it is waiting for.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusBackupFailed
+        expr: max by (job, cluster_name, own_region) (annulus_backup_failed * on (job, instance) group_left (cluster_name, own_region) annulus_info) > 0
+        for: 5m
+        labels: {severity: warning}
+        annotations: {summary: "The last backup of {{ $labels.cluster_name }} {{ $labels.own_region }} failed", mend: "Run kv:backup status to see the cause.", runbook: docs/runbooks/unhealthy.md}
+      - alert: AnnulusBackupOverdue
+        expr: max by (job, cluster_name, own_region) (annulus_backup_overdue * on (job, instance) group_left (cluster_name, own_region) annulus_info) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations: {summary: "The last good backup of {{ $labels.cluster_name }} {{ $labels.own_region }} is too old", mend: "Run kv:backup status to see the cause.", runbook: docs/runbooks/unhealthy.md}
       - alert: AnnulusRegionLinkHeldUp
         expr: annulus_problem{kind="regions"} > 0
         for: 5m

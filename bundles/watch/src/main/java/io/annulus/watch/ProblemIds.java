@@ -17,8 +17,8 @@ import java.util.regex.Pattern;
 final class ProblemIds {
 
     /** A node has at most one problem of each of these kinds. */
-    private static final Set<String> SINGLE =
-            Set.of(Problem.LOOP, Problem.READS, Problem.STANDING, Problem.JOB, Problem.RING_SIZE, "leases");
+    private static final Set<String> SINGLE = Set.of(
+            Problem.LOOP, Problem.READS, Problem.STANDING, Problem.JOB, Problem.RING_SIZE, Problem.BACKUP, "leases");
 
     /** A number that stands alone, unlike the digits in node2, node-2 or 10.0.0.2. */
     private static final Pattern FIGURE = Pattern.compile("(?<![\\w.-])-?\\d++(?:[.,]\\d++)?+(?!\\w|[.-]\\w)");

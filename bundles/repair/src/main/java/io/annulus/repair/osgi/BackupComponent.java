@@ -6,7 +6,6 @@ import io.annulus.api.backup.Backups;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.NodeRuntime;
-import io.annulus.api.runtime.Reporting;
 import io.annulus.repair.backup.BackupConfig;
 import io.annulus.repair.backup.BackupEnvironment;
 import io.annulus.repair.backup.disk.NodeBackups;
@@ -58,7 +57,6 @@ public final class BackupComponent extends NodePart {
                 new BackupEnvironment(settings, runtime, rings, annulus, versioning, config), Surroundings.REAL);
         resources.onClose(backups::awaitEnd);
         resources.startOn(runtime.loop(), () -> backups, NodeBackups::start, NodeBackups::close);
-        resources.offer(Reporting.class, backups);
         resources.offer(Backups.class, backups);
     }
 

@@ -1,7 +1,6 @@
 package io.annulus.watch.metrics;
 
 import java.util.List;
-import java.util.stream.Stream;
 
 /** The cluster's backups, on nodes where they are configured. */
 final class BackupMetrics {
@@ -16,8 +15,6 @@ final class BackupMetrics {
     private BackupMetrics() {}
 
     private static Metric gauge(String name, String help) {
-        return Metric.gauge("annulus_" + name.replace('.', '_'), help, figures -> Stream.ofNullable(
-                        figures.reported().get(name))
-                .map(value -> Sample.of(value.doubleValue())));
+        return Metric.gauge("annulus_" + name.replace('.', '_'), help, Metric.reported(name));
     }
 }

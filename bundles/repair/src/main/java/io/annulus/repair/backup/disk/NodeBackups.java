@@ -6,7 +6,6 @@ import io.annulus.api.backup.BackupStatus;
 import io.annulus.api.backup.Backups;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.Reporting;
 import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.BackupEnvironment;
 import io.annulus.repair.backup.BackupJob;
@@ -15,7 +14,6 @@ import io.annulus.repair.backup.RestoreMark;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
@@ -24,12 +22,13 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /** The backups of one node, in Karaf and embedded. {@link #start} and {@link #close} run on the event loop, and all else on other threads. */
-public final class NodeBackups implements Backups, Reporting {
+public final class NodeBackups implements Backups {
     private static final Logger LOG = LoggerFactory.getLogger(NodeBackups.class);
     private static final long STOP_MILLIS = 10_000;
 
     private final BlockingNode node;
     private final BackupScheduler scheduler;
+    private Cancellable metering = () -> {};
     private Cancellable reporting = () -> {};
 
     /** Written on the event loop and read by other threads, as is the next. */
@@ -47,11 +46,15 @@ public final class NodeBackups implements Backups, Reporting {
         scheduler.start();
         reporting =
                 node.parts().runtime().problems().add(() -> scheduler.health().problems());
+        metering = node.parts().runtime().problems().addMetrics(() -> scheduler
+                .health()
+                .figures());
     }
 
     public void close() {
         isClosed = true;
         reporting.cancel();
+        metering.cancel();
         scheduler.close();
     }
 
@@ -69,11 +72,6 @@ public final class NodeBackups implements Backups, Reporting {
     @Override
     public BackupStatus status() {
         return scheduler.health().status();
-    }
-
-    @Override
-    public Map<String, Long> reportedFigures() {
-        return scheduler.health().figures();
     }
 
     @Override
