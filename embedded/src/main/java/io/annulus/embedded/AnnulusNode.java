@@ -37,6 +37,7 @@ import io.annulus.runtime.NodeSettingsParser;
 import io.annulus.runtime.PackageOpener;
 import io.annulus.runtime.RuntimeConfig;
 import io.annulus.runtime.system.CompiledApart;
+import io.annulus.runtime.system.RequiredModules;
 import io.annulus.runtime.system.RunningJvm;
 import io.annulus.runtime.system.SystemRuntime;
 import io.annulus.storage.disk.DiskNames;
@@ -117,6 +118,7 @@ public final class AnnulusNode implements AutoCloseable {
 
     private AnnulusNode(Configuration keys, TimeSource time) {
         this.keys = keys;
+        RequiredModules.check();
         new PackageOpener(new RunningJvm()).open();
         // Beside what comes before the data directory is opened.
         Thread loading = new Thread(AnnulusNode::prepareCode, "kv-storage-code");

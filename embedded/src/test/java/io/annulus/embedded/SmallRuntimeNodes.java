@@ -45,7 +45,21 @@ final class SmallRuntimeNodes {
                 Files.createFile(root.resolve("east.to.west.p12"));
                 config(0).start().close();
             }
-            default -> config(0).start().close();
+            default -> {
+                write();
+                write();
+            }
+        }
+    }
+
+    /** The second call also opens what the first one stored. */
+    private void write() {
+        try (AnnulusNode node = config(0).start()) {
+            node.awaitServing(60);
+            node.keyspace("default")
+                    .put(new byte[] {1}, new byte[1000])
+                    .toCompletableFuture()
+                    .join();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.annulus.embedded;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
@@ -17,6 +18,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Nodes in a JVM that has only the modules of a custom runtime image. */
 class SmallRuntimeTest {
+    /** What the last release documented. A plain node must go on running with these. */
     private static final String WITHOUT_CURVES = "java.logging,java.management,java.naming,jdk.unsupported";
 
     @TempDir
@@ -24,7 +26,7 @@ class SmallRuntimeTest {
 
     @Test
     void theDocumentedModulesAreEnoughForAClusterKeyAndALink() throws Exception {
-        List<String> lines = run(WITHOUT_CURVES + ",jdk.crypto.ec", "key", "link");
+        List<String> lines = run(documented("Every node") + "," + documented("A cluster key"), "key", "link");
 
         assertEquals(List.of("key: works", "link: works"), lines);
     }
@@ -43,9 +45,18 @@ class SmallRuntimeTest {
 
     @Test
     void aNodeNamesTheModulesThatEveryNodeNeeds() throws Exception {
-        String line = run("java.logging,jdk.unsupported", "plain").get(0);
+        String line = run("java.base", "plain").get(0);
 
-        assertTrue(line.contains("--add-modules=java.management,java.naming"), line);
+        assertTrue(line.endsWith("--add-modules=" + documented("Every node") + "."), line);
+    }
+
+    /** The modules in a row of the manual's table, as a list for the command line. */
+    private static String documented(String use) throws IOException {
+        return Files.readAllLines(Path.of("../docs/jvm.md")).stream()
+                .filter(row -> row.contains("` | " + use))
+                .map(row -> row.split("\\|")[1].replaceAll("[` ]", ""))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError("docs/jvm.md lists no modules for: " + use));
     }
 
     private List<String> run(String modules, String... uses) throws IOException, InterruptedException {
@@ -72,6 +83,7 @@ class SmallRuntimeTest {
             process.destroyForcibly().waitFor();
         }
         assertEquals(0, process.exitValue(), Files.readString(log));
+        assertFalse(Files.readString(log).contains("NoClassDefFoundError"), Files.readString(log));
         return Files.readAllLines(output);
     }
 }

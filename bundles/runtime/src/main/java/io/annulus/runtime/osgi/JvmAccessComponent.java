@@ -3,6 +3,7 @@ package io.annulus.runtime.osgi;
 import io.annulus.api.runtime.JvmAccess;
 import io.annulus.runtime.PackageOpener;
 import io.annulus.runtime.system.CompiledApart;
+import io.annulus.runtime.system.RequiredModules;
 import io.annulus.runtime.system.RunningJvm;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
@@ -32,6 +33,7 @@ public final class JvmAccessComponent extends NodePart {
 
     @Override
     protected void open(Resources resources, Map<String, Object> properties) {
+        RequiredModules.check();
         JvmAccess access = new PackageOpener(new RunningJvm()).open();
         LOG.info("Packages of the JVM {}", access.description());
         CompiledApart.tell();

@@ -21,9 +21,6 @@ import java.util.concurrent.Executor;
  */
 public final class SystemRuntime implements NodeRuntime, AutoCloseable {
 
-    /** The commit log's library links to these. Without them the first write would fail like a broken disk. */
-    private static final List<String> REQUIRED_MODULES = List.of("java.management", "java.naming");
-
     private final TimeSource time;
     private final RandomSource random = new SystemRandom();
     private final NodeLoop loop;
@@ -54,22 +51,11 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
 
     /** Starts a node's loop on the given clocks, which must run at the speed of the system's. */
     public static SystemRuntime start(RuntimeConfig config, TimeSource time) {
-        requireModules();
+        RequiredModules.check();
         SystemRuntime runtime = new SystemRuntime(config, time);
         runtime.loop.start();
         runtime.watchdog.start(List.of(runtime.loop::inspect, runtime.callbacks::inspect));
         return runtime;
-    }
-
-    private static void requireModules() {
-        List<String> missing = REQUIRED_MODULES.stream()
-                .filter(name -> ModuleLayer.boot().findModule(name).isEmpty())
-                .toList();
-        if (!missing.isEmpty()) {
-            throw new IllegalStateException("This JVM has not loaded the modules " + missing
-                    + ", which Annulus needs. Add them to the runtime, or start it with --add-modules="
-                    + String.join(",", missing) + ".");
-        }
     }
 
     @Override

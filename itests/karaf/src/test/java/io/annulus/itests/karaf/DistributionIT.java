@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.io.Reader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -61,6 +62,34 @@ class DistributionIT {
     @Test
     void consoleWaitsForItsCommands() throws IOException {
         assertEquals("true", properties("config.properties").getProperty("karaf.delay.console"));
+    }
+
+    @Test
+    void startScriptsNameTheDocumentedModulesThatAreMissing() throws Exception {
+        List<String> documented =
+                Files.readAllLines(Path.of(System.getProperty("annulus.root"), "docs", "jvm.md")).stream()
+                        .filter(row -> row.contains("` | Every node") || row.contains("` | Karaf,"))
+                        .map(row -> row.split("\\|")[1].replaceAll("[` ]", ""))
+                        .toList();
+        String modules = String.join(",", documented);
+
+        String warning = setenv("java.base");
+
+        assertTrue(warning.contains("lacks the modules " + modules + ". "), warning);
+        assertEquals("", setenv(modules));
+    }
+
+    private static String setenv(String modules) throws IOException, InterruptedException {
+        Path bin = ETC.resolveSibling("bin");
+        ProcessBuilder script = new ProcessBuilder("sh", bin.resolve("setenv").toString()).redirectErrorStream(true);
+        script.environment().put("DIRNAME", bin.toString());
+        script.environment().put("KARAF_SCRIPT", "karaf");
+        script.environment().put("JAVA_HOME", System.getProperty("java.home"));
+        script.environment().put("JDK_JAVA_OPTIONS", "--limit-modules=" + modules);
+        Process process = script.start();
+        String printed = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+        assertEquals(0, process.waitFor(), printed);
+        return printed;
     }
 
     private static Properties properties(String file) throws IOException {
