@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+<project xmlns="http://maven.apache.org/POM/4.0.0" xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance" xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd" child.project.url.inherit.append.path="false">
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.annulus</groupId>
@@ -8,14 +8,28 @@
   <packaging>pom</packaging>
   <name>Annulus</name>
   <description>Distributed key-value store inside Apache Karaf</description>
+  <url>${annulus.url}</url>
   <licenses>
     <license>
       <name>Apache-2.0</name>
       <url>https://www.apache.org/licenses/LICENSE-2.0.txt</url>
     </license>
   </licenses>
+  <developers>
+    <developer>
+      <id>maintainers</id>
+      <name>The Annulus maintainers</name>
+      <url>${annulus.url}</url>
+    </developer>
+  </developers>
+  <scm child.scm.connection.inherit.append.path="false" child.scm.developerConnection.inherit.append.path="false" child.scm.url.inherit.append.path="false">
+    <connection>${annulus.scm.connection}</connection>
+    <developerConnection>${annulus.scm.connection}</developerConnection>
+    <url>${annulus.scm.url}</url>
+  </scm>
 
   <modules>
+    <module>bom</module>
     <module>api</module>
     <module>support</module>
     <module>crdt</module>
@@ -83,6 +97,18 @@
     <annulus.test.optimized>${annulus.test.memory} -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</annulus.test.optimized>
     <!-- The commit of the last release: the rolling upgrade starts from it. -->
     <annulus.release>52352a38</annulus.release>
+    <!-- The publisher gives these three; see docs/releasing.md. -->
+    <annulus.url />
+    <annulus.scm.url />
+    <annulus.scm.connection />
+    <!-- The file repository that the profile publish deploys to. -->
+    <annulus.staging>${maven.multiModuleProjectDirectory}/target/staging</annulus.staging>
+    <!-- False in the modules that bundle others' code. They must also use the Exec plugin, as every bundle does. -->
+    <annulus.sbom.contents.skip>true</annulus.sbom.contents.skip>
+    <!-- The archive or directory whose contents are added to the module's SBOM. -->
+    <annulus.sbom.contents>${project.build.directory}/${project.build.finalName}.jar</annulus.sbom.contents>
+    <!-- False for an archive that contains everything it needs. -->
+    <annulus.sbom.dependencies>true</annulus.sbom.dependencies>
     <!-- True in modules that hold only tests: they get no artifacts. -->
     <annulus.unpublished>false</annulus.unpublished>
     <maven.install.skip>${annulus.unpublished}</maven.install.skip>
@@ -525,6 +551,15 @@
           <version>${karaf.version}</version>
           <extensions>true</extensions>
         </plugin>
+        <plugin>
+          <groupId>org.codehaus.mojo</groupId>
+          <artifactId>flatten-maven-plugin</artifactId>
+          <version>1.7.3</version>
+          <configuration>
+            <flattenMode>ossrh</flattenMode>
+            <outputDirectory>${project.build.directory}</outputDirectory>
+          </configuration>
+        </plugin>
       </plugins>
     </pluginManagement>
 
@@ -723,6 +758,159 @@
       <properties>
         <maven.javadoc.skip>${annulus.unpublished}</maven.javadoc.skip>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.codehaus.mojo</groupId>
+              <artifactId>exec-maven-plugin</artifactId>
+              <dependencies>
+                <dependency>
+                  <groupId>io.annulus</groupId>
+                  <artifactId>annulus-isolation</artifactId>
+                  <version>${project.version}</version>
+                </dependency>
+              </dependencies>
+              <executions>
+                <execution>
+                  <id>sbom-contents</id>
+                  <phase>verify</phase>
+                  <goals>
+                    <goal>java</goal>
+                  </goals>
+                  <configuration>
+                    <skip>${annulus.sbom.contents.skip}</skip>
+                    <includeProjectDependencies>false</includeProjectDependencies>
+                    <includePluginDependencies>true</includePluginDependencies>
+                    <mainClass>io.annulus.isolation.contents.Sbom</mainClass>
+                    <arguments combine.self="override">
+                      <argument>${annulus.sbom.contents}</argument>
+                      <argument>${project.build.directory}/bom.json</argument>
+                    </arguments>
+                  </configuration>
+                </execution>
+              </executions>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+        <plugins>
+          <plugin>
+            <!-- Lists the dependencies. The execution sbom-contents adds what an artifact contains. -->
+            <groupId>org.cyclonedx</groupId>
+            <artifactId>cyclonedx-maven-plugin</artifactId>
+            <version>2.9.1</version>
+            <executions>
+              <execution>
+                <id>sbom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>makeBom</goal>
+                </goals>
+                <configuration>
+                  <schemaVersion>1.6</schemaVersion>
+                  <outputFormat>json</outputFormat>
+                  <includeCompileScope>${annulus.sbom.dependencies}</includeCompileScope>
+                  <includeRuntimeScope>${annulus.sbom.dependencies}</includeRuntimeScope>
+                  <includeProvidedScope>false</includeProvidedScope>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+    <profile>
+      <!-- Together with release: signs, and deploys to a file repository. See docs/releasing.md. -->
+      <id>publish</id>
+      <properties>
+        <altDeploymentRepository>staging::file:${annulus.staging}</altDeploymentRepository>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-enforcer-plugin</artifactId>
+            <inherited>false</inherited>
+            <executions>
+              <execution>
+                <id>publishable</id>
+                <phase>validate</phase>
+                <goals>
+                  <goal>enforce</goal>
+                </goals>
+                <configuration>
+                  <rules>
+                    <requireActiveProfile>
+                      <profiles>release</profiles>
+                      <message>Publishing needs Javadoc and SBOMs. Use -Prelease,publish.</message>
+                    </requireActiveProfile>
+                    <requireReleaseVersion>
+                      <message>The version ${project.version} cannot be published. Set a release version; see docs/releasing.md.</message>
+                    </requireReleaseVersion>
+                    <requireProperty>
+                      <property>annulus.url</property>
+                      <regex>https://.+</regex>
+                      <regexMessage>annulus.url is "${annulus.url}". Give the project's home page: -Dannulus.url=https://HOST/PATH.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>annulus.scm.url</property>
+                      <regex>https://.+</regex>
+                      <regexMessage>annulus.scm.url is "${annulus.scm.url}". Give the web page of the sources: -Dannulus.scm.url=https://HOST/PATH.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>annulus.scm.connection</property>
+                      <regex>scm:git:.+</regex>
+                      <regexMessage>annulus.scm.connection is "${annulus.scm.connection}". Give the Git address: -Dannulus.scm.connection=scm:git:URL.</regexMessage>
+                    </requireProperty>
+                    <requireProperty>
+                      <property>gpg.keyname</property>
+                      <message>gpg.keyname is not set. Give the signing key: -Dgpg.keyname=FINGERPRINT.</message>
+                    </requireProperty>
+                  </rules>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- Writes the publisher's properties into the POMs, which Maven would deploy with their placeholders. -->
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>flatten</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- After the phase verify, which attaches sources and Javadoc and completes the SBOM. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-gpg-plugin</artifactId>
+            <version>3.2.8</version>
+            <executions>
+              <execution>
+                <id>sign</id>
+                <phase>install</phase>
+                <goals>
+                  <goal>sign</goal>
+                </goals>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
+            <!-- No flattened POM refers to this parent. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-deploy-plugin</artifactId>
+            <inherited>false</inherited>
+            <configuration>
+              <skip>true</skip>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Mutation tests: mvn -Pmutation test-compile -pl bundles/replication -am. Each module names its targets. -->
@@ -808,7 +996,7 @@
       </build>
     </profile>
     <profile>
-      <!-- Every module with sources gets a jar of them and one of its Javadoc. -->
+      <!-- Every module with sources gets the license, a jar of its sources and one of its Javadoc. -->
       <id>sources</id>
       <activation>
         <file>
@@ -817,6 +1005,30 @@
       </activation>
       <build>
         <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-resources-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>license</id>
+                <phase>process-resources</phase>
+                <goals>
+                  <goal>copy-resources</goal>
+                </goals>
+                <configuration>
+                  <outputDirectory>${project.build.outputDirectory}/META-INF</outputDirectory>
+                  <resources>
+                    <resource>
+                      <directory>${maven.multiModuleProjectDirectory}</directory>
+                      <includes>
+                        <include>LICENSE</include>
+                      </includes>
+                    </resource>
+                  </resources>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-source-plugin</artifactId>
@@ -886,6 +1098,7 @@
                         <include>io/annulus/crdt/**</include>
                         <include>OSGI-INF/metatype/**</include>
                         <include>lib/**</include>
+                        <include>META-INF/maven/**</include>
                         <include>META-INF/MANIFEST.MF</include>
                       </includes>
                     </fileset>

@@ -16,6 +16,7 @@
     <annulus.test.opens>--add-opens=java.base/java.lang=ALL-UNNAMED --add-opens=java.base/sun.nio.ch=ALL-UNNAMED</annulus.test.opens>
     <annulus.test.tuning>${annulus.test.optimized}</annulus.test.tuning>
     <annulus.metatype.skip>false</annulus.metatype.skip>
+    <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
     <annulus.internal>false</annulus.internal>
     <!-- Users need no flag either. -->
     <annulus.test.opens />
+    <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
   </properties>
 
   <dependencies>
@@ -184,7 +185,7 @@
                   <excludes>
                     <exclude>lib/**</exclude>
                     <exclude>OSGI-INF/**</exclude>
-                    <exclude>META-INF/maven/**</exclude>
+                    <exclude>META-INF/maven/io.annulus/**</exclude>
                   </excludes>
                 </filter>
               </filters>
@@ -210,6 +211,11 @@
             </goals>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <!-- Completes the SBOM in the profile release. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

@@ -17,6 +17,9 @@
     <!-- What goes into the archive beside the descriptor; its folder "repository" is a Maven repository to Karaf. -->
     <kar.content>${project.build.directory}/content</kar.content>
     <kar.max.bytes>15000000</kar.max.bytes>
+    <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
+    <annulus.sbom.contents>${project.build.directory}/${project.build.finalName}.kar</annulus.sbom.contents>
+    <annulus.sbom.dependencies>false</annulus.sbom.dependencies>
   </properties>
 
   <dependencies>
@@ -100,6 +103,38 @@
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-resources-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>license</id>
+            <phase>process-resources</phase>
+            <goals>
+              <goal>copy-resources</goal>
+            </goals>
+            <configuration>
+              <outputDirectory>${kar.content}/META-INF</outputDirectory>
+              <resources>
+                <resource>
+                  <directory>${maven.multiModuleProjectDirectory}</directory>
+                  <includes>
+                    <include>LICENSE</include>
+                  </includes>
+                </resource>
+                <resource>
+                  <directory>src/main/legal</directory>
+                </resource>
+              </resources>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Completes the SBOM in the profile release. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

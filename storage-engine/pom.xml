@@ -15,6 +15,7 @@
   <properties>
     <annulus.test.tuning>${annulus.test.optimized}</annulus.test.tuning>
     <annulus.metatype.skip>false</annulus.metatype.skip>
+    <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
   </properties>
 
   <dependencies>
@@ -119,7 +120,7 @@
             </goals>
             <configuration>
               <includeArtifactIds>chronicle-queue,chronicle-wire,chronicle-bytes,chronicle-core,chronicle-threads,posix,aircompressor</includeArtifactIds>
-              <includes>net/openhft/**,META-INF/services/*,io/airlift/compress/*,io/airlift/compress/zstd/*</includes>
+              <includes>net/openhft/**,META-INF/services/*,META-INF/maven/**/pom.properties,io/airlift/compress/*,io/airlift/compress/zstd/*</includes>
               <excludes>**/core/internal/util/DirectBufferUtil.class</excludes>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <overWriteReleases>true</overWriteReleases>

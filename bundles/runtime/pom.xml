@@ -14,6 +14,7 @@
 
   <properties>
     <annulus.metatype.skip>false</annulus.metatype.skip>
+    <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
   </properties>
 
   <dependencies>
@@ -81,7 +82,7 @@
             </goals>
             <configuration>
               <includeArtifactIds>jctools-core</includeArtifactIds>
-              <includes>org/jctools/queues/*,org/jctools/util/*</includes>
+              <includes>org/jctools/queues/*,org/jctools/util/*,META-INF/maven/**/pom.properties</includes>
               <excludes>**/package-info.class</excludes>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <overWriteReleases>true</overWriteReleases>

@@ -12,6 +12,10 @@
   <artifactId>annulus-shell</artifactId>
   <name>Annulus :: Shell</name>
 
+  <properties>
+    <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
+  </properties>
+
   <dependencies>
     <dependency>
       <groupId>io.annulus</groupId>

@@ -39,6 +39,18 @@
       <artifactId>annulus-pax-exam</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-isolation</artifactId>
+      <version>${project.version}</version>
+      <scope>test</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Named here so that the reactor builds it first. -->
     <dependency>
       <groupId>io.annulus.examples</groupId>
