@@ -686,6 +686,7 @@
                 <exclude>io/annulus/transport/aeron/**</exclude>
                 <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/resp/**</exclude>
+                <exclude>io/annulus/http/server/**</exclude>
                 <exclude>io/annulus/benchmarks/**</exclude>
                 <exclude>io/annulus/launcher/**</exclude>
                 <exclude>io/annulus/embedded/**</exclude>

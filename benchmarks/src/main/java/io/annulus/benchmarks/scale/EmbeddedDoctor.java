@@ -33,7 +33,7 @@ final class EmbeddedDoctor {
                 new SystemHost(List::of),
                 Optional.of(annulus),
                 others,
-                new Connections(node.peerTraffic(), node.networkCounters(), List.of()),
+                new Connections(node.peerTraffic(), node.networkCounters(), List.of(), Optional.empty()),
                 0,
                 0,
                 Optional.empty(),

@@ -1,2 +1,2 @@
-/** Servlets for the HTTP service of Karaf. */
+/** Connects the routes to the node's services, to Karaf's users, and to Karaf's HTTP service or the built-in server. */
 package io.annulus.http.osgi;

@@ -102,7 +102,8 @@ public final class DoctorCommand extends NodeAction {
                         network.map(Network::counters).orElse(Map.of()),
                         node.now(HttpExposure.class)
                                 .map(HttpExposure::openAddresses)
-                                .orElse(List.of())),
+                                .orElse(List.of()),
+                        node.now(HttpExposure.class).flatMap(HttpExposure::failure)),
                 node.now(StorageEngine.class)
                         .map(storage -> storage.integrity().quarantined().size())
                         .orElse(0),

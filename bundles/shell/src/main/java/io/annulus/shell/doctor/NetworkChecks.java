@@ -17,7 +17,8 @@ final class NetworkChecks {
             new Check("slow-peers", NetworkChecks::slowPeers),
             new Check("losses", NetworkChecks::losses),
             new Check("strangers", NetworkChecks::strangers),
-            new Check("http-open", NetworkChecks::httpOpen));
+            new Check("http-open", NetworkChecks::httpOpen),
+            new Check("http-down", NetworkChecks::httpDown));
 
     private static final int ENOUGH_MESSAGES = 20;
     private static final long FAR_MICROS = 100_000;
@@ -111,6 +112,15 @@ final class NetworkChecks {
                         plain + " unencrypted datagrams were dropped, and " + refused + " handshakes were refused",
                         "A node has no cluster key or a different one, a machine was cloned, or an unknown host is probing the port.",
                         "Find the addresses with log:display. If they are your nodes, copy the key file to them (see kv:cluster-key).");
+    }
+
+    private static Stream<Fault> httpDown(Patient patient) {
+        return patient.connections().httpFailure().stream()
+                .flatMap(
+                        reason -> Fault.error(
+                                "the HTTP server cannot start, so the status page, the metrics and the health probes are unreachable",
+                                reason,
+                                "Fix the cause; the settings are in etc/org.ops4j.pax.web.cfg. A failed start is retried every 5 seconds."));
     }
 
     private static Stream<Fault> httpOpen(Patient patient) {

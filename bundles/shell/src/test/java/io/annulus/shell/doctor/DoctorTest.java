@@ -43,6 +43,7 @@ class DoctorTest {
     private int damaged;
     private long indexBytes;
     private final List<String> openHttpAddresses = new ArrayList<>();
+    private Optional<String> httpFailure = Optional.empty();
     private final Strays strays = new Strays(new ArrayList<>(), new ArrayList<>());
 
     private record Strays(List<String> foreignEntries, List<String> undeletedFiles) implements StrayFiles {}
@@ -252,6 +253,7 @@ class DoctorTest {
             counters.put("transport.losses.noticed", 500L);
             counters.put("transport.datagram.bytes.received", 1_408_000L);
         });
+        plant("http-down", () -> httpFailure = Optional.of("Cannot listen on 127.0.0.1:8181."));
         plant("http-open", () -> openHttpAddresses.add("0.0.0.0"));
         plant("strangers", () -> counters.put("transport.dropped.calls", 2L));
         assertFound();
@@ -366,7 +368,7 @@ class DoctorTest {
                 host,
                 hasStarted ? Optional.of(cluster) : Optional.empty(),
                 new Others(opinions, reports, reach),
-                new Connections(peers, counters, openHttpAddresses),
+                new Connections(peers, counters, openHttpAddresses, httpFailure),
                 damaged,
                 indexBytes,
                 Optional.of(strays),
