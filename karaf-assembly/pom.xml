@@ -13,6 +13,16 @@
   <packaging>karaf-assembly</packaging>
   <name>Annulus :: Karaf distribution</name>
 
+  <properties>
+    <!-- These replace Karaf's own versions: see src/main/filtered. Pax Logging contains Log4j. -->
+    <bouncycastle.version>1.87</bouncycastle.version>
+    <sshd.version>2.20.1</sshd.version>
+    <pax-logging.version>2.3.5</pax-logging.version>
+    <!-- Must equal Karaf's version. Pax Web itself is not in the distribution. -->
+    <pax-web.version>8.0.34</pax-web.version>
+    <assembly.directory>${project.build.directory}/assembly</assembly.directory>
+  </properties>
+
   <dependencies>
     <!-- Scope compile puts a feature repository into the start of the framework, scope runtime into the boot features. -->
     <dependency>
@@ -53,6 +63,10 @@
         <directory>src/main/resources</directory>
         <filtering>false</filtering>
       </resource>
+      <resource>
+        <directory>src/main/filtered</directory>
+        <filtering>true</filtering>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -85,12 +99,46 @@
             <feature>annulus-regions</feature>
             <feature>annulus-resp</feature>
           </bootFeatures>
+          <installedFeatures>
+            <feature>annulus-http</feature>
+          </installedFeatures>
+          <featuresProcessing>${project.build.outputDirectory}/etc/org.apache.karaf.features.xml</featuresProcessing>
           <libraries />
           <archiveTarGz>true</archiveTarGz>
           <archiveZip>false</archiveZip>
           <pathPrefix>annulus-${project.version}</pathPrefix>
           <useReferenceUrls>true</useReferenceUrls>
         </configuration>
+      </plugin>
+      <plugin>
+        <!-- Karaf's scripts and the contents of its framework archive ignore bundle replacements. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <version>3.1.0</version>
+        <executions>
+          <execution>
+            <id>replace-libraries</id>
+            <phase>process-classes</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <target>
+                <fileset id="scripts" dir="${assembly.directory}/bin" includes="client*,instance*,shell*" />
+                <replaceregexp match="(sshd-(?:osgi|scp|sftp).)\d+(\.\d+)+" replace="\1${sshd.version}" flags="g" encoding="UTF-8">
+                  <fileset refid="scripts" />
+                </replaceregexp>
+                <replaceregexp match="(pax-logging-api.)\d+(\.\d+)+" replace="\1${pax-logging.version}" flags="g" encoding="UTF-8">
+                  <fileset refid="scripts" />
+                </replaceregexp>
+                <chmod dir="${assembly.directory}/bin" includes="client,instance,shell" perm="755" />
+                <delete includeEmptyDirs="true">
+                  <fileset dir="${assembly.directory}/system/org/ops4j/pax/logging" excludes="*/${pax-logging.version}/**" />
+                </delete>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
       </plugin>
       <plugin>
         <!-- The integration tests take the distribution from the local repository: "mvn verify" must put it there. -->

@@ -121,10 +121,14 @@ region = admin
       <bundle>mvn:io.annulus/annulus-dump/${project.version}</bundle>
     </conditional>
   </feature>
-  <feature name="annulus-http" version="${project.version}" description="Status page, Prometheus metrics and health probes of an Annulus node over HTTP">
-    <details>Served by Karaf's HTTP service, at port 8181 unless configured: the page /annulus/, and /annulus/metrics, /annulus/health/live and /annulus/health/ready.</details>
+  <!-- The distribution replaces this feature by name and version. The version is fixed, so that the replacement survives an upgrade. -->
+  <feature name="annulus-http-server" version="1.0.0" hidden="true" description="The web server for annulus-http">
     <!-- Not a mere dependency: nothing of ours needs the bundle that finds servlets, and Karaf would leave it out. -->
     <feature>http-whiteboard</feature>
+  </feature>
+  <feature name="annulus-http" version="${project.version}" description="Status page, Prometheus metrics and health probes of an Annulus node over HTTP">
+    <details>Served at port 8181 unless configured: the page /annulus/, and /annulus/metrics, /annulus/health/live and /annulus/health/ready.</details>
+    <feature version="1.0.0">annulus-http-server</feature>
     <feature version="${project.version}">annulus-watch</feature>
     <config name="annulus.http"/>
     <bundle>mvn:io.annulus/annulus-http/${project.version}</bundle>

@@ -37,6 +37,32 @@
       <value>true</value>
     </edit>
     <edit>
+      <!-- annulus-http uses the JDK's HTTP server unless Pax Web is installed. -->
+      <file>config.properties</file>
+      <operation>put</operation>
+      <key>annulus.http.builtin</key>
+      <value>true</value>
+    </edit>
+    <edit>
+      <!-- That server takes these settings only from system properties. -->
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>jdk.httpserver.maxConnections</key>
+      <value>4096</value>
+    </edit>
+    <edit>
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>sun.net.httpserver.maxReqHeaderSize</key>
+      <value>32768</value>
+    </edit>
+    <edit>
+      <file>system.properties</file>
+      <operation>put</operation>
+      <key>sun.net.httpserver.nodelay</key>
+      <value>true</value>
+    </edit>
+    <edit>
       <!-- See annulus.init.script. -->
       <file>system.properties</file>
       <operation>put</operation>
