@@ -967,6 +967,13 @@
       </properties>
     </profile>
     <profile>
+      <!-- Alerts and dashboard against a real Prometheus; see docs/monitoring.md. -->
+      <id>prometheus</id>
+      <modules>
+        <module>itests/monitoring</module>
+      </modules>
+    </profile>
+    <profile>
       <!-- The other stores that the benchmarks compare Annulus with. The default build neither downloads nor compiles them. -->
       <id>peers</id>
       <modules>
