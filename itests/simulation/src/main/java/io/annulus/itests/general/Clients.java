@@ -44,6 +44,10 @@ final class Clients {
         addFor(Ingredient.SESSIONS, () -> new SessionClient(stage, writes, linking));
         addFor(Ingredient.SESSIONS, () -> new SessionClient(stage, writes, linking));
         addFor(Ingredient.LEASES, () -> leases);
+        // Waiting candidates read four times a second, which makes long runs expensive.
+        if (stage.plan.seed() % 4 == 0) {
+            addFor(Ingredient.LEASES, () -> new SingletonClients(stage, () -> hasEnded));
+        }
         addFor(Ingredient.ITERATION, () -> new Iterations(stage, registers));
         addFor(Ingredient.REGIONS, () -> waits);
         addFor(Ingredient.CONTENTION, () -> new ContendingClients(stage, writes));
