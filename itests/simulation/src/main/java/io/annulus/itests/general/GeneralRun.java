@@ -3,6 +3,7 @@ package io.annulus.itests.general;
 import io.annulus.api.NodeStatus;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.testkit.wiring.Seams;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +34,11 @@ public final class GeneralRun {
 
     /** @param log gets a line for each fault, step of the operator, and result */
     public static Result of(Plan plan, Seams seams, Consumer<String> log) {
-        Stage stage = new Stage(plan, seams, log);
-        try {
-            new GeneralRun(stage).run();
-        } catch (RuntimeException e) {
+        BackupNodes backupNodes = new BackupNodes();
+        Stage stage = new Stage(plan, seams.under(backupNodes), log);
+        try (ScheduledBackups backups = new ScheduledBackups(stage, backupNodes)) {
+            new GeneralRun(stage).run(backups);
+        } catch (IOException | RuntimeException e) {
             Throwable cause = e.getCause() == null ? e : e.getCause();
             stage.violation(
                     "errors",
@@ -53,7 +55,7 @@ public final class GeneralRun {
         return of(plan, seams, line -> {});
     }
 
-    private void run() {
+    private void run(ScheduledBackups backups) throws IOException {
         Health health = new Health(stage);
         if (!reach("the rings to form", health::problems) || !reach("the keyspaces to open", this::unopened)) {
             return;
@@ -62,13 +64,16 @@ public final class GeneralRun {
         Clients clients = new Clients(stage, linking);
         Operator operator = new Operator(stage, clients, linking);
         linking.begin();
+        backups.begin(clients.registers);
         operator.work();
+        backups.endFaults();
         operator.tidyUp();
         clients.end();
         stage.note("The faults have ended.");
         Supplier<List<String>> unrest = () -> Stream.of(
                         operator.tendAll() ? List.<String>of() : List.of("the operator has work left"),
                         health.problems(),
+                        backups.missing(),
                         unsettled())
                 .flatMap(List::stream)
                 .toList();
@@ -82,6 +87,7 @@ public final class GeneralRun {
         }
         clients.finish();
         ViewCheck.run(stage);
+        backups.finish();
     }
 
     /** Operations in flight end, hints are delivered, and regions catch up. That may raise problems again. */

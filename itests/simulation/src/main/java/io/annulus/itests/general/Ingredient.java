@@ -66,7 +66,9 @@ public enum Ingredient {
     /** The first ring has two or three zones and little space for optional hints. One zone is lost for a while, and at times one more node. */
     ZONE_LOSS(Kind.ACTION, 10),
     /** Nodes get {@code join = auto}, at times beside an open plan or without the files of the keyspaces. */
-    AUTO_JOIN(Kind.ACTION, 15);
+    AUTO_JOIN(Kind.ACTION, 15),
+    /** The nodes take scheduled backups, on disks that are slow and at times full. The last one is restored into a new cluster. */
+    BACKUPS(Kind.FEATURE, 8);
 
     enum Kind {
         FEATURE,
