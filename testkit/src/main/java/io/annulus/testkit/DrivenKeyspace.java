@@ -249,6 +249,11 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
             }
 
             @Override
+            public CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Cursor cursor) {
+                return reading(0, real -> real.records().readBeyondDoubt(cursor));
+            }
+
+            @Override
             public CompletionStage<List<KeyResult<Receipt>>> join(List<Map.Entry<byte[], byte[]>> records) {
                 return writing(0, real -> real.records().join(records));
             }

@@ -20,6 +20,11 @@ public interface Records {
      */
     CompletionStage<Chunk<StoredRecord>> read(Cursor cursor);
 
+    /** As {@link #read}, but it fails with a {@link io.annulus.api.GuaranteeNotMetException} where a range in doubt could hide an acknowledged write. */
+    default CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Cursor cursor) {
+        throw new UnsupportedOperationException(getClass() + " cannot tell ranges in doubt.");
+    }
+
     /**
      * Waits for a few seconds until {@link #read} finds the writes that stand-ins have helped to acknowledge at the keyspace's W.
      *

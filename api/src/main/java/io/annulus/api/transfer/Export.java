@@ -5,6 +5,7 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.spi.health.Blocking;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.FileAlreadyExistsException;
@@ -33,6 +34,7 @@ public final class Export {
     private final KeySample sample = new KeySample();
     private long startMillis = System.currentTimeMillis();
     private long keys;
+    private boolean refusesDoubt;
     private boolean isResumable = true;
 
     Export(Keyspace keyspace, Path file, FileFormat format, Progress progress) throws InterruptedException {
@@ -143,6 +145,7 @@ public final class Export {
     long slice(Cursor slice, Path file, Continuity whole, long wholeStartMillis)
             throws IOException, InterruptedException {
         continuity.checkSameGeneration(whole);
+        refusesDoubt = true;
         isResumable = false;
         try (PartialFile partial = new PartialFile(file)) {
             partial.lock();
@@ -155,7 +158,7 @@ public final class Export {
 
     private Summary write(PartialFile partial, Cursor from) throws IOException, InterruptedException {
         for (Optional<Cursor> next = Optional.of(from); next.isPresent(); ) {
-            Chunk<StoredRecord> page = Retries.page(progress, keyspace, next.get());
+            Chunk<StoredRecord> page = page(next.get());
             continuity.check();
             format.write(partial.out(), page.items());
             keys += page.items().stream()
@@ -173,6 +176,12 @@ public final class Export {
         checkpoint.delete();
         partial.publish();
         return new Summary(keys, OptionalLong.of(startMillis));
+    }
+
+    private Chunk<StoredRecord> page(Cursor cursor) throws InterruptedException {
+        return refusesDoubt
+                ? Retries.call(progress, () -> Blocking.await(keyspace.records().readBeyondDoubt(cursor)))
+                : Retries.page(progress, keyspace, cursor);
     }
 
     private void save(PartialFile partial, Cursor next) throws IOException {

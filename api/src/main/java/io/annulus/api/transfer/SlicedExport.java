@@ -23,7 +23,7 @@ public final class SlicedExport {
     }
 
     /**
-     * As {@link Export#run}, for the keys of one {@link Cursor#slice}. It cannot be resumed.
+     * As {@link Export#run}, for the keys of one {@link Cursor#slice}. It fails at a range in doubt, and cannot be resumed.
      *
      * @param startMillis recorded in the file; a wall time before {@link #begin}
      * @param progress gets the {@link Cursor#position} as its share, and 1 at the end

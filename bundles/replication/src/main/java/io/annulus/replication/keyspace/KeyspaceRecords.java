@@ -42,6 +42,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
@@ -76,11 +77,20 @@ public final class KeyspaceRecords implements Records {
 
     @Override
     public CompletionStage<Chunk<StoredRecord>> read(Cursor cursor) {
+        return read(cursor, PageScan::startAtAllOwners);
+    }
+
+    @Override
+    public CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Cursor cursor) {
+        return read(cursor, PageScan::startBeyondDoubt);
+    }
+
+    private CompletionStage<Chunk<StoredRecord>> read(Cursor cursor, BiConsumer<PageScan, Cursor> start) {
         if (cursor.isKeysOnly()) {
             throw new IllegalArgumentException(
                     "Whole records cannot be read with a cursor for keys only. Use one without keysOnly().");
         }
-        return pages.scan(caller, cursor, ReadOptions.quorum(), PageScan::startAtAllOwners)
+        return pages.scan(caller, cursor, ReadOptions.quorum(), start)
                 .mapped(page -> new Chunk<>(
                         page.records().stream()
                                 .map(each ->

@@ -1,5 +1,7 @@
 package io.annulus.replication.scan;
 
+import io.annulus.api.AnnulusException;
+import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
@@ -78,6 +80,7 @@ public final class PageScan extends Underway {
 
     private Cursor cursor;
     private boolean asksAll;
+    private boolean refusesDoubt;
     private boolean hasAdvanced;
     private long bytes;
     private Attempt attempt;
@@ -119,6 +122,12 @@ public final class PageScan extends Underway {
     public void startAtAllOwners(Cursor from) {
         asksAll = !isByConsensus;
         start(from);
+    }
+
+    /** As {@link #startAtAllOwners}, but it fails at an arc whose quorum needs an owner that is in doubt. */
+    public void startBeyondDoubt(Cursor from) {
+        refusesDoubt = true;
+        startAtAllOwners(from);
     }
 
     /** What was read so far is a valid page. */
@@ -260,6 +269,20 @@ public final class PageScan extends Underway {
         }
 
         private void conclude() {
+            if (refusesDoubt
+                    && pages.stream()
+                                    .filter(page -> page.status() == ReplicaStatus.DONE)
+                                    .count()
+                            < quorum.required()) {
+                end();
+                completion.onFailure(new GuaranteeNotMetException(
+                        "A range of keyspace '" + keyspace.name()
+                                + "' is in doubt, so acknowledged writes may be missing."
+                                + " See kv:repair --doubts, and accept the possible loss with kv:repair --accept-loss.",
+                        AnnulusException.Effect.NOT_APPLIED,
+                        quorum.receipt(placement.epoch())));
+                return;
+            }
             Optional<Entry> cut;
             try {
                 cut = join();

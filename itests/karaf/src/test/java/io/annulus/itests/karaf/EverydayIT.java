@@ -94,6 +94,7 @@ public class EverydayIT {
         assertEquals(Optional.of(new City("Lisbon", 545_000)), cities.get("capital"));
         assertEquals("capital\n", run("kv:keys"));
         assertEquals("capital = " + json + "\n", run("kv:watch -n 1 capital"));
+        assertTrue(run("kv:backup --json status").contains("\"overdue\":false"));
         for (String file : List.of("cities.backup", "cities.jsonl")) {
             assertTrue(run("kv:export " + file).contains("Exported 1 keys"));
             assertTrue(run("kv:export-verify " + file).contains(" 1 keys"));

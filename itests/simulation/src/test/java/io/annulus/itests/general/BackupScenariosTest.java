@@ -9,10 +9,13 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.ring.Token;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.backup.disk.NodeBackups;
+import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.health.Blocking;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
@@ -128,8 +131,9 @@ class BackupScenariosTest {
         start(1, 3_600);
         restore(0, frozen());
         pass(2);
-        after.put("causal read", () -> Coroutine.await(annulus(0).truncate("causal")));
-        after.put("linearizable read", () -> Coroutine.await(annulus(0).dropKeyspace("linearizable")));
+        after.put("causal readBeyondDoubt", () -> Coroutine.await(annulus(0).truncate("causal")));
+        after.put(
+                "linearizable readBeyondDoubt", () -> Coroutine.await(annulus(0).dropKeyspace("linearizable")));
 
         BackupFolder taken = run(0, () -> service(0).create(BackupNodes.VIRTUAL));
 
@@ -147,14 +151,14 @@ class BackupScenariosTest {
         services.command(nodes.get(0), () -> service(0).create(BackupNodes.VIRTUAL));
 
         until(() -> problem(2).contains("does not serve keyspace 'default'"));
-        assertEquals(1, service(2).reportedFigures().get("backup.failed"));
+        assertTrue(service(2).status().failure().isPresent());
         until(() -> problem(2).isEmpty());
     }
 
     @Test
     void aRunnerThatWasCutOffLeavesItsSuccessorsBackupAlone() throws IOException {
         start(3, 10);
-        after.put("default read", () -> world.network()
+        after.put("default readBeyondDoubt", () -> world.network()
                 .partition(world.nodes().subList(0, 1), world.nodes().subList(1, 3)));
         until(() -> problem(1).contains("went down"));
         until(() -> problem(1).isEmpty());
@@ -170,12 +174,29 @@ class BackupScenariosTest {
     }
 
     @Test
+    void aRangeInDoubtFailsBackupsSoThatThoseFromBeforeTheLossStay() {
+        start(1, 3_600);
+        Path good =
+                directory.resolve(service(0).status().lastGood().orElseThrow().name());
+        SimulatedNode node = nodes.get(0).node();
+        node.run(() -> node.storage()
+                .integrity()
+                .doubts()
+                .add(new KeyspaceRange("default", new Token(0, 0), new Token(0, 9))));
+        pass(1);
+
+        assertThrows(CompletionException.class, () -> run(0, () -> service(0).create(BackupNodes.VIRTUAL)));
+        until(() -> problem(0).contains("in doubt"));
+        assertTrue(Files.exists(good));
+    }
+
+    @Test
     void aHungDiskIsReported() {
         start(1, 10);
-        after.put("default read", () -> Coroutine.pause(Duration.ofMinutes(16)));
+        after.put("default readBeyondDoubt", () -> Coroutine.pause(Duration.ofMinutes(16)));
         pass(45);
         assertTrue(problem(0).contains("overdue"), problem(0));
-        assertEquals(1, service(0).reportedFigures().get("backup.overdue"));
+        assertTrue(service(0).status().isOverdue());
         pass(900);
         assertTrue(problem(0).contains("no progress"), problem(0));
         until(() -> problem(0).isEmpty());
