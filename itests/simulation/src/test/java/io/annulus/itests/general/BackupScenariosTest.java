@@ -37,10 +37,12 @@ import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Events around backups and restores that random faults rarely arrange. */
+@Tag("slow")
 class BackupScenariosTest {
     private static final int KEYS = 8;
 
