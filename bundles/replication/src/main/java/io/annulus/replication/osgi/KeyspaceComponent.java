@@ -95,10 +95,12 @@ public final class KeyspaceComponent {
     synchronized void configure(Map<String, Object> properties) {
         watch.cancel(false);
         String source = String.valueOf(properties.get("service.pid"));
+        boolean isFileAtFault = false;
         try {
             KeyspaceSource origin = KeyspaceSource.of(properties, Stream.of(context.getBundles()));
             source = origin.place();
             Values values = KarafValues.unchecked(KeyspaceKeys.FILE, properties, source);
+            isFileAtFault = hasFindings(values);
             KeyspaceDefinition keyspace = LoopCall.awaitUnlessRefused(
                     runtime.loop(), replication.configureKeyspace(origin.instance(), values));
             KarafValues.warnOfDoubts(values);
@@ -108,7 +110,10 @@ public final class KeyspaceComponent {
             LOG.error("{}", e.getMessage());
             withdraw();
             publish(Optional.of(new SettingsNotices(source, List.of(e.getMessage()), List.of())));
-            watchForCorrection(properties);
+            // A second look at the file could already see the correction, and would then never apply it.
+            if (isFileAtFault) {
+                watchForCorrection(properties);
+            }
         } catch (RuntimeException e) {
             LOG.error("{} may not have taken effect, and is retried in {} s.", source, RETRY_SECONDS, e);
             publish(Optional.of(
@@ -126,32 +131,29 @@ public final class KeyspaceComponent {
 
     /** Karaf reports only changed properties. A correction such as deleting a repeated line changes none, so the file is watched. */
     private void watchForCorrection(Map<String, Object> properties) {
-        if (findings(properties).isEmpty()) {
-            return;
-        }
         watch = watcher.scheduleWithFixedDelay(
                 () -> retryIfCorrected(properties), WATCH_SECONDS, WATCH_SECONDS, TimeUnit.SECONDS);
         watched = properties;
     }
 
     private synchronized void retryIfCorrected(Map<String, Object> properties) {
-        if (!watch.isCancelled()
-                && watched == properties
-                && findings(properties).isEmpty()
-                && KarafValues.isCurrent(KeyspaceKeys.FILE, properties)) {
+        if (!watch.isCancelled() && watched == properties && isCorrected(properties)) {
             configure(properties);
         }
     }
 
-    /** What is wrong with the file. */
-    private static List<String> findings(Map<String, Object> properties) {
+    private static boolean isCorrected(Map<String, Object> properties) {
         try {
-            Values values = KarafValues.unchecked(KeyspaceKeys.FILE, properties);
-            return Stream.concat(values.errors().stream(), values.doubts().stream())
-                    .toList();
+            return !hasFindings(KarafValues.unchecked(KeyspaceKeys.FILE, properties))
+                    && KarafValues.isCurrent(KeyspaceKeys.FILE, properties);
         } catch (UncheckedIOException e) {
-            return List.of(e.getMessage());
+            LOG.debug("A refused file is unreadable, and is read again in {} s.", WATCH_SECONDS, e);
+            return false;
         }
+    }
+
+    private static boolean hasFindings(Values values) {
+        return !values.errors().isEmpty() || !values.doubts().isEmpty();
     }
 
     private void follow(KeyspaceDefinition definition) {

@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.jar.Attributes;
 import java.util.jar.JarEntry;
@@ -40,10 +41,12 @@ import org.ops4j.pax.exam.Option;
 import org.ops4j.pax.exam.junit.PaxExam;
 import org.ops4j.pax.exam.spi.reactors.ExamReactorStrategy;
 import org.ops4j.pax.exam.spi.reactors.PerClass;
+import org.osgi.framework.AllServiceListener;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.InvalidSyntaxException;
+import org.osgi.framework.ServiceEvent;
 import org.osgi.framework.ServiceReference;
 
 /** Bundles that bring their keyspaces along: the examples, used as their README files say, and others made here. */
@@ -219,6 +222,33 @@ public class ConsumerIT {
                 .contains("The keyspace 'repeated' is not created"));
         configure("repeated", "copies = 1");
         assertEquals(1, bundles.getService(awaitService("repeated")).settings().copies());
+    }
+
+    @Test
+    public void fileThatIsCorrectedWhileItIsBeingRefusedIsServed() throws Exception {
+        CompletableFuture<String> corrected = new CompletableFuture<>();
+        // The framework calls this on the thread that refuses the file.
+        AllServiceListener editor = event -> {
+            if (event.getType() == ServiceEvent.REGISTERED
+                    && String.valueOf(bundles.getService(event.getServiceReference()))
+                            .contains("'hasty' is not created")) {
+                try {
+                    configure("hasty", "copies = 1");
+                    corrected.complete("hasty");
+                } catch (IOException e) {
+                    corrected.completeExceptionally(e);
+                }
+            }
+        };
+        bundles.addServiceListener(editor, "(objectClass=io.annulus.spi.config.SettingsNotices)");
+        try {
+            configure("hasty", "copies = 5\ncopies = 1");
+            ServiceReference<Keyspace> service = awaitService(corrected.get(60, TimeUnit.SECONDS));
+
+            assertEquals(1, bundles.getService(service).settings().copies());
+        } finally {
+            bundles.removeServiceListener(editor);
+        }
     }
 
     private static void configure(String keyspace, String lines) throws IOException {
