@@ -3,6 +3,7 @@ package io.annulus.transport.aeron;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.PublicationImage;
 import io.aeron.driver.status.SystemCounterDescriptor;
+import io.annulus.transport.TrafficClass;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -126,6 +127,10 @@ final class Flows {
     /** Whether only woken streams run. */
     boolean isSelective() {
         return sparse > 0;
+    }
+
+    boolean sendsSparse(TrafficClass traffic) {
+        return outflows.values().stream().anyMatch(flow -> flow.isSparse && flow.streamId() == traffic.streamId());
     }
 
     /** Asks for a sweep, because the driver has a command to process. */

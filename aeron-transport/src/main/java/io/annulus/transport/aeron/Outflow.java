@@ -38,6 +38,10 @@ final class Outflow extends Flow {
         flows.add(this);
     }
 
+    int streamId() {
+        return publication.streamId();
+    }
+
     /** Call it before the first message. */
     void makeSparse(int firstTermId) {
         initialTermId = firstTermId;

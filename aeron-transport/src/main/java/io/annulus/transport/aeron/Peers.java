@@ -20,7 +20,7 @@ import java.util.function.Predicate;
 /** The peers that messages of one class were sent to lately. Loop only. */
 final class Peers {
 
-    /** Further peers get sparse streams unless they are busy. */
+    /** With more peers, all get sparse streams unless they are busy. */
     static final int STEADY_PEERS = 16;
 
     /** Beyond this, even busy peers keep their sparse streams. */
@@ -58,16 +58,23 @@ final class Peers {
                     new OutgoingQueue(config.peerQueueMessages(), traffic.queueBytes(config.peerQueueBytes()), budget);
             peer = new Peer(endpoint, traffic, shared, queue, nowNanos);
             peer.opposite = opposites.get(endpoint);
-            if (steadyPeers() >= STEADY_PEERS) {
-                peer.makeSparse(nowNanos);
-            }
             byEndpoint.put(endpoint, peer);
             peers.add(peer);
+            if (areMany()) {
+                peer.makeSparse(nowNanos);
+            }
         }
         if (peer != null) {
             schedule(peer);
         }
         return Optional.ofNullable(peer);
+    }
+
+    /** Gossip shows a large ring before its first requests do. Those then need not wait while the loop fills megabytes of terms. */
+    private boolean areMany() {
+        return peers.size() > STEADY_PEERS
+                || traffic != TrafficClass.CONTROL
+                        && shared.aeron().sockets().flows().sendsSparse(TrafficClass.CONTROL);
     }
 
     private long steadyPeers() {
@@ -117,7 +124,7 @@ final class Peers {
 
     /** Lets go of peers that nothing was sent to for long, and of the long terms of those that are no longer busy. Once a second. */
     void tidy(long nowNanos) {
-        long surplus = steadyPeers() - STEADY_PEERS;
+        boolean areMany = areMany();
         long idleNanos = TimeUnit.MILLISECONDS.toNanos(config.idleMillis());
         for (int i = peers.size() - 1; i >= 0; i--) {
             Peer peer = peers.get(i);
@@ -125,7 +132,7 @@ final class Peers {
                 peers.remove(i);
                 byEndpoint.remove(peer.endpoint());
                 peer.close();
-            } else if (peer.endSecond(nowNanos) && surplus-- > 0) {
+            } else if (peer.endSecond(nowNanos) && areMany) {
                 peer.makeSparse(nowNanos);
             }
         }

@@ -151,9 +151,9 @@ class SparseStreamsTest {
         assertEquals(ids(100), two.received.stream().sorted().toList());
         assertEquals(Peers.STEADY_PEERS + 1, filesWithLongTerms());
 
-        run(42_000);
+        run(55_000);
 
-        assertTrue(filesWithLongTerms() <= Peers.STEADY_PEERS);
+        assertEquals(0, filesWithLongTerms());
     }
 
     @Test
