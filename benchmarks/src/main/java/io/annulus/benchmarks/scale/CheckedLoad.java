@@ -25,7 +25,7 @@ final class CheckedLoad implements AutoCloseable {
 
     private static final int VALUE_BYTES = 1_000;
     private static final int CHECKS_AT_ONCE = 32;
-    private static final int WARM_UP_PUTS = 100;
+    private static final int WARM_UP_PUTS_PER_NODE = 30;
 
     /** A node is marked down within this time of its death. */
     private static final long DETECTION_NANOS = TimeUnit.SECONDS.toNanos(4);
@@ -97,16 +97,16 @@ final class CheckedLoad implements AutoCloseable {
         timer.shutdown();
     }
 
-    /** Some patient puts of other keys, because the JVMs load the code of the write path on cores that all nodes share. */
+    /** Patient puts of other keys, one at a time, because the nodes load code and open their streams on cores that they all share. */
     private void warmUp() {
         WriteOptions patient = WriteOptions.acks(3).withTimeoutMillis(60_000);
-        IntStream.range(0, WARM_UP_PUTS)
-                .mapToObj(i -> anyNode()
-                        .keyspace(keyspaceOf(i))
-                        .put(LoopbackNodes.key(-1 - i), valueOf(i), patient)
-                        .toCompletableFuture())
-                .toList()
-                .forEach(CompletableFuture::join);
+        for (int i = 0; i < WARM_UP_PUTS_PER_NODE * nodes.size(); i++) {
+            anyNode()
+                    .keyspace(keyspaceOf(i))
+                    .put(LoopbackNodes.key(-1 - i), valueOf(i), patient)
+                    .toCompletableFuture()
+                    .join();
+        }
     }
 
     private void repeat(Supplier<CompletionStage<?>> operation, int perSecond) {

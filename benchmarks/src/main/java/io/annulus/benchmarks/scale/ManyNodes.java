@@ -19,7 +19,7 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * Forms a ring in three zones with default settings. Under load it kills some nodes of one zone, and then removes them and joins as many new
+ * Forms a ring in three zones with Aeron's files in memory, and otherwise default settings. Under load it kills some nodes of one zone, and then removes them and joins as many new
  * ones. The arguments are the two numbers of nodes. The doctor examines the ring after each step.
  */
 public final class ManyNodes {
@@ -47,7 +47,7 @@ public final class ManyNodes {
             throw new IllegalArgumentException(
                     "Expected to kill 1 to " + size / ZONES + " of " + size + " nodes, but got " + killed + ".");
         }
-        try (ZonedNodes nodes = new ZonedNodes(size, killed, ZONES)) {
+        try (ZonedNodes nodes = new ZonedNodes(size, killed, ZONES, "directory", "/dev/shm")) {
             new ManyNodes(nodes, size, killed).run();
         }
     }
@@ -58,6 +58,7 @@ public final class ManyNodes {
         List<AnnulusNode> survivors = nodes.start(IntStream.range(0, size).filter(i -> !doomed.contains(i)));
         nodes.awaitUp(size);
         nodes.awaitRest();
+        nodes.awaitConnections();
         double formSeconds = (System.nanoTime() - start) / 1e9;
         AnnulusNode desk = survivors.get(0);
         List<RingMember> dead = nodes.ring().members().stream()

@@ -20,6 +20,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -165,6 +166,20 @@ public final class ZonedNodes implements AutoCloseable {
                                 .ring()
                                 .filter(ring -> ring.movement().isEmpty() && ring.epoch() == ring().epoch())
                                 .isPresent()));
+    }
+
+    /**
+     * Waits until no message has been seen in a queue for five seconds. A new ring opens the streams between all of its nodes at once, which
+     * overloads a machine that dozens of them share.
+     */
+    void awaitConnections() throws IOException, InterruptedException {
+        AtomicInteger calmSeconds = new AtomicInteger();
+        await("the nodes to connect", () -> {
+            boolean isWaiting = local.stream()
+                    .flatMap(node -> node.peerTraffic().stream())
+                    .anyMatch(peer -> peer.waitingBytes() > 0);
+            return calmSeconds.updateAndGet(seconds -> isWaiting ? 0 : seconds + 1) > 5;
+        });
     }
 
     Ring ring() {
