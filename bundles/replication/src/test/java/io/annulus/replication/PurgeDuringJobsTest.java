@@ -1,5 +1,7 @@
 package io.annulus.replication;
 
+import java.util.OptionalLong;
+import io.annulus.spi.region.PurgedTime;
 import static io.annulus.replication.Cluster.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -105,6 +107,20 @@ class PurgeDuringJobsTest extends PurgeFixture {
     }
 
     @Test
+void whatTheMembersOfAnEarlierRingConfirmedIsAskedAgain() {
+node.believe(MemberStatus.DOWN, 2);
+assertEquals(List.of(OptionalLong.of(0)), node.results(node.path.horizon::confirmed));
+assertEquals(List.of(true), node.results(node.path.age::learnPurges));
+node.ring(ring -> ring.next().ownedBy(node.members));
+peersHave(false, 7);
+peersPurged(new PurgedTime("ks", START));
+
+assertEquals(List.of(OptionalLong.of(7)), node.results(node.path.horizon::confirmed));
+assertEquals(List.of(true), node.results(node.path.age::learnPurges));
+assertEquals(START, node.get(node.path.age::check).horizonMillis());
+}
+
+@Test
     void marksAreNoOlderThanAVersionFromAClockThatWasAhead() {
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
         node.store(KEY, FORMAT.join(grown(), tombstone(START + HOUR)));

@@ -260,7 +260,7 @@ class PurgeRoundTest extends PurgeFixture {
     }
 
     @ParameterizedTest
-    @CsvSource({"2, false, 1", "2, true, 16", "3, true, 1"})
+    @CsvSource({"2, false, 1", "2, true, 17", "3, true, 1"})
     void originsOfALiveKeyRetireBesideHintsFromTheThirdLevel(int level, boolean hasHints, int entries) {
         node.ring(ring -> ring.atLevel(level));
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));

@@ -1,5 +1,6 @@
 package io.annulus.versioning;
 
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.version.Dot;
 import java.util.List;
 import java.util.Set;
@@ -18,7 +19,14 @@ final class ContextMarks {
     /** Differs from the constants with which replication derives origins and fences. */
     private static final long TWIN = 0x5851f42d4c957f2dL;
 
-    private ContextMarks() {}
+    /** Repeats the time if no marked version is later. As the twin of the time it is hidden in every release. */
+private static final long COVERED = TIME ^ TWIN;
+
+private ContextMarks() {}
+
+static boolean areCovering(CausalContext context) {
+return millis(context) != 0 && context.vector().get(COVERED) == millis(context);
+}
 
     static long millis(CausalContext context) {
         return context.vector().get(TIME);
@@ -51,18 +59,19 @@ final class ContextMarks {
                 visible.cloud().stream().filter(isReplaced).toList());
     }
 
-    /** ContextMarks at most so many dots outside the vector and as many entries, so that the record stays within its limits. */
+    /** Marks at most so many dots outside the vector and as many entries, so that the record stays within its limits. */
     static CausalContext marked(CausalRecord record, long nowMillis) {
         CausalContext retirable = retirable(record);
         int most = DotTable.MAX_ENTRIES / 8;
-        VersionVector twins = vector(twins(retirable.prefixes(), most)).with(TIME, nowMillis);
+        long millis = Math.max(Math.max(nowMillis, millis(record.context())), HybridClock.millisOf(record.timestamp()));
+VersionVector twins = vector(twins(retirable.prefixes(), most)).with(TIME, millis).with(COVERED, millis);
         return record.context().join(CausalContext.of(twins, twins(retirable.cloud(), most)));
     }
 
     /** Without their time, marks are ordinary entries and hide nothing. */
     static VersionVector undated(VersionVector vector) {
         return vector(CausalContext.of(vector, List.of()).prefixes().stream()
-                .filter(entry -> entry.origin() != TIME)
+                .filter(entry -> entry.origin() != TIME && entry.origin() != COVERED)
                 .toList());
     }
 

@@ -272,7 +272,10 @@ public final class RecordVersioning implements RecordFormat {
     }
 
     @Override
-    public byte[] marked(byte[] record, long nowMillis) {
+    public boolean hasCoveringMarks(byte[] record) { return ContextMarks.areCovering(openCausal(record).context()); }
+
+@Override
+public byte[] marked(byte[] record, long nowMillis) {
         CausalRecord opened = openCausal(record);
         return RecordCodec.encode(
                 new CausalRecord(opened.timestamp(), ContextMarks.marked(opened, nowMillis), opened.siblings()));

@@ -1,5 +1,7 @@
 package io.annulus.replication.replica;
 
+import java.util.List;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.support.peer.Majority;
@@ -25,6 +27,9 @@ public final class PastPurges {
     private final Times times;
     private boolean isKnown;
 
+/** A node that was away may have asked the members of an earlier ring. */
+private List<RingMember> askedMembers = List.of();
+
     public PastPurges(NodeContext node, PurgeHorizon horizon, Times times) {
         this.node = node;
         this.horizon = horizon;
@@ -48,12 +53,14 @@ public final class PastPurges {
      * @param receiver gets false if members that are up did not reply
      */
     void learn(Consumer<Boolean> receiver) {
-        if (isKnown || node.ring().featureLevel() < FeatureLevel.SECOND) {
+        List<RingMember> members = node.ring().members();
+if (isKnown && members.equals(askedMembers) || node.ring().featureLevel() < FeatureLevel.SECOND) {
             receiver.accept(true);
             return;
         }
         horizon.confirmed(announced -> times.confirm(isConfirmed -> {
-            isKnown = announced.isPresent() && isConfirmed
+            askedMembers = members;
+isKnown = announced.isPresent() && isConfirmed
                     || !Majority.among(node.ring().members(), node::isReachable);
             receiver.accept(isKnown);
         }));

@@ -59,7 +59,11 @@ public final class PurgeHorizon {
     private long known;
     private long stored;
     private OptionalLong confirmedNanos = OptionalLong.empty();
-    private boolean isNewMember;
+    
+/** The members of which a majority was last asked to confirm. A majority of other members may know more. */
+private List<RingMember> askedMembers = List.of();
+
+private boolean isNewMember;
 
     public PurgeHorizon(NodeContext node, SystemStore system, Retention retention) {
         this.node = node;
@@ -88,14 +92,16 @@ public final class PurgeHorizon {
     public void confirmed(Consumer<OptionalLong> receiver) {
         long freshNanos = TimeUnit.MILLISECONDS.toNanos(retention.quietMillis()) / FRESH_PARTS;
         long now = node.now();
-        if (confirmedNanos.isPresent() && now - confirmedNanos.getAsLong() < freshNanos) {
+        List<RingMember> members = node.ring().members();
+if (confirmedNanos.isPresent() && members.equals(askedMembers) && now - confirmedNanos.getAsLong() < freshNanos) {
             receiver.accept(OptionalLong.of(known));
             return;
         }
         waiting.add(receiver);
         if (waiting.size() == 1) {
             exchange(isMajority -> {
-                boolean isFresh = isMajority
+                askedMembers = members;
+boolean isFresh = isMajority && members.equals(node.ring().members())
                         && node.now() - now <= Math.max(freshNanos, TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS));
                 confirmedNanos = isFresh ? OptionalLong.of(now) : OptionalLong.empty();
                 List<Consumer<OptionalLong>> receivers = List.copyOf(waiting);

@@ -46,8 +46,8 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
                 || versioning.isTombstone(record)) {
             return OptionalLong.empty();
         }
-        long marked = versioning.markedMillis(record);
-        if (marked != 0) {
+        if (versioning.markedMillis(record) != 0) {
+long marked = tagOf(record);
             return marked <= oldMillis ? OptionalLong.of(marked) : OptionalLong.empty();
         }
         boolean isGrown = versioning.contextSize(record) > TOLERATED && versioning.retirable(record) > TOLERATED;
@@ -78,7 +78,7 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
                         outcome -> {
                             Optional<byte[]> record = outcome.record()
                                     .filter(found ->
-                                            !versioning.isTombstone(found) && versioning.markedMillis(found) == tag);
+                                            !versioning.isTombstone(found) && tagOf(found) == tag);
                             if (record.isEmpty()) {
                                 receiver.accept(false);
                             } else if (tag == UNMARKED) {
@@ -90,15 +90,19 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
                         cause -> receiver.accept(false)));
     }
 
-    /** Sessions stop asking for marked entries, so all owners must have them before any has the marks. */
+    /** From feature level 3 a horizon replaces the wait for hints, so marks that may be older than a replaced version are made again. */
+private long tagOf(byte[] record) {
+return node.ring().featureLevel() < FeatureLevel.THIRD || versioning.hasCoveringMarks(record) ? versioning.markedMillis(record) : UNMARKED;
+}
+
+/** Sessions stop asking for marked entries, so all owners must have them before any has the marks. */
     private void mark(byte[] record, BiConsumer<byte[], Runnable> toAllOwners, Runnable next) {
-        // A horizon that passes the marks must also pass versions from a clock that was ahead.
-        long writtenMillis = HybridClock.millisOf(versioning.view(record).timestamp());
+        
         toAllOwners.accept(
                 record,
                 () -> toAllOwners.accept(
                         versioning.marked(
-                                record, Math.max(writtenMillis, node.clock().millis())),
+                                record, node.clock().millis()),
                         next));
     }
 }

@@ -8,7 +8,7 @@ import java.util.function.Consumer;
 
 /** The part of a purge round that retires the origins of live keys. Event loop only. */
 public interface LiveKeys {
-    /** The tag of a record that has no marks yet. */
+    /** The tag of a record that has to be marked. */
     long UNMARKED = 0;
 
     /**

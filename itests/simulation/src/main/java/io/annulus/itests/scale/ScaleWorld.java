@@ -1,5 +1,6 @@
 package io.annulus.itests.scale;
 
+import io.annulus.api.storage.Durability;
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -206,16 +207,26 @@ final class ScaleWorld {
 
     Optional<byte[]> stored(SimulatedAnnulus holder, byte[] key) {
         CompletableFuture<Optional<byte[]>> found = new CompletableFuture<>();
-        Table table = holder.node()
-                .storage()
-                .openTable(holder.keyspace(KEYSPACE).orElseThrow().settings().table(new RecordVersioning()));
+        Table table = tableOf(holder);
         holder.node()
                 .run(() ->
                         table.read(Token.of(key), key, Completion.of(found::complete, found::completeExceptionally)));
         return await(found);
     }
 
-    /** The ring of the first node. */
+    /** Joins a record into a node's own table. */
+void append(int i, byte[] key, byte[] record) {
+CompletableFuture<Durability> stored = new CompletableFuture<>();
+Table table = tableOf(nodes.get(i));
+node(i).run(() -> table.append(Token.of(key), key, record, Completion.of(stored::complete, stored::completeExceptionally)));
+await(stored);
+}
+
+private static Table tableOf(SimulatedAnnulus holder) {
+return holder.node().storage().openTable(holder.keyspace(KEYSPACE).orElseThrow().settings().table(new RecordVersioning()));
+}
+
+/** The ring of the first node. */
     Ring ring() {
         return annulus(0).ring().ring().orElseThrow();
     }

@@ -127,7 +127,10 @@ public abstract class ForwardingVersioning implements RecordFormat {
     }
 
     @Override
-    public final long markedMillis(byte[] record) {
+    public final boolean hasCoveringMarks(byte[] record) { return real.hasCoveringMarks(record); }
+
+@Override
+public final long markedMillis(byte[] record) {
         return real.markedMillis(record);
     }
 

@@ -1,5 +1,13 @@
 package io.annulus.itests.scale;
 
+import java.util.function.UnaryOperator;
+import io.annulus.api.version.Floor;
+import java.util.Optional;
+import java.util.ArrayList;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.version.Stamp;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Versioned;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -66,8 +74,9 @@ class HousekeepingTest {
         assertEquals(0, values(key));
     }
 
-    @Test
-    void theHintOfAnAbsentMemberBringsNoRetiredVersionBack() {
+    @ParameterizedTest
+@ValueSource(booleans = {false, true})
+void theHintOfAnAbsentMemberBringsNoRetiredVersionBack(boolean hasReleasedMarks) {
         store = new ScaleWorld(
                 SEED,
                 10,
@@ -87,9 +96,10 @@ class HousekeepingTest {
                 .findFirst()
                 .orElseThrow();
         int owner = store.owners(key).get(0);
-        store.node(owner).stop();
-        store.awaitUp();
-        store.await(store.keyspace(0).put(key, key));
+        int writer = store.owners(key).get(1);
+store.node(owner).stop();
+restartWithSkew(writer, Duration.ofSeconds(40));
+store.await(store.keyspace(writer).put(key, key));
         store.world.runFor(Duration.ofSeconds(1));
         int holder = IntStream.range(0, 10)
                 .filter(node ->
@@ -98,16 +108,18 @@ class HousekeepingTest {
                 .orElseThrow();
         store.node(holder).stop();
         store.node(owner).restart();
-        store.awaitUp();
-        IntStream.range(0, 10).filter(node -> node != holder).forEach(node -> overwrite(node, key));
+restartWithSkew(writer, Duration.ZERO);
+IntStream.range(0, 10).filter(node -> node != holder).forEach(node -> overwrite(node, key));
+if (hasReleasedMarks) { markAsTheSecondRelease(key); }
         assertSoon(() ->
                 new RecordVersioning().contextSize(store.stored(owner, key).orElseThrow()) == 1);
 
-        store.node(holder).restart();
+store.node(holder).restart();
         store.awaitUp();
 
-        assertSoon(() -> store.annulus(holder).heldHints().records() > 0);
-        assertEquals(1, values(key));
+        store.world.runFor(Duration.ofSeconds(10));
+assertEquals(1, values(key));
+assertEquals(1, store.annulus(holder).heldHints().records());
     }
 
     @ParameterizedTest
@@ -173,7 +185,29 @@ class HousekeepingTest {
                 ScaleWorld.with(KeyspaceMode.CAUSAL, new Upkeep(RepairConfig.defaults(), PERIODS, 0)));
     }
 
-    private void overwrite(int node, byte[] key) {
+    private void restartWithSkew(int node, Duration skew) {
+store.node(node).stop();
+store.node(node).skewWall(skew);
+store.node(node).restart();
+store.awaitUp();
+}
+
+/** Its marks have the time of the marking node, even if a replaced version is later. */
+private void markAsTheSecondRelease(byte[] key) {
+RecordVersioning format = new RecordVersioning();
+store.world.runFor(Duration.ofSeconds(1));
+byte[] record = store.stored(store.owners(key).get(0), key).orElseThrow();
+Versioned live = format.view(record).siblings().get(0);
+UnaryOperator<Dot> twin = dot -> new Dot(dot.origin() ^ 0x5851f42d4c957f2dL, dot.sequence());
+Floor seen = format.floor(record);
+byte[] looseMarks = format.witness(seen.dots().stream().filter(dot -> !dot.equals(live.dot())).map(twin).toList(), 1);
+byte[] marked = Stream.concat(seen.prefixes().stream().filter(dot -> !dot.equals(live.dot())).map(twin), Stream.of(new Dot(0x6d61726b2d617421L, HybridClock.millisOf(live.timestamp()))))
+.map(entry -> format.update(Optional.empty(), new byte[0], new Stamp(entry, 1, 0), Optional.empty())).reduce(format.join(record, looseMarks), format::join);
+assertEquals(1, format.contextSize(format.retired(marked)));
+store.owners(key).forEach(owner -> store.append(owner, key, marked));
+}
+
+private void overwrite(int node, byte[] key) {
         Keyspace keyspace = store.keyspace(node);
         store.await(keyspace.put(
                 key,
