@@ -24,6 +24,13 @@ public interface OtherRegions {
         void confirm(String keyspace, List<Tombstone> tombstones, long purgedMillis, Consumer<Agreed> receiver);
 
         /**
+         * Brings this node's record of a key to every owner in every linked region, before its origins are marked for retirement.
+         *
+         * @param receiver gets the key if that has succeeded
+         */
+        void spread(String keyspace, Tombstone key, Consumer<Agreed> receiver);
+
+        /**
          * Purges confirmed tombstones in the other regions.
          *
          * @param quietEndNanos every node there must have been without hints at some moment since then, unless a horizon is in force

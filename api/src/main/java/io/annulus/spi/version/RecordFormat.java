@@ -44,9 +44,9 @@ public interface RecordFormat extends Versioning {
     long markedMillis(byte[] record);
 
     /** Whether a causal record has marks whose time is not before that of any marked version. Those of the second release may be earlier. */
-boolean hasCoveringMarks(byte[] record);
+    boolean hasCoveringMarks(byte[] record);
 
-/** The record with covering marks for all origins that have no live sibling. Every owner must hold the record first. */
+    /** The record with covering marks for all origins that have no live sibling. Every owner must hold the record first. */
     byte[] marked(byte[] record, long nowMillis);
 
     /** The record without its marks and marked entries. A join brings them back, so it must replace the stored record. */

@@ -1,7 +1,5 @@
 package io.annulus.replication;
 
-import java.util.OptionalLong;
-import io.annulus.spi.region.PurgedTime;
 import static io.annulus.replication.Cluster.FORMAT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -9,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.message.ForgetReply;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ReadReply;
 import io.annulus.api.message.ReadRequest;
@@ -17,10 +16,12 @@ import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.storage.Durability;
 import io.annulus.replication.tombstone.GuestPurge;
+import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.repair.HintCheckRequest;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -51,6 +52,23 @@ class PurgeDuringJobsTest extends PurgeFixture {
         assertEquals(
                 node.rings.ring().epoch(), peers.last(1, ForgetRequest.class).ringEpoch());
         assertEquals(1, peers.last(1, ForgetRequest.class).tombstones().size());
+    }
+
+    @Test
+    void anOwnerThatLacksTheNewRingIsToldAgainToPurge() {
+        node.run(15_000);
+        peers.answer(
+                ForgetRequest.class,
+                (peer, request) -> new ForgetReply(request.requestId(), ReplicaStatus.WRONG_EPOCH, List.of()));
+        node.run(6_000);
+        peers.answer(
+                ForgetRequest.class,
+                (peer, request) -> new ForgetReply(request.requestId(), ReplicaStatus.DONE, List.of()));
+        int sent = peers.sent(1, ForgetRequest.class).size();
+        node.run(2_000);
+        assertEquals(sent + 1, peers.sent(1, ForgetRequest.class).size());
+        assertTrue(peers.last(1, ForgetRequest.class).forgets());
+        assertFalse(holds(KEY));
     }
 
     @Test
@@ -107,20 +125,20 @@ class PurgeDuringJobsTest extends PurgeFixture {
     }
 
     @Test
-void whatTheMembersOfAnEarlierRingConfirmedIsAskedAgain() {
-node.believe(MemberStatus.DOWN, 2);
-assertEquals(List.of(OptionalLong.of(0)), node.results(node.path.horizon::confirmed));
-assertEquals(List.of(true), node.results(node.path.age::learnPurges));
-node.ring(ring -> ring.next().ownedBy(node.members));
-peersHave(false, 7);
-peersPurged(new PurgedTime("ks", START));
+    void whatTheMembersOfAnEarlierRingConfirmedIsAskedAgain() {
+        node.believe(MemberStatus.DOWN, 2);
+        assertEquals(List.of(OptionalLong.of(0)), node.results(node.path.horizon::confirmed));
+        assertEquals(List.of(true), node.results(node.path.age::learnPurges));
+        node.ring(ring -> ring.next().ownedBy(node.members));
+        peersHave(false, 7);
+        peersPurged(new PurgedTime("ks", START));
 
-assertEquals(List.of(OptionalLong.of(7)), node.results(node.path.horizon::confirmed));
-assertEquals(List.of(true), node.results(node.path.age::learnPurges));
-assertEquals(START, node.get(node.path.age::check).horizonMillis());
-}
+        assertEquals(List.of(OptionalLong.of(7)), node.results(node.path.horizon::confirmed));
+        assertEquals(List.of(true), node.results(node.path.age::learnPurges));
+        assertEquals(START, node.get(node.path.age::check).horizonMillis());
+    }
 
-@Test
+    @Test
     void marksAreNoOlderThanAVersionFromAClockThatWasAhead() {
         node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
         node.store(KEY, FORMAT.join(grown(), tombstone(START + HOUR)));

@@ -50,10 +50,10 @@ class PurgeOwnerTest extends PurgeFixture {
     @Test
     void liveKeyIsConfirmedByTheTimeOfItsMarks() {
         start();
-        node.store(KEY, FORMAT.marked(value(0), 5));
+        node.store(KEY, FORMAT.marked(value(0), START));
         assertEquals(
                 List.of(1, 2),
-                ask(1, "ks", false, List.of(new Tombstone(KEY, 5), new Tombstone(KEY, 6), asHeld(KEY)))
+                ask(1, "ks", false, List.of(new Tombstone(KEY, START), new Tombstone(KEY, START + 1), asHeld(KEY)))
                         .others());
     }
 

@@ -280,6 +280,20 @@ class PurgeRoundTest extends PurgeFixture {
         assertFalse(holds(KEY));
     }
 
+    @ParameterizedTest
+    @CsvSource({"spread, 8", "confirm, 17", "purge, 17", "none, 1"})
+    void otherRegionsMustAgreeToEveryStepOfRetirement(String refused, int entries) {
+        node.ring(ring -> ring.ownedBy(node.members.subList(0, 1)));
+        link();
+        node.path.node.otherRegions(Optional.of(new Region(refused)));
+        byte[] key = keys(0, 2).get(1);
+        node.store(key, grown());
+        node.run(21_000);
+        node.suspend(200_000);
+        node.run(25_000);
+        assertEquals(entries, FORMAT.contextSize(node.stored(key)));
+    }
+
     private void link() {
         node.ring(ring -> ring.agreeing(
                 AgreedValues.NONE.with("region", "west").with("link/east", "1 0 false BOTH 1000000 localhost:1 ks")));
@@ -308,6 +322,11 @@ class PurgeRoundTest extends PurgeFixture {
         public void confirm(
                 String keyspace, List<Tombstone> tombstones, long millis, Consumer<OtherRegions.Agreed> receiver) {
             receiver.accept(reply("confirm", tombstones));
+        }
+
+        @Override
+        public void spread(String keyspace, Tombstone key, Consumer<OtherRegions.Agreed> receiver) {
+            receiver.accept(reply("spread", List.of(key)));
         }
 
         @Override

@@ -20,13 +20,13 @@ final class ContextMarks {
     private static final long TWIN = 0x5851f42d4c957f2dL;
 
     /** Repeats the time if no marked version is later. As the twin of the time it is hidden in every release. */
-private static final long COVERED = TIME ^ TWIN;
+    private static final long COVERED = TIME ^ TWIN;
 
-private ContextMarks() {}
+    private ContextMarks() {}
 
-static boolean areCovering(CausalContext context) {
-return millis(context) != 0 && context.vector().get(COVERED) == millis(context);
-}
+    static boolean areCovering(CausalContext context) {
+        return millis(context) != 0 && context.vector().get(COVERED) == millis(context);
+    }
 
     static long millis(CausalContext context) {
         return context.vector().get(TIME);
@@ -64,7 +64,8 @@ return millis(context) != 0 && context.vector().get(COVERED) == millis(context);
         CausalContext retirable = retirable(record);
         int most = DotTable.MAX_ENTRIES / 8;
         long millis = Math.max(Math.max(nowMillis, millis(record.context())), HybridClock.millisOf(record.timestamp()));
-VersionVector twins = vector(twins(retirable.prefixes(), most)).with(TIME, millis).with(COVERED, millis);
+        VersionVector twins =
+                vector(twins(retirable.prefixes(), most)).with(TIME, millis).with(COVERED, millis);
         return record.context().join(CausalContext.of(twins, twins(retirable.cloud(), most)));
     }
 

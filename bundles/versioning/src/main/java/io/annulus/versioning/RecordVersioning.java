@@ -272,10 +272,12 @@ public final class RecordVersioning implements RecordFormat {
     }
 
     @Override
-    public boolean hasCoveringMarks(byte[] record) { return ContextMarks.areCovering(openCausal(record).context()); }
+    public boolean hasCoveringMarks(byte[] record) {
+        return ContextMarks.areCovering(openCausal(record).context());
+    }
 
-@Override
-public byte[] marked(byte[] record, long nowMillis) {
+    @Override
+    public byte[] marked(byte[] record, long nowMillis) {
         CausalRecord opened = openCausal(record);
         return RecordCodec.encode(
                 new CausalRecord(opened.timestamp(), ContextMarks.marked(opened, nowMillis), opened.siblings()));

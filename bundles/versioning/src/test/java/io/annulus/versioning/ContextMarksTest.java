@@ -1,15 +1,15 @@
 package io.annulus.versioning;
 
-import static org.junit.jupiter.api.Assertions.assertFalse;
-import java.util.HexFormat;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioned;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.SplittableRandom;
@@ -77,18 +77,22 @@ class ContextMarksTest {
     }
 
     @Test
-void storedMarksCoverTheirVersionsOnlyIfTheySaySo() {
-byte[] released = HexFormat.of().parseHex("0101000084030000000004000000000000000100000001000000000000000100000000000000020000000000000001000000000000002c7f954c2df4515801000000000000002174612d6b72616d64000000000000000200000000000000010000000000000000008403000000000000000000000000000000000af23bdb");
-byte[] covering = HexFormat.of().parseHex("0101000084030000000005000000000000000100000001000000000000000100000000000000020000000000000001000000000000000c0bf4614686303584030000000000002c7f954c2df4515801000000000000002174612d6b72616d8403000000000000020000000000000001000000000000000000840300000000000000000000000000000000f5e0361d");
-assertEquals(100, versioning.markedMillis(released));
-assertFalse(versioning.hasCoveringMarks(released));
-assertArrayEquals(covering, versioning.marked(released, 200));
-assertEquals(900, versioning.markedMillis(covering));
-assertTrue(versioning.hasCoveringMarks(versioning.join(released, covering)));
-assertArrayEquals(versioning.retired(released), versioning.retired(covering));
-}
+    void storedMarksCoverTheirVersionsOnlyIfTheySaySo() {
+        byte[] released = HexFormat.of()
+                .parseHex(
+                        "0101000084030000000004000000000000000100000001000000000000000100000000000000020000000000000001000000000000002c7f954c2df4515801000000000000002174612d6b72616d64000000000000000200000000000000010000000000000000008403000000000000000000000000000000000af23bdb");
+        byte[] covering = HexFormat.of()
+                .parseHex(
+                        "0101000084030000000005000000000000000100000001000000000000000100000000000000020000000000000001000000000000000c0bf4614686303584030000000000002c7f954c2df4515801000000000000002174612d6b72616d8403000000000000020000000000000001000000000000000000840300000000000000000000000000000000f5e0361d");
+        assertEquals(100, versioning.markedMillis(released));
+        assertFalse(versioning.hasCoveringMarks(released));
+        assertArrayEquals(covering, versioning.marked(released, 200));
+        assertEquals(900, versioning.markedMillis(covering));
+        assertTrue(versioning.hasCoveringMarks(versioning.join(released, covering)));
+        assertArrayEquals(versioning.retired(released), versioning.retired(covering));
+    }
 
-private List<Dot> dots(byte[] record) {
+    private List<Dot> dots(byte[] record) {
         return versioning.view(record).siblings().stream().map(Versioned::dot).toList();
     }
 }

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
  *
  * <p>Value {@code link-REGION} of the system store, in ASCII and separated by spaces: the format 1, the link's id, the other side's id, the cursor,
  * the wall time up to which all was sent, that of the last full sync, and {@code KEYSPACE=MARK} for each keyspace that is in sync.
+ * The complement of a mark says that some arcs are in sync only with a minority of their owners.
  */
 public final class LinkLedger {
     private static final String FORMAT = "1";
@@ -75,6 +76,14 @@ public final class LinkLedger {
     public void synced(Collection<String> keyspaces, long mark, long nowMillis) {
         keyspaces.forEach(keyspace -> synced.put(keyspace, mark));
         lastSyncMillis = keyspaces.isEmpty() ? lastSyncMillis : nowMillis;
+    }
+
+    public boolean isSyncedToMinority(String keyspace, long mark) {
+        return isSynced(keyspace, ~mark);
+    }
+
+    public void syncedToMinority(String keyspace, long mark) {
+        synced.put(keyspace, ~mark);
     }
 
     public void needsSync(String keyspace) {

@@ -71,7 +71,7 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
         });
     }
 
-    /** Answers for a majority of the prefix's owners. */
+    /** Answers for a majority of the prefix's owners, or for those that are up. */
     public void compare(LinkedKeyspace keyspace, Request.CompareSum asked, Consumer<Reply> reply) {
         Optional<Ring> ring = local.ring();
         if (ring.isEmpty() || asked.prefix().isEmpty()) {
@@ -82,12 +82,13 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
         ReplicaSet set =
                 ring.get().replicas(prefix.first(), keyspace.settings()).read();
         List<RingMember> owners = majorityOf(set);
+        String down = local.downAmong(set.list().owners());
         if (prefix.bits() < ring.get().finestArcBits()) {
             reply.accept(new Reply.TooWide());
         } else if (!sums.covers(prefix)) {
             reply.accept(new Reply.TooNarrow());
-        } else if (owners.size() < set.majority()) {
-            reply.accept(new Reply.Refused("too few owners of an arc are up there"));
+        } else if (owners.isEmpty()) {
+            reply.accept(new Reply.Refused("too few owners of an arc are up there; it waits for " + down));
         } else {
             Request request =
                     new Request.CompareSum(asked.keyspace(), keyspace.wireName(), asked.prefix(), asked.sum());
@@ -95,6 +96,9 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
                     .start(replies -> reply.accept(owners.stream()
                             .map(replies::get)
                             .reduce(Holdings::both)
+                            .map(all -> owners.size() < set.majority() && all instanceof Reply.Parts parts
+                                    ? new Reply.Minority(down, parts.sums())
+                                    : all)
                             .orElseThrow()));
         }
     }

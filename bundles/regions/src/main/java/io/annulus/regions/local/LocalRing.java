@@ -72,4 +72,15 @@ public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership mem
     public void vote(Function<Ring, AgreedValues> change, Runnable ended) {
         rings.agree(change, Completion.of(ring -> ended.run(), failure -> ended.run()));
     }
+
+    /** The names of those that are down, for a message. */
+    public String downAmong(List<RingMember> members) {
+        return members.stream()
+                .filter(member -> !isReachable(member))
+                .map(RingMember::node)
+                .distinct()
+                .sorted()
+                .toList()
+                .toString();
+    }
 }

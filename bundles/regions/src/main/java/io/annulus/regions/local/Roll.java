@@ -37,6 +37,11 @@ public final class Roll {
     private final Set<NodeId> asking = new HashSet<>();
     private long mark;
 
+    /** What the last tick saw, unless an answer has changed since. */
+    private List<MemberView> seenViews = List.of();
+
+    private long seenEpoch = -1;
+
     public Roll(LocalRing local, Members members) {
         this.local = local;
         this.members = members;
@@ -54,6 +59,11 @@ public final class Roll {
 
     /** Asks the members of which gossip reports a new start. */
     public void tick() {
+        if (local.membership().members() == seenViews && local.epoch() == seenEpoch) {
+            return;
+        }
+        seenViews = local.membership().members();
+        seenEpoch = local.epoch();
         for (RingMember member : up()) {
             Answer known = answers.get(member.node());
             if ((known == null || known.generation() != generationOf(member)) && asking.add(member.node())) {
@@ -67,6 +77,7 @@ public final class Roll {
     public void calledBy(NodeId member, long itsIncarnation) {
         if (answers.containsKey(member) && answers.get(member).incarnation() != itsIncarnation) {
             answers.remove(member);
+            seenEpoch = -1;
         }
     }
 
@@ -87,6 +98,7 @@ public final class Roll {
                     } else if (reply instanceof Reply.NoLink) {
                         answers.put(member.node(), new Answer(generation, generation));
                     }
+                    seenEpoch = -1;
                     ended.run();
                 });
     }

@@ -31,6 +31,9 @@ public final class RegionMessages {
     /** In place of the hash of a shipped record. */
     private static final long FROM_BACKLOG = 1;
 
+    /** The note of a shipment that every owner must store. */
+    private static final String TO_ALL = "all";
+
     /** The ticket of a request about tombstones is the time to store, or this. The second release sends 0. */
     private static final long NO_NEW_TIME = 1;
 
@@ -45,7 +48,12 @@ public final class RegionMessages {
     /** The wire form, without an id. */
     public static RegionRequest encode(Request request) {
         if (request instanceof Request.Ship ship) {
-            return wire(Kind.SHIP, ship.ticket(), ship.keyspace(), "", items(ship.records(), ship.isBacklog()));
+            return wire(
+                    Kind.SHIP,
+                    ship.ticket(),
+                    ship.keyspace(),
+                    ship.isForAllOwners() ? TO_ALL : "",
+                    items(ship.records(), ship.isBacklog()));
         } else if (request instanceof Request.Store store) {
             List<Item> items = items(store.records(), store.isBacklog());
             return wire(Kind.STORE, 0, store.keyspace(), store.wireName(), items, store.ringEpoch());
@@ -79,7 +87,13 @@ public final class RegionMessages {
         List<Long> numbers = wire.numbers();
         return switch (wire.kind()) {
             case HELLO -> hello(wire);
-            case SHIP -> new Request.Ship(subject, ticket, isBacklog(wire), records(wire));
+            case SHIP ->
+                new Request.Ship(
+                        subject,
+                        ticket,
+                        isBacklog(wire),
+                        records(wire),
+                        wire.note().equals(TO_ALL));
             case STORE -> new Request.Store(subject, wire.note(), numbers.get(0), isBacklog(wire), records(wire));
             case OFFER -> new Request.Offer(subject, ticket, hashes(wire));
             case HASHES -> new Request.AskHashes(subject, wire.note(), hashes(wire));
@@ -221,6 +235,8 @@ public final class RegionMessages {
             return RegionReply.done(List.of(node.incarnation(), node.ringEpoch(), node.holdsUnlogged() ? 1L : 0L));
         } else if (reply instanceof Reply.Progress progress) {
             return wire(progress);
+        } else if (reply instanceof Reply.Minority minority) {
+            return new RegionReply(0, Status.REFUSED, minority.why(), minority.sums(), List.of());
         } else if (reply instanceof Reply.PartlyStored partly) {
             return RegionReply.holdingBack(partly.why(), partly.key());
         }
@@ -233,6 +249,8 @@ public final class RegionMessages {
             return wire.status() == Status.TOO_WIDE ? new Reply.TooWide() : new Reply.TooNarrow();
         } else if (asked == Kind.SHIP && wire.holdsBack()) {
             return new Reply.PartlyStored(why, wire.items().get(0).key());
+        } else if ((asked == Kind.SHIP || asked == Kind.SUMS) && why.startsWith(Reply.Minority.PREFIX)) {
+            return new Reply.Minority(why.substring(Reply.Minority.PREFIX.length()), wire.numbers());
         } else if (asked == Kind.PROGRESS && why.endsWith(Reply.NoLink.SUFFIX)) {
             return new Reply.NoLink(why.substring(0, why.lastIndexOf(Reply.NoLink.SUFFIX)));
         }

@@ -59,6 +59,21 @@ public sealed interface Reply {
     /** A shipment was stored, except for the record of this key and perhaps others. The second release takes that for a refusal. */
     record PartlyStored(String why, byte[] key) implements Reply {}
 
+    /**
+     * A shipment was stored, or a prefix compared, but in some arc only by the minority of its owners that is up. The second release takes that for a refusal.
+     *
+     * @param down names the other owners
+     * @param sums as in {@link Parts}; none for a shipment
+     */
+    record Minority(String down, List<Long> sums) implements Reply {
+        static final String PREFIX = "an arc there has no majority of its owners, and waits for ";
+
+        @Override
+        public String why() {
+            return PREFIX + down;
+        }
+    }
+
     /** The hashes of the parts of a prefix; none if the prefix has the same hash on both sides. */
     record Parts(List<Long> sums) implements Reply {}
 
@@ -144,6 +159,10 @@ public sealed interface Reply {
         /** That of a node whose writes were all confirmed some time ago, under whichever id. */
         public Progress completeUntil(long ageMillis) {
             return with(true, new Unsent(ageMillis, Lag.EARLIER_IDS, unsent.periods()));
+        }
+
+        public Progress complete() {
+            return with(true, unsent);
         }
 
         public Progress incomplete() {

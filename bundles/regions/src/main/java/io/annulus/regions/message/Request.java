@@ -62,12 +62,19 @@ public sealed interface Request {
     }
 
     /**
-     * Records for a majority of their owners. The reply is {@link Reply.Done} or {@link Reply.PartlyStored}.
+     * Records for a majority of their owners. The reply is {@link Reply.Done}, {@link Reply.PartlyStored} or {@link Reply.Minority}.
      *
      * @param ticket from a {@link Reply.Welcome} that the sender had before it read the records
      * @param isBacklog whether they were written in the sender's region a moment ago, or are still in its backlog
+     * @param isForAllOwners whether a majority is not enough; the second release ignores it
      */
-    record Ship(String keyspace, long ticket, boolean isBacklog, List<Entry> records) implements Request {
+    record Ship(String keyspace, long ticket, boolean isBacklog, List<Entry> records, boolean isForAllOwners)
+            implements Request {
+
+        public Ship(String keyspace, long ticket, boolean isBacklog, List<Entry> records) {
+            this(keyspace, ticket, isBacklog, records, false);
+        }
+
         public long bytes() {
             return records.stream()
                     .mapToLong(each -> each.key().length + Long.BYTES + each.record().length)
@@ -76,7 +83,7 @@ public sealed interface Request {
     }
 
     /**
-     * Compares the hash of a token prefix. The reply is {@link Reply.Parts}, {@link Reply.TooWide} or {@link Reply.TooNarrow}.
+     * Compares the hash of a token prefix. The reply is {@link Reply.Parts}, {@link Reply.Minority}, {@link Reply.TooWide} or {@link Reply.TooNarrow}.
      *
      * @param wireName empty between regions
      * @param prefix empty if an invalid one was received

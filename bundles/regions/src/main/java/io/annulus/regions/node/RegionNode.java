@@ -248,7 +248,11 @@ public final class RegionNode {
     private final class Others implements OtherRegions {
         @Override
         public Purge beginPurge() {
-            return new PurgeLeader(local, host, RegionNode.this::channel, purges);
+            return new PurgeLeader(
+                    local, host, RegionNode.this::channel, purges, (region, keyspace, key, ended) -> link(region)
+                            .orElseThrow()
+                            .outlet()
+                            .spread(keyspace, key, ended));
         }
 
         @Override

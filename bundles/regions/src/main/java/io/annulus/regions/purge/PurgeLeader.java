@@ -28,7 +28,14 @@ public final class PurgeLeader implements OtherRegions.Purge {
         void run(Channel channel, List<Tombstone> tombstones, Consumer<OtherRegions.Agreed> receiver);
     }
 
+    /** Brings this node's record of a key to every owner in one region. */
+    public interface Spreader {
+        /** @param ended gets why it failed, or nothing */
+        void spread(String region, LinkedKeyspace keyspace, byte[] key, Consumer<Optional<String>> ended);
+    }
+
     private final Peers peers;
+    private final Spreader spreader;
     private final RegionHost host;
     private final Function<String, Optional<Channel>> channels;
     private final JointPurges purges;
@@ -42,7 +49,13 @@ public final class PurgeLeader implements OtherRegions.Purge {
     /** By region and keyspace, the end of the last quiet time for which its hints were cleared. */
     private final Map<String, Long> clearNanos = new HashMap<>();
 
-    public PurgeLeader(Peers peers, RegionHost host, Function<String, Optional<Channel>> channels, JointPurges purges) {
+    public PurgeLeader(
+            Peers peers,
+            RegionHost host,
+            Function<String, Optional<Channel>> channels,
+            JointPurges purges,
+            Spreader spreader) {
+        this.spreader = spreader;
         this.purges = purges;
         this.peers = peers;
         this.host = host;
@@ -64,6 +77,24 @@ public final class PurgeLeader implements OtherRegions.Purge {
                                                 List.of(), "keyspace '" + keyspace + "' is not served")));
                     }
                 });
+    }
+
+    /** A region confirms nothing, not even an empty list, to a leader that lacks a link to one of its partners. */
+    @Override
+    public void spread(String keyspace, Tombstone key, Consumer<OtherRegions.Agreed> receiver) {
+        OtherRegions.Agreed done = new OtherRegions.Agreed(List.of(key), "");
+        Step mayLead = (channel, left, next) -> confirming(keyspace, OptionalLong.empty())
+                .run(channel, List.of(), reply -> next.accept(reply.problem().isEmpty() ? done : reply));
+        Step ship = (channel, left, next) -> {
+            String region = channel.link().region();
+            Consumer<Optional<String>> ended = failure ->
+                    next.accept(failure.map(why -> refusal(region, why)).orElse(done));
+            host.keyspace(keyspace)
+                    .ifPresentOrElse(
+                            served -> spreader.spread(region, served, key.key(), ended),
+                            () -> ended.accept(Optional.of("the keyspace is not served here")));
+        };
+        inEachRegion(keyspace, mayLead, done, allowed -> inEachRegion(keyspace, ship, allowed, receiver));
     }
 
     /** No region purges before all have confirmed again under the same pins. One that then fails to purge returns the tombstone with its next full sync. */

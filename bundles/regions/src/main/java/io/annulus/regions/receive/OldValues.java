@@ -3,11 +3,14 @@ package io.annulus.regions.receive;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Versioned;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -60,9 +63,13 @@ final class OldValues {
             return;
         }
         Entry entry = left.next();
+        // One owner that has seen a value clears it, and a value that is held back comes again.
+        boolean lacksMajority = local.replicas(keyspace, entry.token())
+                .filter(replicas -> !Majority.among(replicas.read().list().owners(), local::isReachable))
+                .isPresent();
         keyspace.read(
                 entry.key(),
-                ReadOptions.quorum(),
+                lacksMajority ? ReadOptions.one() : ReadOptions.quorum(),
                 Completion.of(
                         owners -> {
                             judge(entry, owners);
@@ -75,7 +82,7 @@ final class OldValues {
     }
 
     /**
-     * A tombstone may be purged before the record is stored, so the record takes it along. Consensus accepts an old value again under a new ballot, so any
+     * A tombstone may be purged, or a mark dropped, before the record is stored, so the record takes it along. Consensus accepts an old value again under a new ballot, so any
      * value in a copy clears it.
      */
     private void judge(Entry entry, Optional<byte[]> owners) {
@@ -85,10 +92,22 @@ final class OldValues {
         if (isLiveCopy || check.isClearedBy(entry.record(), owners)) {
             result.safe()
                     .add(tombstone
+                            .or(() -> owners.filter(held -> isRetiring(held, entry.record())))
                             .map(held -> new Entry(entry.token(), entry.key(), versioning.join(entry.record(), held)))
                             .orElse(entry));
         } else {
             result.heldBack().add(entry);
         }
+    }
+
+    /** Whether the owners' record has marks, and replaces a value of another. */
+    private boolean isRetiring(byte[] owners, byte[] record) {
+        if (versioning.markedMillis(owners) == 0) {
+            return false;
+        }
+        List<Dot> live =
+                versioning.view(owners).siblings().stream().map(Versioned::dot).toList();
+        return versioning.view(record).siblings().stream()
+                .anyMatch(value -> !live.contains(value.dot()) && versioning.hasSeen(owners, value.dot()));
     }
 }

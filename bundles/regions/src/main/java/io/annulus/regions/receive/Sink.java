@@ -69,12 +69,15 @@ public final class Sink {
         Runnable release = () -> waitingBytes -= bytes;
         Consumer<OldValues.Result> store =
                 admitted -> races.find(keyspace, admitted.safe(), ship.isBacklog(), sentMillis, losers -> {
-                    new Shipment(keyspace, admitted.safe(), ship.isBacklog()).start(deadlineNanos, release, result -> {
-                        if (result instanceof Reply.Done) {
-                            races.report(losers);
-                            reply.accept(admission.stored(region, admitted.heldBack()));
-                        } else {
+                    new Shipment(keyspace, admitted.safe(), ship).start(deadlineNanos, release, result -> {
+                        if (result instanceof Reply.Refused) {
                             reply.accept(result);
+                        } else {
+                            races.report(losers);
+                            reply.accept(
+                                    admitted.heldBack().isEmpty()
+                                            ? result
+                                            : admission.stored(region, admitted.heldBack()));
                         }
                     });
                 });
@@ -96,13 +99,15 @@ public final class Sink {
     private final class Shipment {
         private final LinkedKeyspace keyspace;
         private final boolean isBacklog;
+        private final boolean needsAll;
         private final long epoch = local.epoch();
         private final Set<List<RingMember>> ownerSets = new HashSet<>();
         private final Map<RingMember, List<Entry>> byOwner = new LinkedHashMap<>();
 
-        Shipment(LinkedKeyspace keyspace, List<Entry> records, boolean isBacklog) {
+        Shipment(LinkedKeyspace keyspace, List<Entry> records, Request.Ship ship) {
             this.keyspace = keyspace;
-            this.isBacklog = isBacklog;
+            this.isBacklog = ship.isBacklog();
+            this.needsAll = ship.isForAllOwners() || keyspace.needsAllOwners();
             records.forEach(entry -> local.replicas(keyspace, entry.token()).ifPresent(owners -> add(entry, owners)));
         }
 
@@ -120,7 +125,7 @@ public final class Sink {
                             TIMEOUT_MILLIS)
                     .until(replies -> isBacklog && isEnough(replies))
                     .whenDrained(drained)
-                    .start(replies -> reply.accept(isEnough(replies) ? new Reply.Done() : refusal(name, replies)));
+                    .start(replies -> reply.accept(isEnough(replies) ? new Reply.Done() : shortfall(name, replies)));
         }
 
         /** A key that moves has two sets of owners. */
@@ -137,10 +142,31 @@ public final class Sink {
         }
 
         private boolean isEnough(Map<RingMember, Reply> replies) {
+            return local.epoch() == epoch && lacking(replies).isEmpty();
+        }
+
+        /** The sets of owners of which too few have stored their records. */
+        private List<List<RingMember>> lacking(Map<RingMember, Reply> replies) {
             Predicate<RingMember> hasStored = owner -> replies.get(owner) instanceof Reply.Done;
-            Predicate<List<RingMember>> suffices = owners ->
-                    keyspace.needsAllOwners() ? owners.stream().allMatch(hasStored) : Majority.among(owners, hasStored);
-            return local.epoch() == epoch && ownerSets.stream().allMatch(suffices);
+            return ownerSets.stream()
+                    .filter(owners ->
+                            !(needsAll ? owners.stream().allMatch(hasStored) : Majority.among(owners, hasStored)))
+                    .toList();
+        }
+
+        /** A retry cannot reach owners that are down, and would hold up the sender's other arcs. */
+        private Reply shortfall(String name, Map<RingMember, Reply> replies) {
+            Predicate<RingMember> hasStored = owner -> replies.get(owner) instanceof Reply.Done;
+            List<List<RingMember>> lacking = lacking(replies);
+            List<RingMember> missing = lacking.stream()
+                    .flatMap(List::stream)
+                    .filter(hasStored.negate())
+                    .toList();
+            boolean isMinority = !needsAll
+                    && local.epoch() == epoch
+                    && missing.stream().noneMatch(local::isReachable)
+                    && lacking.stream().allMatch(owners -> owners.stream().anyMatch(hasStored));
+            return isMinority ? new Reply.Minority(local.downAmong(missing), List.of()) : refusal(name, replies);
         }
 
         private static Reply refusal(String name, Map<RingMember, Reply> replies) {

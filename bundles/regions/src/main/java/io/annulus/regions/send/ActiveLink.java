@@ -215,7 +215,7 @@ public final class ActiveLink {
             return Optional.of(Problem.degraded(
                     Problem.REGIONS,
                     "The link to region " + region + " is held up: " + status.problem()
-                            + ". Writes wait in the backlog, and tombstones are not purged. Check kv:regions. If that region is lost, run kv:region detach "
+                            + ". The affected writes wait in this region, and their tombstones are not purged. Check kv:regions. If that region is lost, run kv:region detach "
                             + region + "."));
         }
         // A member that is down explains hints, and is a problem of its own.

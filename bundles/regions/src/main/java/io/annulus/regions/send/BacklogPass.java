@@ -7,6 +7,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Entry;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.message.Reply;
 import io.annulus.regions.send.Outlet.Transfer;
 import io.annulus.spi.region.Backlog;
 import io.annulus.spi.region.LinkedKeyspace;
@@ -26,7 +27,7 @@ import java.util.function.Consumer;
 
 /**
  * One walk along the backlog. It reads each record only when it sends it, so it never sends a value that was deleted since. Its cursor passes an
- * entry once a majority of the owners in the other region holds the record. Owned by the event loop.
+ * entry once a majority of the owners in the other region holds the record, or a full sync is due for it. Owned by the event loop.
  */
 final class BacklogPass {
     private static final int BATCH_ENTRIES = 512;
@@ -41,8 +42,8 @@ final class BacklogPass {
         /** An entry was passed without its record being sent. */
         void skipped(String keyspace);
 
-        /** The other region has refused a record that it may have deleted. */
-        void heldBack(String keyspace, String why);
+        /** The other region has refused a record that it may have deleted, or has stored it on a minority of its owners. */
+        void fellShort(String keyspace, Reply reply);
 
         /** Entries are lost. */
         void lost();
@@ -175,9 +176,9 @@ final class BacklogPass {
                             .isPresent())
                     .toList();
             PageOfKeys page = new PageOfKeys(keyspace, included);
-            Consumer<String> heldBack =
-                    why -> rules.heldBack(keyspace.settings().name(), why);
-            Transfer transfer = outlet.new Transfer(keyspace, true, heldBack, failure -> {
+            Consumer<Reply> shortfall =
+                    reply -> rules.fellShort(keyspace.settings().name(), reply);
+            Transfer transfer = outlet.new Transfer(keyspace, true, shortfall, failure -> {
                 offers |= failure.isPresent();
                 if (failure.isEmpty()) {
                     left.clear();

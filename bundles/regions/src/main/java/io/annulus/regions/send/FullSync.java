@@ -74,7 +74,7 @@ final class FullSync {
     private final LocalRing local;
     private final Outlet outlet;
     private final Sums sums;
-    private final BiConsumer<String, String> heldBack;
+    private final BiConsumer<String, Reply> shortfall;
     private final Set<String> keyspaces;
     private final Deque<Task> compares = new ArrayDeque<>();
     private final Deque<Task> copies = new ArrayDeque<>();
@@ -98,9 +98,9 @@ final class FullSync {
     private boolean isFirstPart = true;
     private boolean closed;
 
-    /** @param heldBack gets a keyspace, and why the other region has refused some of its records */
-    FullSync(LocalRing local, Outlet outlet, Sums sums, List<LinkedKeyspace> due, BiConsumer<String, String> heldBack) {
-        this.heldBack = heldBack;
+    /** @param shortfall gets a keyspace, and a {@link Reply.PartlyStored} or {@link Reply.Minority} */
+    FullSync(LocalRing local, Outlet outlet, Sums sums, List<LinkedKeyspace> due, BiConsumer<String, Reply> shortfall) {
+        this.shortfall = shortfall;
         this.local = local;
         this.outlet = outlet;
         this.sums = sums;
@@ -225,7 +225,7 @@ final class FullSync {
             } else if (first instanceof Copy) {
                 readLast(
                         keyspace.get(),
-                        outlet.new Transfer(keyspace.get(), false, why -> heldBack.accept(name, why), this::end));
+                        outlet.new Transfer(keyspace.get(), false, reply -> shortfall.accept(name, reply), this::end));
             } else {
                 compareSome(keyspace.get());
             }
@@ -342,7 +342,10 @@ final class FullSync {
         }
 
         private void onSums(TokenPrefix prefix, List<Long> own, Reply reply) {
-            if (reply instanceof Reply.TooWide) {
+            if (reply instanceof Reply.Minority minority) {
+                shortfall.accept(name, minority);
+                onSums(prefix, own, new Reply.Parts(minority.sums()));
+            } else if (reply instanceof Reply.TooWide) {
                 IntStream.range(0, 2).forEach(half -> compares.addFirst(new Compare(name, prefix.part(1, half))));
             } else if (reply instanceof Reply.TooNarrow) {
                 copyLater(prefix, prefix, true);

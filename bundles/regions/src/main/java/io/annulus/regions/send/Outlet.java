@@ -1,5 +1,7 @@
 package io.annulus.regions.send;
 
+import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Versioning;
 import io.annulus.regions.link.Channel;
@@ -35,6 +37,31 @@ public record Outlet(Peers peers, RegionHost host, Versioning versioning, Channe
                 : Optional.of(peers.self() + " is not admitted, or does not reach most members of its ring");
     }
 
+    /**
+     * Brings this node's record of a key to every owner in the other region.
+     *
+     * @param ended gets why it failed, or nothing
+     */
+    public void spread(LinkedKeyspace keyspace, byte[] key, Consumer<Optional<String>> ended) {
+        if (obstacle().isPresent() || channel.isToSecondRelease()) {
+            ended.accept(obstacle().or(() -> Optional.of("its gateway runs an earlier release")));
+            return;
+        }
+        List<Reply> shortfalls = new ArrayList<>();
+        Transfer transfer = new Transfer(
+                keyspace,
+                false,
+                shortfalls::add,
+                failure -> ended.accept(
+                        failure.or(() -> shortfalls.stream().map(Reply::why).findFirst())));
+        transfer.isForAllOwners = true;
+        Token token = Token.of(key);
+        Consumer<Optional<byte[]>> send = found -> found.ifPresentOrElse(
+                record -> transfer.startFromTable(List.of(new Entry(token, key, record)), false),
+                () -> ended.accept(Optional.of("the record is gone")));
+        keyspace.table().read(token, key, Completion.of(send, transfer::fail));
+    }
+
     static String unreadable(LinkedKeyspace keyspace, Throwable cause) {
         return "keyspace '" + keyspace.settings().name() + "' cannot be read: " + cause.getMessage();
     }
@@ -47,21 +74,22 @@ public record Outlet(Peers peers, RegionHost host, Versioning versioning, Channe
         private final LinkedKeyspace keyspace;
         private final long ticket;
         private final boolean isBacklog;
-        private final Consumer<String> heldBack;
+        private final Consumer<Reply> shortfall;
         private final Consumer<Optional<String>> ended;
+        private boolean isForAllOwners;
 
         /**
          * Create it before the records are read.
          *
-         * @param heldBack gets why the other region has stored all but some records, which it may have deleted; that is no failure
+         * @param shortfall gets a {@link Reply.PartlyStored} or {@link Reply.Minority}, which is no failure
          * @param ended gets why it failed, or nothing
          */
         Transfer(
                 LinkedKeyspace keyspace,
                 boolean isBacklog,
-                Consumer<String> heldBack,
+                Consumer<Reply> shortfall,
                 Consumer<Optional<String>> ended) {
-            this.heldBack = heldBack;
+            this.shortfall = shortfall;
             this.keyspace = keyspace;
             this.ticket = channel.ticket();
             this.isBacklog = isBacklog;
@@ -146,11 +174,12 @@ public record Outlet(Peers peers, RegionHost host, Versioning versioning, Channe
                 ended.accept(Optional.empty());
                 return;
             }
-            Request.Ship ship = new Request.Ship(keyspace.settings().name(), ticket, isBacklog, requests.remove());
+            Request.Ship ship =
+                    new Request.Ship(keyspace.settings().name(), ticket, isBacklog, requests.remove(), isForAllOwners);
             credit.charge(ship.bytes());
             channel.ask(ship, reply -> {
-                if (reply instanceof Reply.PartlyStored) {
-                    heldBack.accept(reply.why());
+                if (reply instanceof Reply.PartlyStored || reply instanceof Reply.Minority) {
+                    shortfall.accept(reply);
                 }
                 if (reply instanceof Reply.Refused) {
                     ended.accept(Optional.of(reply.why()));

@@ -10,6 +10,7 @@ import io.annulus.regions.link.Channel;
 import io.annulus.regions.link.LinkChanges;
 import io.annulus.regions.link.LinkLedger;
 import io.annulus.regions.local.LocalRing;
+import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Reply.NodeStatus;
 import io.annulus.regions.message.Reply.Progress;
 import io.annulus.regions.message.Unsent;
@@ -17,7 +18,9 @@ import io.annulus.spi.region.Backlog;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.TimeUnit;
@@ -49,6 +52,11 @@ public final class Shipper {
     private final LinkLedger ledger;
     private final Cancellable listening;
     private final CoOwners coOwners;
+
+    /** By keyspace, the result for the two rings of {@link #comparedEpochs}. */
+    private final Map<String, Boolean> hasGainedNothing = new HashMap<>();
+
+    private List<Long> comparedEpochs = List.of();
     private Timeline timeline;
     private BacklogPass first;
     private BacklogPass second;
@@ -56,7 +64,7 @@ public final class Shipper {
     /** Everything before this time was confirmed when no full sync was due last. */
     private long completeNanos;
 
-    /** The same for the last moment at which the channel was up too, with the link and the ring as they were then. */
+    /** The same for the last moment at which the channel was up too, with the link and the ring as they were then. A minority counts here. */
     private Optional<Confirmed> confirmed = Optional.empty();
 
     /** The last time at which the other region was not known to have missed a purge. */
@@ -120,11 +128,11 @@ public final class Shipper {
         boolean isComplete = isComplete();
         if (isComplete) {
             completeNanos = local.now() - TimeUnit.MILLISECONDS.toNanos(backlogMillis());
-            confirmed = channel.isUp()
-                    ? local.ring()
-                            .filter(any -> !ownsNothing())
-                            .map(ring -> new Confirmed(channel.link(), ring, completeNanos))
-                    : confirmed;
+        }
+        if (channel.isUp() && isComplete(syncs.areDelivered(keyspaces()))) {
+            long nanos = local.now() - TimeUnit.MILLISECONDS.toNanos(backlogMillis());
+            confirmed =
+                    local.ring().filter(any -> !ownsNothing()).map(ring -> new Confirmed(channel.link(), ring, nanos));
         }
         unlogged.tick(isComplete ? OptionalLong.of(completeNanos) : OptionalLong.empty());
         if (local.millisSince(storedNanos) >= STORE_MILLIS) {
@@ -195,20 +203,21 @@ public final class Shipper {
         return first.problem()
                 .or(second::problem)
                 .or(() -> syncs.running().flatMap(FullSync::problem))
-                .or(unlogged::problem);
+                .or(unlogged::problem)
+                .or(() -> syncs.problem().filter(any -> !ownsNothing()));
     }
 
     boolean isComplete() {
-        return isComplete(keyspaces());
+        return isComplete(syncs.areSynced(keyspaces()));
     }
 
     /** After the switch to new owners, the first pass of an old one may have skipped keys that its second pass takes for sent. */
-    private boolean isComplete(List<String> keyspaces) {
+    private boolean isComplete(boolean isSynced) {
         boolean isSwitched = local.ring()
                 .flatMap(Ring::movement)
                 .filter(move -> move.phase() == Movement.Phase.SWITCHED)
                 .isPresent();
-        return !isSwitched && (ownsNothing() || host.hasCurrentData() && syncs.areSynced(keyspaces));
+        return !isSwitched && (ownsNothing() || host.hasCurrentData() && isSynced);
     }
 
     /** @param keyspace the only one that must be complete; empty for all */
@@ -222,7 +231,7 @@ public final class Shipper {
         return new Progress(
                 local.epoch(),
                 isSending ? lagOf(first) : Progress.NOT_SENDING,
-                isComplete(keyspace.isEmpty() ? keyspaces() : List.of(keyspace)),
+                isComplete(syncs.areSynced(keyspace.isEmpty() ? keyspaces() : List.of(keyspace))),
                 isSyncingFirst,
                 status,
                 new Unsent(backlogMillis(), ownsNothing() ? 0 : ledger.remoteId(), unlogged.periods()));
@@ -231,8 +240,8 @@ public final class Shipper {
     /** In a large ring some node always needs a full sync, so for a purge that counts as lag. */
     Progress progressForPurge(NodeStatus status, String keyspace) {
         Progress now = progress(status, keyspace);
-        return now.isComplete() && channel.isUp()
-                ? now
+        return isComplete(syncs.areDelivered(List.of(keyspace))) && channel.isUp()
+                ? now.complete()
                 : confirmed
                         .filter(last ->
                                 last.link().equals(channel.link()) && hasGainedNothingSince(last.ring(), keyspace))
@@ -242,11 +251,19 @@ public final class Shipper {
 
     /** The former owners of a new arc may never have sent it. */
     private boolean hasGainedNothingSince(Ring then, String keyspace) {
+        List<Long> epochs = List.of(then.epoch(), local.epoch());
+        if (!epochs.equals(comparedEpochs)) {
+            comparedEpochs = epochs;
+            hasGainedNothing.clear();
+        }
         return host.keyspace(keyspace)
                 .map(LinkedKeyspace::settings)
-                .flatMap(settings -> local.ring().map(now -> now.sharesOf(local.self(), settings).stream()
-                        .allMatch(arc ->
-                                then.replicas(arc.first(), settings).read().isOwner(local.self()))))
+                .flatMap(settings -> local.ring()
+                        .map(now -> hasGainedNothing.computeIfAbsent(
+                                keyspace, same -> now.sharesOf(local.self(), settings).stream()
+                                        .allMatch(arc -> then.replicas(arc.first(), settings)
+                                                .read()
+                                                .isOwner(local.self())))))
                 .orElse(false);
     }
 
@@ -345,8 +362,8 @@ public final class Shipper {
         }
 
         @Override
-        public void heldBack(String keyspace, String why) {
-            syncs.holdBack(keyspace, why);
+        public void fellShort(String keyspace, Reply reply) {
+            syncs.fellShort(keyspace, reply);
         }
 
         @Override

@@ -7,6 +7,7 @@ import io.annulus.regions.RegionsConfig;
 import io.annulus.regions.link.LinkLedger;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Sums;
+import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Utf8;
 import io.annulus.spi.identity.Marks;
 import io.annulus.spi.region.LateCopies;
@@ -15,6 +16,8 @@ import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 
 /** Decides which keyspaces of a link need a {@link FullSync}, and runs one at a time. Owned by the event loop. */
@@ -32,6 +35,11 @@ public final class SyncSchedule {
     private final LinkLedger ledger;
     private final long periodMillis;
     private final HeldBack heldBack;
+    private final HeldBack minorities;
+
+    /** The keyspaces that have met an arc without a majority since the last full sync began. */
+    private final Set<String> metMinority = new TreeSet<>();
+
     private Optional<FullSync> sync = Optional.empty();
     private long declaration;
     private long mark;
@@ -56,6 +64,7 @@ public final class SyncSchedule {
         this.ledger = ledger;
         this.periodMillis = TimeUnit.SECONDS.toMillis(config.syncSeconds());
         this.heldBack = new HeldBack(local);
+        this.minorities = new HeldBack(local);
         this.undueNanos = local.now();
         this.declaration = Marks.read(system).declaration();
         this.mark = currentMark();
@@ -74,6 +83,20 @@ public final class SyncSchedule {
         return keyspaces.stream().allMatch(keyspace -> ledger.isSynced(keyspace, current));
     }
 
+    /** The same, but an arc without a majority needs only its owners that are up. */
+    boolean areDelivered(List<String> keyspaces) {
+        long current = currentMark();
+        return keyspaces.stream()
+                .allMatch(name -> ledger.isSynced(name, current) || ledger.isSyncedToMinority(name, current));
+    }
+
+    /** Names the owners for which an arc without a majority waits. */
+    Optional<String> problem() {
+        return outlet.channel().link().sent().stream()
+                .flatMap(name -> minorities.cause(name).stream())
+                .findFirst();
+    }
+
     void stop() {
         sync.ifPresent(FullSync::close);
         sync = Optional.empty();
@@ -87,13 +110,21 @@ public final class SyncSchedule {
             mark = currentMark();
             outlet.channel().link().sent().forEach(this::needsSync);
             heldBack.wake();
+            minorities.wake();
         }
     }
 
     /** A full sync that is outdated still runs to its end, or a backlog that keeps overflowing would leave some arcs out for ever. */
     void followSync(long firstLagMillis) {
         sync.filter(FullSync::isDone).ifPresent(done -> {
-            ledger.synced(done.synced(), syncMark, local.wallMillis());
+            List<String> whole = done.synced().stream()
+                    .filter(name -> !metMinority.contains(name))
+                    .toList();
+            done.synced().stream()
+                    .filter(metMinority::contains)
+                    .forEach(name -> ledger.syncedToMinority(name, syncMark));
+            ledger.synced(whole, syncMark, local.wallMillis());
+            minorities.syncEnded(whole);
             heldBack.syncEnded(done.synced());
             sync = Optional.empty();
         });
@@ -103,7 +134,9 @@ public final class SyncSchedule {
                 && (firstLagMillis < BEHIND_MILLIS || local.millisSince(undueNanos) > MOST_SYNC_DELAY_MILLIS)) {
             syncMark = mark;
             heldBack.syncBegan();
-            sync = Optional.of(new FullSync(local, outlet, sums, due(), this::holdBack));
+            minorities.syncBegan();
+            metMinority.clear();
+            sync = Optional.of(new FullSync(local, outlet, sums, due(), this::fellShort));
         }
         sync.ifPresent(FullSync::pump);
     }
@@ -113,9 +146,19 @@ public final class SyncSchedule {
         sync.ifPresent(running -> running.missed(keyspace));
     }
 
-    void holdBack(String keyspace, String why) {
-        needsSync(keyspace);
-        heldBack.note(keyspace, why);
+    void fellShort(String keyspace, Reply reply) {
+        if (!(reply instanceof Reply.Minority)) {
+            needsSync(keyspace);
+            heldBack.note(keyspace, reply.why());
+            return;
+        }
+        metMinority.add(keyspace);
+        minorities.note(keyspace, reply.why());
+        if (areDelivered(List.of(keyspace))) {
+            ledger.syncedToMinority(keyspace, currentMark());
+        } else {
+            ledger.needsSync(keyspace);
+        }
     }
 
     List<LinkedKeyspace> due() {
@@ -126,6 +169,7 @@ public final class SyncSchedule {
                         && (isPeriodic || !ledger.isSynced(name, current))
                         && host.backlog().covers(name)
                         && !heldBack.isResting(name)
+                        && !(minorities.isResting(name) && ledger.isSyncedToMinority(name, current))
                         && outlet.channel().refusal(name).isEmpty())
                 .flatMap(name -> host.keyspace(name).stream())
                 .toList();

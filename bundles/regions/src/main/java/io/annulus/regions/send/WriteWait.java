@@ -79,7 +79,7 @@ public final class WriteWait {
         .new Transfer(
                 keyspace.get(),
                 true,
-                heldBack::add,
+                reply -> heldBack.add(reply.why()),
                 failure -> ended(failure.or(() -> heldBack.stream().findFirst())));
         Consumer<Optional<byte[]>> send = record -> {
             if (record.isPresent() && holdsWrite(keyspace.get().settings(), record.get())) {

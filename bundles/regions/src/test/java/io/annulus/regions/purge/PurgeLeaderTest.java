@@ -2,6 +2,7 @@ package io.annulus.regions.purge;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+import static org.junit.jupiter.api.Assertions.fail;
 
 import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.region.RegionLink;
@@ -26,7 +27,8 @@ class PurgeLeaderTest {
     private final List<Tombstone> both = List.of(first, second);
     private final List<OtherRegions.Agreed> results = new ArrayList<>();
     private final long quietEndNanos = east.local.now();
-    private PurgeLeader leader = new PurgeLeader(east.local, east.host, east::channel, east.purges);
+    private PurgeLeader leader = new PurgeLeader(
+            east.local, east.host, east::channel, east.purges, (region, keyspace, key, ended) -> fail());
 
     @Test
     void theOtherRegionStoresTheTimeOnceARoundAndBeforeItsSender() {
@@ -43,7 +45,8 @@ class PurgeLeaderTest {
     @Test
     void aLeaderThatOnlyReceivesStoresTheTimeFirst() {
         east = new TestRegion(RegionLink.Direction.RECEIVE);
-        leader = new PurgeLeader(east.local, east.host, east::channel, east.purges);
+        leader = new PurgeLeader(
+                east.local, east.host, east::channel, east.purges, (region, keyspace, key, ended) -> fail());
         confirm();
         agree(0L);
         east.answer(Request.AskLag.class, new Lag(0, 0));

@@ -9,6 +9,7 @@ import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.storage.Entry;
 import io.annulus.regions.TestRegion;
+import io.annulus.regions.message.RegionMessages;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
 import java.util.ArrayList;
@@ -127,6 +128,40 @@ class SinkTest {
         ship(east.entry("a"));
         assertRefused("too few members reply");
         assertEquals(List.of(), stored());
+    }
+
+    @Test
+    void theLastOwnerThatIsUpStoresButDoesNotConfirm() {
+        List<NodeId> down =
+                east.ring.members().stream().skip(1).map(RingMember::node).toList();
+        east.ring.down.addAll(down);
+        ship(east.entry("a"));
+        assertEquals(new Reply.Minority(down.toString(), List.of()), replies.remove(0));
+        east.memberReplies.put(0, new Reply.Refused("disk full"));
+        ship(east.entry("a"));
+        assertRefused("too few owners");
+    }
+
+    @Test
+    void aShipmentMayNeedAllOwners() {
+        east.ring.down.add(east.ring.members().get(2).node());
+        take((Request.Ship) RegionMessages.decode(
+                RegionMessages.encode(new Request.Ship("carts", 0, false, List.of(east.entry("a")), true))));
+        assertRefused("is down");
+    }
+
+    @Test
+    void aReplacedValueIsNotPassedOnWhileItsMarkMayBeDropped() {
+        Entry old = east.entry("old");
+        east.seconds(1);
+        east.host.purgedMillis = east.local.wallMillis();
+        byte[] next =
+                east.versioning.delta(east.versioning.contextOf(old.record()), east.stamp(), Optional.of(new byte[1]));
+        east.host.ownersRecord = Optional.of(east.versioning.marked(next, 1));
+        ship(old);
+        assertArrayEquals(
+                east.host.ownersRecord.get(),
+                ((Request.Store) east.memberRequests.get(0)).records().get(0).record());
     }
 
     private void assertRefused(String why) {

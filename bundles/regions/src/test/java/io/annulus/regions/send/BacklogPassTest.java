@@ -154,8 +154,8 @@ class BacklogPassTest {
         }
 
         @Override
-        public void heldBack(String keyspace, String why) {
-            events.add(keyspace + ": " + why);
+        public void fellShort(String keyspace, Reply reply) {
+            events.add(keyspace + ": " + reply.why());
         }
 
         @Override

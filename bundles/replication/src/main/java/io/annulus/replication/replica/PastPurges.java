@@ -1,10 +1,10 @@
 package io.annulus.replication.replica;
 
-import java.util.List;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.support.peer.Majority;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -27,8 +27,8 @@ public final class PastPurges {
     private final Times times;
     private boolean isKnown;
 
-/** A node that was away may have asked the members of an earlier ring. */
-private List<RingMember> askedMembers = List.of();
+    /** A node that was away may have asked the members of an earlier ring. */
+    private List<RingMember> askedMembers = List.of();
 
     public PastPurges(NodeContext node, PurgeHorizon horizon, Times times) {
         this.node = node;
@@ -54,13 +54,13 @@ private List<RingMember> askedMembers = List.of();
      */
     void learn(Consumer<Boolean> receiver) {
         List<RingMember> members = node.ring().members();
-if (isKnown && members.equals(askedMembers) || node.ring().featureLevel() < FeatureLevel.SECOND) {
+        if (isKnown && members.equals(askedMembers) || node.ring().featureLevel() < FeatureLevel.SECOND) {
             receiver.accept(true);
             return;
         }
         horizon.confirmed(announced -> times.confirm(isConfirmed -> {
             askedMembers = members;
-isKnown = announced.isPresent() && isConfirmed
+            isKnown = announced.isPresent() && isConfirmed
                     || !Majority.among(node.ring().members(), node::isReachable);
             receiver.accept(isKnown);
         }));

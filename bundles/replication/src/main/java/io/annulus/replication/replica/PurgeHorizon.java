@@ -59,11 +59,11 @@ public final class PurgeHorizon {
     private long known;
     private long stored;
     private OptionalLong confirmedNanos = OptionalLong.empty();
-    
-/** The members of which a majority was last asked to confirm. A majority of other members may know more. */
-private List<RingMember> askedMembers = List.of();
 
-private boolean isNewMember;
+    /** The members of which a majority was last asked to confirm. A majority of other members may know more. */
+    private List<RingMember> askedMembers = List.of();
+
+    private boolean isNewMember;
 
     public PurgeHorizon(NodeContext node, SystemStore system, Retention retention) {
         this.node = node;
@@ -93,7 +93,9 @@ private boolean isNewMember;
         long freshNanos = TimeUnit.MILLISECONDS.toNanos(retention.quietMillis()) / FRESH_PARTS;
         long now = node.now();
         List<RingMember> members = node.ring().members();
-if (confirmedNanos.isPresent() && members.equals(askedMembers) && now - confirmedNanos.getAsLong() < freshNanos) {
+        if (confirmedNanos.isPresent()
+                && members.equals(askedMembers)
+                && now - confirmedNanos.getAsLong() < freshNanos) {
             receiver.accept(OptionalLong.of(known));
             return;
         }
@@ -101,7 +103,8 @@ if (confirmedNanos.isPresent() && members.equals(askedMembers) && now - confirme
         if (waiting.size() == 1) {
             exchange(isMajority -> {
                 askedMembers = members;
-boolean isFresh = isMajority && members.equals(node.ring().members())
+                boolean isFresh = isMajority
+                        && members.equals(node.ring().members())
                         && node.now() - now <= Math.max(freshNanos, TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS));
                 confirmedNanos = isFresh ? OptionalLong.of(now) : OptionalLong.empty();
                 List<Consumer<OptionalLong>> receivers = List.copyOf(waiting);

@@ -5,7 +5,6 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.Entry;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -38,6 +37,9 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
 
     private static final int TIMEOUT_MILLIS = 2_000;
 
+    /** The marks are written with the record that was read, which must not outlive the quiet time. */
+    private static final long MOST_SPREAD_NANOS = 10_000_000_000L;
+
     @Override
     public OptionalLong due(KeyspaceState keyspace, Entry entry, long oldMillis) {
         byte[] record = entry.record();
@@ -47,7 +49,7 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
             return OptionalLong.empty();
         }
         if (versioning.markedMillis(record) != 0) {
-long marked = tagOf(record);
+            long marked = tagOf(record);
             return marked <= oldMillis ? OptionalLong.of(marked) : OptionalLong.empty();
         }
         boolean isGrown = versioning.contextSize(record) > TOLERATED && versioning.retirable(record) > TOLERATED;
@@ -56,7 +58,12 @@ long marked = tagOf(record);
 
     @Override
     public void advance(
-            KeyspaceState keyspace, byte[] key, long tag, BooleanSupplier isSettled, Consumer<Boolean> receiver) {
+            KeyspaceState keyspace,
+            byte[] key,
+            long tag,
+            BooleanSupplier isSettled,
+            Consumer<Consumer<Boolean>> toRegions,
+            Consumer<Boolean> receiver) {
         Token token = Token.of(key);
         BiConsumer<byte[], Runnable> toAllOwners = (record, next) -> {
             boolean isStarted = isSettled.getAsBoolean()
@@ -77,12 +84,11 @@ long marked = tagOf(record);
                 Completion.of(
                         outcome -> {
                             Optional<byte[]> record = outcome.record()
-                                    .filter(found ->
-                                            !versioning.isTombstone(found) && tagOf(found) == tag);
+                                    .filter(found -> !versioning.isTombstone(found) && tagOf(found) == tag);
                             if (record.isEmpty()) {
                                 receiver.accept(false);
                             } else if (tag == UNMARKED) {
-                                mark(record.get(), toAllOwners, () -> receiver.accept(false));
+                                mark(record.get(), toAllOwners, toRegions, () -> receiver.accept(false));
                             } else {
                                 toAllOwners.accept(record.get(), () -> receiver.accept(true));
                             }
@@ -91,18 +97,28 @@ long marked = tagOf(record);
     }
 
     /** From feature level 3 a horizon replaces the wait for hints, so marks that may be older than a replaced version are made again. */
-private long tagOf(byte[] record) {
-return node.ring().featureLevel() < FeatureLevel.THIRD || versioning.hasCoveringMarks(record) ? versioning.markedMillis(record) : UNMARKED;
-}
+    private long tagOf(byte[] record) {
+        return node.ring().featureLevel() < FeatureLevel.THIRD || versioning.hasCoveringMarks(record)
+                ? versioning.markedMillis(record)
+                : UNMARKED;
+    }
 
-/** Sessions stop asking for marked entries, so all owners must have them before any has the marks. */
-    private void mark(byte[] record, BiConsumer<byte[], Runnable> toAllOwners, Runnable next) {
-        
+    /** Sessions stop asking for marked entries, so all owners in all regions must have them before any has the marks. */
+    private void mark(
+            byte[] record,
+            BiConsumer<byte[], Runnable> toAllOwners,
+            Consumer<Consumer<Boolean>> toRegions,
+            Runnable next) {
+        long readNanos = node.now();
         toAllOwners.accept(
                 record,
-                () -> toAllOwners.accept(
-                        versioning.marked(
-                                record, node.clock().millis()),
-                        next));
+                () -> toRegions.accept(isSpread -> {
+                    if (isSpread && node.now() - readNanos < MOST_SPREAD_NANOS) {
+                        toAllOwners.accept(
+                                versioning.marked(record, node.clock().millis()), next);
+                    } else {
+                        next.run();
+                    }
+                }));
     }
 }

@@ -39,7 +39,7 @@ import java.util.function.IntConsumer;
  *   <li>All owners purge it. One that is not reached keeps it and returns it through anti-entropy, and a later round purges it.
  * </ol>
  *
- * <p>In a linked keyspace each step includes the other regions ({@link LinkedPurge}). Elsewhere {@link LiveKeys} that have grown take the same steps. Each step takes only {@link SettledArcs}. Owned by the event loop.
+ * <p>In a linked keyspace each step includes the other regions ({@link LinkedPurge}). {@link LiveKeys} that have grown take the same steps. Each step takes only {@link SettledArcs}. Owned by the event loop.
  */
 final class ForgetRound implements PurgeScan.Round {
     /** Enough for 15 million keys of 24 bytes, which is the quiet time at the full rate. */
@@ -293,7 +293,7 @@ final class ForgetRound implements PurgeScan.Round {
             // The horizon may not cover what the marks of the second release have replaced.
             ended.accept(0);
         } else if (isLive) {
-            retire(keyspace.get(), page, ended);
+            retire(group, keyspace.get(), page, ended);
         } else {
             regions.purge(
                     keyspace.get(),
@@ -303,20 +303,31 @@ final class ForgetRound implements PurgeScan.Round {
         }
     }
 
-    private void retire(KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
+    private void retire(Group group, KeyspaceState keyspace, List<Tombstone> page, IntConsumer ended) {
         List<Tombstone> finished = new ArrayList<>();
         Steps steps = new Steps();
         for (Tombstone key : owners.settled(keyspace, page)) {
             BooleanSupplier isSettled = () -> !closed && owners.isSettled(keyspace, Token.of(key.key()));
             Runnable advanced = steps.add();
-            means.live().advance(keyspace, key.key(), key.digest(), isSettled, drops -> {
-                if (drops) {
-                    finished.add(key);
-                }
-                advanced.run();
-            });
+            means.live()
+                    .advance(
+                            keyspace,
+                            key.key(),
+                            key.digest(),
+                            isSettled,
+                            isSpread -> regions.spread(keyspace, key, isSpread),
+                            drops -> {
+                                if (drops) {
+                                    finished.add(key);
+                                }
+                                advanced.run();
+                            });
         }
-        steps.then(() -> forgetEverywhere(keyspace, finished, ended));
+        steps.then(() -> regions.purge(
+                keyspace,
+                closed ? List.of() : owners.settled(keyspace, finished),
+                group.quietEndNanos(),
+                agreed -> forgetEverywhere(keyspace, agreed, ended)));
     }
 
     private void forgetEverywhere(KeyspaceState keyspace, List<Tombstone> agreed, IntConsumer ended) {

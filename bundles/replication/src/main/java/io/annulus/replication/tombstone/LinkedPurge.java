@@ -1,5 +1,6 @@
 package io.annulus.replication.tombstone;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -23,7 +24,22 @@ final class LinkedPurge {
         this.others = node.otherRegions().map(OtherRegions::beginPurge);
     }
 
-    boolean isLinked(KeyspaceState keyspace) {
+    /** Whether this ring may lead the retirement of origins. A region that it does not send to would keep the replaced versions. */
+    boolean mayRetire(KeyspaceState keyspace) {
+        return node.ring().links().of(keyspace.name()).stream()
+                .allMatch(link -> link.sends(keyspace.name()) && node.ring().featureLevel() >= FeatureLevel.THIRD);
+    }
+
+    /** See {@link OtherRegions.Purge#spread}. */
+    void spread(KeyspaceState keyspace, Tombstone key, Consumer<Boolean> isSpread) {
+        ask(
+                keyspace,
+                List.of(key),
+                held -> isSpread.accept(!held.isEmpty()),
+                (purge, agreed) -> purge.spread(keyspace.name(), key, agreed));
+    }
+
+    private boolean isLinked(KeyspaceState keyspace) {
         return !node.ring().links().of(keyspace.name()).isEmpty();
     }
 

@@ -23,7 +23,14 @@ public interface LiveKeys {
      * Takes that step after the quiet time, when no hint can bring a replaced version back.
      *
      * @param isSettled whether the key's arc is still settled
+     * @param toRegions brings this node's record to all owners in the linked regions, and tells whether it has
      * @param receiver gets whether the owners should now drop the marked entries
      */
-    void advance(KeyspaceState keyspace, byte[] key, long tag, BooleanSupplier isSettled, Consumer<Boolean> receiver);
+    void advance(
+            KeyspaceState keyspace,
+            byte[] key,
+            long tag,
+            BooleanSupplier isSettled,
+            Consumer<Consumer<Boolean>> toRegions,
+            Consumer<Boolean> receiver);
 }

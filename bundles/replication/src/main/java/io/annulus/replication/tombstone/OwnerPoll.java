@@ -30,6 +30,8 @@ import java.util.function.Predicate;
  */
 record OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf, Consumer<String> refusals) {
     private static final int TIMEOUT_MILLIS = 5_000;
+    private static final int RETRY_MILLIS = 500;
+    private static final int MOST_RETRIES = 8;
 
     /** Whether the round may go on. Otherwise nothing that was agreed may be purged. */
     boolean isValid() {
@@ -73,18 +75,48 @@ record OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf,
                 }
             }
         }
-        BiConsumer<RingMember, Consumer<List<Tombstone>>> ask = (owner, lacking) -> node.ask(
-                owner,
-                TIMEOUT_MILLIS,
-                id -> new ForgetRequest(id, node.ring().epoch(), keyspace.wireName(), purges, byOwner.get(owner)),
-                ForgetReply.class,
-                reply -> lacking.accept(lacking(keyspace, owner, byOwner.get(owner), reply)));
+        BiConsumer<RingMember, Consumer<List<Tombstone>>> ask = (owner, lacking) ->
+                ask(keyspace, owner, byOwner.get(owner), purges, purges ? MOST_RETRIES : 0, lacking);
         new Gather<>(byOwner.keySet(), ask).start(results -> {
             Set<Tombstone> lacking = new HashSet<>();
             results.values().forEach(lacking::addAll);
             receiver.accept(
                     tombstones.stream().filter(Predicate.not(lacking::contains)).toList());
         });
+    }
+
+    /** A ring takes a moment to spread. An owner that missed a purge because of that would keep its tombstones until anti-entropy has run. */
+    private void ask(
+            KeyspaceState keyspace,
+            RingMember owner,
+            List<Tombstone> asked,
+            boolean purges,
+            int retries,
+            Consumer<List<Tombstone>> lacking) {
+        node.ask(
+                owner,
+                TIMEOUT_MILLIS,
+                id -> new ForgetRequest(id, node.ring().epoch(), keyspace.wireName(), purges, asked),
+                ForgetReply.class,
+                reply -> {
+                    Runnable end = () -> lacking.accept(lacking(keyspace, owner, asked, reply));
+                    if (retries == 0
+                            || reply.filter(answer -> answer.status() == ReplicaStatus.WRONG_EPOCH)
+                                    .isEmpty()) {
+                        end.run();
+                        return;
+                    }
+                    node.after(RETRY_MILLIS, () -> {
+                        if (node.isClosed()) {
+                            return;
+                        }
+                        if (settled(keyspace, asked).size() == asked.size()) {
+                            ask(keyspace, owner, asked, purges, retries - 1, lacking);
+                        } else {
+                            end.run();
+                        }
+                    });
+                });
     }
 
     private Predicate<Token> settledIn(KeyspaceState keyspace) {

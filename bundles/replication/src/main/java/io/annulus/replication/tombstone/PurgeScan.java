@@ -191,8 +191,7 @@ final class PurgeScan {
 
     /** A corrupt record is never due; the scrub finds it. */
     private Optional<Tombstone> dueLiveKey(Stretch stretch, Entry entry) {
-        if (regions.isLinked(stretch.keyspace())) {
-            // Another region would bring the retired origins back.
+        if (!regions.mayRetire(stretch.keyspace())) {
             return Optional.empty();
         }
         try {

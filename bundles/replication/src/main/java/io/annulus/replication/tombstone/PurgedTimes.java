@@ -66,11 +66,11 @@ public final class PurgedTimes implements PastPurges.Times {
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
     private String stored;
     private OptionalLong confirmedNanos = OptionalLong.empty();
-    
-/** The members of which half were last asked to confirm. A majority of other members may know more. */
-private List<RingMember> askedMembers = List.of();
 
-private long knownEpoch;
+    /** The members of which half were last asked to confirm. A majority of other members may know more. */
+    private List<RingMember> askedMembers = List.of();
+
+    private long knownEpoch;
     private boolean awaitsUpgrade;
 
     public PurgedTimes(NodeContext node, SystemStore system, Retention retention) {
@@ -134,7 +134,10 @@ private long knownEpoch;
     public void confirm(Consumer<Boolean> receiver) {
         long began = node.now();
         long freshNanos = TimeUnit.MILLISECONDS.toNanos(retention.quietMillis()) / FRESH_PARTS;
-        if (!isKept() || confirmedNanos.isPresent() && node.ring().members().equals(askedMembers) && began - confirmedNanos.getAsLong() < freshNanos) {
+        if (!isKept()
+                || confirmedNanos.isPresent()
+                        && node.ring().members().equals(askedMembers)
+                        && began - confirmedNanos.getAsLong() < freshNanos) {
             receiver.accept(true);
             return;
         }
@@ -143,7 +146,8 @@ private long knownEpoch;
             List<RingMember> members = node.ring().members();
             exchange(members, replies -> {
                 askedMembers = members;
-boolean isKnown = Majority.isBlocked(replies.size(), members.size()) && members.equals(node.ring().members())
+                boolean isKnown = Majority.isBlocked(replies.size(), members.size())
+                        && members.equals(node.ring().members())
                         && node.now() - began
                                 <= Math.max(freshNanos, TimeUnit.MILLISECONDS.toNanos(2L * TIMEOUT_MILLIS));
                 confirmedNanos = isKnown ? OptionalLong.of(began) : OptionalLong.empty();

@@ -56,7 +56,7 @@ public final class FiguresMain {
             new PurgeBesideDeadMember(10_000),
             new OriginRetirement(1_000, StoreKind.MAP, TombstoneConfig.ofHours(1)),
             new Housekeeping(Integer.getInteger("annulus.nodes", 1_000), 0),
-            new Housekeeping(Integer.getInteger("annulus.nodes", 100), 5),
+            new Housekeeping(Integer.getInteger("annulus.nodes", 1_000), 7),
             new RecordGrowth(1_000_000, 1_000_000, 25));
 
     private FiguresMain() {}

@@ -8,7 +8,7 @@ import java.util.List;
  * Purge, clean-up and retirement in a ring in which 1 % of the members stay down, while a node joins every hour. Time is scaled.
  *
  * @param size the number of founders, at least 8
- * @param linkedSize the size of a region that shares the keyspace and has one member down; 0 for none
+ * @param linkedSize the size of a region that shares the keyspace and has two owners of some arcs down; 0 for none
  */
 public record Housekeeping(int size, int linkedSize) implements Measurement {
 

@@ -59,6 +59,10 @@ final class HousekeepingRun {
     private final List<Written> deleted = new ArrayList<>();
     private final List<Written> moved = new ArrayList<>();
     private final List<Written> grown = new ArrayList<>();
+
+    /** Keys whose arcs have no majority in the linked region. */
+    private final List<Written> kept = new ArrayList<>();
+
     private long lastKey;
     private int jobsEnded;
     private int jobSeconds;
@@ -95,32 +99,34 @@ final class HousekeepingRun {
         }
         down.forEach(node -> store.node(node).crash());
         store.awaitUp();
-        if (linked.isEmpty()) {
-            keys(KEYS, key -> isAllUp(store.owners(key))).forEach(this::grow);
-        }
+        keys(KEYS, this::isDue).forEach(this::grow);
         joining.forEach(this::passHour);
-        for (int second = 0; second < 3 * HOUR_SECONDS && !isDone(); second++) {
+        long purgedMeanwhile = due(deleted).filter(this::isPurged).count();
+        for (int second = 0; second < 5 * HOUR_SECONDS && !isDone(); second++) {
             store.world.runFor(Duration.ofSeconds(1));
         }
         boolean isDone = isDone();
         String done = String.format(
                 Locale.ROOT,
-                "%d of %d jobs ended within their hour, and ran for %d %% of the time; %s tombstones purged; %s moved keys cleaned up; %s",
+                "%d of %d jobs ended within their hour, and ran for %d %% of the time; of sampled keys, %s tombstones purged (%d before the joins stopped), %s moved keys cleaned up, %s grown keys retired%s",
                 jobsEnded,
                 JOINS,
                 100 * jobSeconds / (JOINS * HOUR_SECONDS),
                 share(deleted, this::isPurged),
+                purgedMeanwhile,
                 share(moved, this::isCleanedUp),
-                linked.isEmpty()
-                        ? share(grown, this::isRetired) + " grown keys retired"
-                        : "a linked keyspace has no retirement");
+                share(grown, this::isRetired),
+                isDone ? "" : obstacles());
         long wrong = wrongAfterTheReturn();
         return new Figure(
                 String.format(
                         Locale.ROOT,
                         "Simulated: %,d whole nodes%s, %d of them always down, with a join every hour. Scaled: an hour to %d s, `tombstone.hours` to %d s, the quiet time to %d s, `absent.millis` to %d",
                         size,
-                        linked.isEmpty() ? "" : " (linked both ways to " + linked.size() + " with one down)",
+                        linked.isEmpty()
+                                ? ""
+                                : " (linked both ways to " + linked.size()
+                                        + " with two down, so that some arcs there have no majority)",
                         down.size(),
                         HOUR_SECONDS,
                         PERIODS.keepMillis() / 1_000,
@@ -128,14 +134,16 @@ final class HousekeepingRun {
                         ABSENT_MILLIS),
                 "every job ends, and housekeeping goes on in all arcs whose owners are up",
                 done + "; " + wrong + " keys lost or resurrected after all nodes returned",
-                isDone && jobsEnded == JOINS && wrong == 0);
+                isDone && purgedMeanwhile > 0 && jobsEnded == JOINS && wrong == 0);
     }
 
     private void link() {
         store.until(Duration.ofMinutes(1), () -> linked.stream().allMatch(SimulatedAnnulus::serves));
         link(store.nodes.get(0), "east", linked.get(0), "west");
         link(linked.get(0), "west", store.nodes.get(0), "east");
-        linked.get(linked.size() - 1).node().crash();
+        byte[] key = keys(1, any -> true).get(0);
+        linkedOwners(key).filter(owner -> owner != linked.get(0)).limit(2).forEach(owner -> owner.node()
+                .crash());
     }
 
     private void link(SimulatedAnnulus own, String name, SimulatedAnnulus gateway, String other) {
@@ -152,8 +160,11 @@ final class HousekeepingRun {
     private void passHour(RingMember member) {
         long began = store.world.nanos();
         store.commit(new RingChange.Join(member));
-        store.until(
-                Duration.ofSeconds(HOUR_SECONDS), () -> store.ring().movement().isPresent());
+        if (!store.until(
+                Duration.ofSeconds(HOUR_SECONDS),
+                () -> store.ring().targetMembers().contains(member))) {
+            return;
+        }
         List<byte[]> moving = keys(
                 KEYS + 2,
                 key -> store.ring()
@@ -162,12 +173,21 @@ final class HousekeepingRun {
                                 .size()
                         > 1);
         moving.subList(2, moving.size()).forEach(key -> moved.add(put(key)));
-        Stream.of(moving.subList(0, 2), keys(KEYS, key -> true), keys(2, key -> !isAllUp(store.owners(key))))
+        Stream.of(moving.subList(0, 2), keys(KEYS, this::isDue), keys(2, key -> !isAllUp(store.owners(key))))
                 .flatMap(List::stream)
                 .forEach(key -> {
                     deleted.add(put(key));
                     store.await(store.keyspace(0).delete(key, WriteOptions.overwriting()));
                 });
+        if (!linked.isEmpty()) {
+            keys(
+                            2,
+                            key -> linkedOwners(key)
+                                            .filter(owner -> owner.node().isRunning())
+                                            .count()
+                                    == 1)
+                    .forEach(key -> kept.add(put(key)));
+        }
         while (store.seconds(began) < HOUR_SECONDS) {
             jobSeconds += store.ring().movement().isPresent() ? 1 : 0;
             store.world.runFor(Duration.ofSeconds(1));
@@ -202,7 +222,7 @@ final class HousekeepingRun {
                         key,
                         WriteOptions.replacing(store.await(keyspace.get(key)).context())
                                 .withWriteId(keyspace.newWriteId(key)))));
-        if (isRetired(written)) {
+        if (isRetired(store.nodes.get(written.owners().get(0)), key)) {
             throw new IllegalStateException("The context of a key has not grown.");
         }
         grown.add(written);
@@ -218,12 +238,37 @@ final class HousekeepingRun {
         return due(all).filter(isDone).count() + " of " + due(all).count();
     }
 
-    /** Those whose owners are up in both regions. */
     private Stream<Written> due(List<Written> all) {
-        return all.stream()
-                .filter(written -> isAllUp(store.owners(written.key()))
-                        && linkedOwners(written.key())
-                                .allMatch(owner -> owner.node().isRunning()));
+        return all.stream().filter(written -> isDue(written.key()));
+    }
+
+    /** Whether its owners are up in both regions. */
+    private boolean isDue(byte[] key) {
+        return isAllUp(store.owners(key))
+                && linkedOwners(key).allMatch(owner -> owner.node().isRunning());
+    }
+
+    /** What the running job and the owners of an unfinished key say. */
+    private String obstacles() {
+        Stream<String> owners = Stream.concat(
+                        due(deleted).filter(written -> !isPurged(written)),
+                        due(grown).filter(written -> !isRetired(written)))
+                .limit(1)
+                .flatMap(written -> allOwners(written.key())
+                        .map(owner -> owner.node()
+                                + (store.stored(owner, written.key()).isPresent() ? " holds a key: " : " lacks it: ")
+                                + owner.annulus().orElseThrow().tombstones().problem()));
+        return " "
+                + Stream.concat(
+                                store.ring().movement().stream()
+                                        .map(any -> store.await(store.topology().jobs())
+                                                .toString()),
+                                owners)
+                        .toList();
+    }
+
+    private Stream<SimulatedAnnulus> allOwners(byte[] key) {
+        return Stream.concat(store.owners(key).stream().map(store.nodes::get), linkedOwners(key));
     }
 
     private Stream<SimulatedAnnulus> linkedOwners(byte[] key) {
@@ -242,7 +287,7 @@ final class HousekeepingRun {
     }
 
     private boolean isPurged(Written written) {
-        return Stream.concat(store.owners(written.key()).stream().map(store.nodes::get), linkedOwners(written.key()))
+        return allOwners(written.key())
                 .allMatch(owner -> store.stored(owner, written.key()).isEmpty());
     }
 
@@ -255,24 +300,32 @@ final class HousekeepingRun {
     }
 
     private boolean isRetired(Written written) {
-        return store.owners(written.key()).stream().allMatch(node -> store.stored(node, written.key())
+        return allOwners(written.key()).allMatch(owner -> isRetired(owner, written.key()));
+    }
+
+    private boolean isRetired(SimulatedAnnulus owner, byte[] key) {
+        return store.stored(owner, key)
                 .filter(record -> new RecordVersioning().contextSize(record) < WRITERS / 2)
-                .isPresent());
+                .isPresent();
     }
 
     private long wrongAfterTheReturn() {
         store.world.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::restart);
         store.awaitUp();
         store.world.runFor(Duration.ofSeconds(5));
-        return deleted.stream().filter(written -> values(written) != 0).count()
-                + Stream.concat(moved.stream(), grown.stream())
-                        .filter(written -> values(written) != 1)
+        return deleted.stream().filter(written -> !hasValues(written, 0)).count()
+                + Stream.of(moved, grown, kept)
+                        .flatMap(List::stream)
+                        .filter(written -> !hasValues(written, 1))
                         .count();
     }
 
-    private int values(Written written) {
-        return store.await(store.keyspace(0).get(written.key(), ReadOptions.all()))
-                .values()
-                .size();
+    private boolean hasValues(Written written, int count) {
+        return Stream.concat(Stream.of(store.nodes.get(0)), linked.stream().limit(1))
+                .map(node -> node.keyspace(ScaleWorld.KEYSPACE).orElseThrow())
+                .allMatch(keyspace -> store.await(keyspace.get(written.key(), ReadOptions.all()))
+                                .values()
+                                .size()
+                        == count);
     }
 }

@@ -1,6 +1,5 @@
 package io.annulus.itests.scale;
 
-import io.annulus.api.storage.Durability;
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -15,6 +14,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Stage;
+import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.simulator.SimulatedNode;
@@ -215,18 +215,21 @@ final class ScaleWorld {
     }
 
     /** Joins a record into a node's own table. */
-void append(int i, byte[] key, byte[] record) {
-CompletableFuture<Durability> stored = new CompletableFuture<>();
-Table table = tableOf(nodes.get(i));
-node(i).run(() -> table.append(Token.of(key), key, record, Completion.of(stored::complete, stored::completeExceptionally)));
-await(stored);
-}
+    void append(int i, byte[] key, byte[] record) {
+        CompletableFuture<Durability> stored = new CompletableFuture<>();
+        Table table = tableOf(nodes.get(i));
+        node(i).run(() -> table.append(
+                Token.of(key), key, record, Completion.of(stored::complete, stored::completeExceptionally)));
+        await(stored);
+    }
 
-private static Table tableOf(SimulatedAnnulus holder) {
-return holder.node().storage().openTable(holder.keyspace(KEYSPACE).orElseThrow().settings().table(new RecordVersioning()));
-}
+    private static Table tableOf(SimulatedAnnulus holder) {
+        return holder.node()
+                .storage()
+                .openTable(holder.keyspace(KEYSPACE).orElseThrow().settings().table(new RecordVersioning()));
+    }
 
-/** The ring of the first node. */
+    /** The ring of the first node. */
     Ring ring() {
         return annulus(0).ring().ring().orElseThrow();
     }

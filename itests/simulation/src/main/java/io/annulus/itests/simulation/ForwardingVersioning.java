@@ -127,10 +127,12 @@ public abstract class ForwardingVersioning implements RecordFormat {
     }
 
     @Override
-    public final boolean hasCoveringMarks(byte[] record) { return real.hasCoveringMarks(record); }
+    public final boolean hasCoveringMarks(byte[] record) {
+        return real.hasCoveringMarks(record);
+    }
 
-@Override
-public final long markedMillis(byte[] record) {
+    @Override
+    public final long markedMillis(byte[] record) {
         return real.markedMillis(record);
     }
 

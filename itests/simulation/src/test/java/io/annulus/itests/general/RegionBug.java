@@ -100,6 +100,11 @@ enum RegionBug {
         }
 
         @Override
+        public void spread(String keyspace, Tombstone key, Consumer<Agreed> receiver) {
+            confirm(keyspace, List.of(key), 0, receiver);
+        }
+
+        @Override
         public void purge(String keyspace, List<Tombstone> tombstones, long quietEndNanos, Consumer<Agreed> receiver) {
             confirm(keyspace, tombstones, 0, receiver);
         }

@@ -1,13 +1,5 @@
 package io.annulus.itests.scale;
 
-import java.util.function.UnaryOperator;
-import io.annulus.api.version.Floor;
-import java.util.Optional;
-import java.util.ArrayList;
-import io.annulus.api.runtime.HybridClock;
-import io.annulus.api.version.Stamp;
-import io.annulus.api.version.Dot;
-import io.annulus.api.version.Versioned;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -20,6 +12,11 @@ import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Floor;
+import io.annulus.api.version.Stamp;
+import io.annulus.api.version.Versioned;
 import io.annulus.itests.figures.Figure;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
@@ -29,8 +26,10 @@ import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -48,7 +47,7 @@ class HousekeepingTest {
     private ScaleWorld store;
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 5})
+    @ValueSource(ints = {0, 6})
     void theRowIsReachedInASmallRing(int linkedSize) {
         Figure row = new Housekeeping(8, linkedSize).measure(SEED, 1).get(0);
         assertTrue(row.reached(), row.measured());
@@ -75,8 +74,8 @@ class HousekeepingTest {
     }
 
     @ParameterizedTest
-@ValueSource(booleans = {false, true})
-void theHintOfAnAbsentMemberBringsNoRetiredVersionBack(boolean hasReleasedMarks) {
+    @ValueSource(booleans = {false, true})
+    void theHintOfAnAbsentMemberBringsNoRetiredVersionBack(boolean hasReleasedMarks) {
         store = new ScaleWorld(
                 SEED,
                 10,
@@ -97,9 +96,9 @@ void theHintOfAnAbsentMemberBringsNoRetiredVersionBack(boolean hasReleasedMarks)
                 .orElseThrow();
         int owner = store.owners(key).get(0);
         int writer = store.owners(key).get(1);
-store.node(owner).stop();
-restartWithSkew(writer, Duration.ofSeconds(40));
-store.await(store.keyspace(writer).put(key, key));
+        store.node(owner).stop();
+        restartWithSkew(writer, Duration.ofSeconds(40));
+        store.await(store.keyspace(writer).put(key, key));
         store.world.runFor(Duration.ofSeconds(1));
         int holder = IntStream.range(0, 10)
                 .filter(node ->
@@ -108,18 +107,20 @@ store.await(store.keyspace(writer).put(key, key));
                 .orElseThrow();
         store.node(holder).stop();
         store.node(owner).restart();
-restartWithSkew(writer, Duration.ZERO);
-IntStream.range(0, 10).filter(node -> node != holder).forEach(node -> overwrite(node, key));
-if (hasReleasedMarks) { markAsTheSecondRelease(key); }
+        restartWithSkew(writer, Duration.ZERO);
+        IntStream.range(0, 10).filter(node -> node != holder).forEach(node -> overwrite(node, key));
+        if (hasReleasedMarks) {
+            markAsTheSecondRelease(key);
+        }
         assertSoon(() ->
                 new RecordVersioning().contextSize(store.stored(owner, key).orElseThrow()) == 1);
 
-store.node(holder).restart();
+        store.node(holder).restart();
         store.awaitUp();
 
         store.world.runFor(Duration.ofSeconds(10));
-assertEquals(1, values(key));
-assertEquals(1, store.annulus(holder).heldHints().records());
+        assertEquals(1, values(key));
+        assertEquals(1, store.annulus(holder).heldHints().records());
     }
 
     @ParameterizedTest
@@ -135,8 +136,7 @@ assertEquals(1, store.annulus(holder).heldHints().records());
         store.node(ABSENT).crash();
         store.commit(emptying(ABSENT));
         store.world.runFor(Duration.ofSeconds(30));
-        assertEquals(
-                Movement.Phase.SWITCHED, store.ring().movement().orElseThrow().phase());
+        assertWaitsFor(Movement.Phase.SWITCHED, ABSENT);
     }
 
     @Test
@@ -145,8 +145,7 @@ assertEquals(1, store.annulus(holder).heldHints().records());
         store.node(ABSENT).crash();
         store.commit(new RingChange.Leave(store.node(ABSENT).settings().node()));
         store.world.runFor(Duration.ofSeconds(60));
-        assertEquals(
-                Movement.Phase.SWITCHED, store.ring().movement().orElseThrow().phase());
+        assertWaitsFor(Movement.Phase.SWITCHED, ABSENT);
     }
 
     @Test
@@ -177,6 +176,31 @@ assertEquals(1, store.annulus(holder).heldHints().records());
         assertEquals(moves, owned.stream().map(key -> store.holds(ABSENT, key)).toList());
     }
 
+    @Test
+    void aJobWaitsForTwoOwnersOfAMovingArcAndEndsWhenOneReturns() {
+        start();
+        store.node(3).crash();
+        store.node(ABSENT).crash();
+        store.commit(new RingChange.Join(newMember()));
+        store.world.runFor(Duration.ofSeconds(40));
+        assertWaitsFor(Movement.Phase.COPYING, 3, ABSENT);
+        store.node(3).restart();
+        store.awaitSettled();
+    }
+
+    private RingMember newMember() {
+        RingMember member = store.add();
+        store.awaitUp();
+        return member;
+    }
+
+    private void assertWaitsFor(Movement.Phase phase, int... nodes) {
+        assertEquals(phase, store.ring().movement().orElseThrow().phase());
+        String said = store.await(store.topology().jobs()).get(0).explanation();
+        IntStream.of(nodes)
+                .forEach(node -> assertTrue(said.contains(store.node(node).toString()), said));
+    }
+
     private void start() {
         store = new ScaleWorld(
                 SEED,
@@ -186,28 +210,38 @@ assertEquals(1, store.annulus(holder).heldHints().records());
     }
 
     private void restartWithSkew(int node, Duration skew) {
-store.node(node).stop();
-store.node(node).skewWall(skew);
-store.node(node).restart();
-store.awaitUp();
-}
+        store.node(node).stop();
+        store.node(node).skewWall(skew);
+        store.node(node).restart();
+        store.awaitUp();
+    }
 
-/** Its marks have the time of the marking node, even if a replaced version is later. */
-private void markAsTheSecondRelease(byte[] key) {
-RecordVersioning format = new RecordVersioning();
-store.world.runFor(Duration.ofSeconds(1));
-byte[] record = store.stored(store.owners(key).get(0), key).orElseThrow();
-Versioned live = format.view(record).siblings().get(0);
-UnaryOperator<Dot> twin = dot -> new Dot(dot.origin() ^ 0x5851f42d4c957f2dL, dot.sequence());
-Floor seen = format.floor(record);
-byte[] looseMarks = format.witness(seen.dots().stream().filter(dot -> !dot.equals(live.dot())).map(twin).toList(), 1);
-byte[] marked = Stream.concat(seen.prefixes().stream().filter(dot -> !dot.equals(live.dot())).map(twin), Stream.of(new Dot(0x6d61726b2d617421L, HybridClock.millisOf(live.timestamp()))))
-.map(entry -> format.update(Optional.empty(), new byte[0], new Stamp(entry, 1, 0), Optional.empty())).reduce(format.join(record, looseMarks), format::join);
-assertEquals(1, format.contextSize(format.retired(marked)));
-store.owners(key).forEach(owner -> store.append(owner, key, marked));
-}
+    /** Its marks have the time of the marking node, even if a replaced version is later. */
+    private void markAsTheSecondRelease(byte[] key) {
+        RecordVersioning format = new RecordVersioning();
+        store.world.runFor(Duration.ofSeconds(1));
+        byte[] record = store.stored(store.owners(key).get(0), key).orElseThrow();
+        Versioned live = format.view(record).siblings().get(0);
+        UnaryOperator<Dot> twin = dot -> new Dot(dot.origin() ^ 0x5851f42d4c957f2dL, dot.sequence());
+        Floor seen = format.floor(record);
+        byte[] looseMarks = format.witness(
+                seen.dots().stream()
+                        .filter(dot -> !dot.equals(live.dot()))
+                        .map(twin)
+                        .toList(),
+                1);
+        byte[] marked = Stream.concat(
+                        seen.prefixes().stream()
+                                .filter(dot -> !dot.equals(live.dot()))
+                                .map(twin),
+                        Stream.of(new Dot(0x6d61726b2d617421L, HybridClock.millisOf(live.timestamp()))))
+                .map(entry -> format.update(Optional.empty(), new byte[0], new Stamp(entry, 1, 0), Optional.empty()))
+                .reduce(format.join(record, looseMarks), format::join);
+        assertEquals(1, format.contextSize(format.retired(marked)));
+        store.owners(key).forEach(owner -> store.append(owner, key, marked));
+    }
 
-private void overwrite(int node, byte[] key) {
+    private void overwrite(int node, byte[] key) {
         Keyspace keyspace = store.keyspace(node);
         store.await(keyspace.put(
                 key,

@@ -8,6 +8,7 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.Problem;
+import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Token;
@@ -33,6 +34,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -169,6 +171,59 @@ class RegionPurgeTest {
         world.runFor(Duration.ofSeconds(10));
         assertEquals(1, holder.annulus().orElseThrow().heldHints().records());
         assertEquals(List.of(0L, 0L), List.of(holders(east), holders(north)));
+    }
+
+    @Test
+    void anArcWithoutAMajorityHoldsUpOnlyItselfAndIsSentAgain() {
+        List<SimulatedAnnulus> north = region("north", 5, Seams.NONE);
+        link(east, north, RegionLink.Direction.SEND);
+        List<SimulatedAnnulus> up = owners(north, KEY);
+        List<SimulatedAnnulus> down =
+                north.stream().filter(node -> !up.contains(node)).toList();
+        byte[] other = IntStream.range(0, 256)
+                .mapToObj(i -> new byte[] {(byte) i})
+                .filter(key -> owners(north, key).containsAll(down))
+                .findFirst()
+                .orElseThrow();
+        down.forEach(node -> node.node().stop());
+        await(east.get(0).keyspace(KEYSPACE).orElseThrow().put(other, other));
+        put(east);
+        delete(east);
+        world.runFor(A_PURGE);
+
+        assertEquals(List.of(0L, 0L), List.of(holders(east), holders(up)));
+        LinkStatus status = await(east.get(0).regions().orElseThrow().survey()).get(0);
+        assertTrue(status.lagMillis() > 0);
+        assertTrue(
+                status.problem()
+                        .endsWith("waits for "
+                                + down.stream().map(SimulatedAnnulus::node).toList()),
+                status.problem());
+
+        down.forEach(node -> node.node().restart());
+        world.runFor(A_PURGE);
+        assertEquals(
+                0, await(east.get(0).regions().orElseThrow().survey()).get(0).lagMillis());
+        owners(north, other).stream().filter(up::contains).forEach(node -> node.node()
+                .stop());
+        assertEquals(
+                1,
+                await(down.get(0).keyspace(KEYSPACE).orElseThrow().get(other))
+                        .values()
+                        .size());
+    }
+
+    private static List<SimulatedAnnulus> owners(List<SimulatedAnnulus> region, byte[] key) {
+        Replicas replicas = region.get(0)
+                .annulus()
+                .orElseThrow()
+                .ring()
+                .ring()
+                .orElseThrow()
+                .replicas(Token.of(key), KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 3));
+        return region.stream()
+                .filter(node -> replicas.takesWrites(node.node().settings().node()))
+                .toList();
     }
 
     /** A gateway that can be given its first shipment again. */
