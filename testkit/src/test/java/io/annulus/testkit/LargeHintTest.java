@@ -122,7 +122,12 @@ class LargeHintTest {
         List<Object> stored = new ArrayList<>();
         standIn.node().run(() -> {
             Table table = standIn.node().storage().openTable(new TableSpec(HintStore.TABLE, versioning));
-            new HintStore(table, Long.MAX_VALUE, 0, standIn.node().time())
+            new HintStore(
+                            table,
+                            standIn.node().storage().system(),
+                            Long.MAX_VALUE,
+                            0,
+                            standIn.node().time())
                     .keep(
                             owner.node().settings().node(),
                             "ks",

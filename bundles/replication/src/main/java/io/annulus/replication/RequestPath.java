@@ -265,6 +265,7 @@ final class RequestPath {
         Table table = environment.storage().openTable(new TableSpec(name, environment.versioning()));
         return new HintStore(
                 table,
+                environment.storage().system(),
                 environment.config().maxHintBytes(),
                 keepMillis,
                 environment.runtime().time());

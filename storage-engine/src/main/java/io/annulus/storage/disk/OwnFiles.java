@@ -36,6 +36,8 @@ final class OwnFiles implements Directory {
             "caught-up",
             "copied",
             "copy-mark",
+            "counts-held-hints",
+            "counts-hints",
             "feed-base",
             "departed",
             "dots",

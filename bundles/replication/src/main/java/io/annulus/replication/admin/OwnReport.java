@@ -43,7 +43,7 @@ final class OwnReport {
         figures.putAll(new NodeVersion(Build.VERSION, FeatureLevel.highest()).asFigure());
         addOperations(annulus, figures);
         addStorage(engine, figures);
-        hints.agesOfWrites().entrySet().stream()
+        hints.agesOfWrites(node.self()).entrySet().stream()
                 .sorted(Map.Entry.<NodeId, Long>comparingByValue().reversed())
                 .limit(MOST_HINT_AGES)
                 .forEach(age -> figures.put(HINT_AGE + age.getKey().name(), age.getValue()));

@@ -39,7 +39,10 @@ final class HintCensus {
 
     /** A count that fails is begun anew when it is next asked for. */
     private void count(Optional<Entry> after) {
-        store.countNext(after, store.scanLimit(BATCH), Completion.of(this::counted, cause -> running = false));
+        store.countNext(after, store.scanLimit(BATCH), Completion.of(this::counted, cause -> {
+            store.abandonCensus();
+            running = false;
+        }));
     }
 
     private void counted(Optional<Entry> last) {

@@ -7,10 +7,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 
-/**
- * How many hints lie on disk, and how many bytes they have, owner by owner: never fewer than there are, and after a census as many.
- * Between two of them hints of one key, which join into one, count each. Owned by the event loop.
- */
+/** The number, bytes and age of hints, by owner. Hints of one key join into one, but count each. Owned by the event loop. */
 final class HintCounts {
 
     /** Of hints that an earlier life of this node has left. */
@@ -31,16 +28,11 @@ final class HintCounts {
     }
 
     private final Map<NodeId, Owed> counts = new TreeMap<>();
-    private final Map<NodeId, Owed> found = new TreeMap<>();
-    private final Map<NodeId, Owed> keptMeanwhile = new TreeMap<>();
     private long total;
-    private long keptSinceCensus;
 
-    void kept(NodeId owner, long bytes, long nanos) {
-        add(counts, owner, bytes, nanos);
-        add(keptMeanwhile, owner, bytes, nanos);
+    void add(NodeId owner, long hints, long bytes, long nanos) {
+        counts.computeIfAbsent(owner, name -> new Owed()).add(hints, bytes, nanos);
         total += bytes;
-        keptSinceCensus += bytes;
     }
 
     /** One hint less: it could not be kept, or was removed. */
@@ -117,36 +109,21 @@ final class HintCounts {
         return all;
     }
 
-    /** By how many bytes, at most, the total may be too great through hints that joined. */
-    long slack() {
-        return keptSinceCensus;
+    void addAll(HintCounts more) {
+        more.counts.forEach((owner, owed) -> add(owner, owed.hints, owed.bytes, owed.sinceNanos));
     }
 
-    void beginCensus() {
-        found.clear();
-        keptMeanwhile.clear();
-        keptSinceCensus = 0;
+    /** Raises each count and age to at least that of the other. */
+    void raiseTo(HintCounts least) {
+        least.counts.forEach((owner, owed) -> {
+            Owed known = counts.getOrDefault(owner, new Owed());
+            add(owner, Math.max(0, owed.hints - known.hints), Math.max(0, owed.bytes - known.bytes), owed.sinceNanos);
+        });
     }
 
-    void found(NodeId owner, long bytes) {
-        Owed known = counts.get(owner);
-        add(found, owner, bytes, known == null ? EVER : known.sinceNanos);
-    }
-
-    /** Takes what was found, and what was kept since the census began, for the counts. */
-    void endCensus() {
-        counts.clear();
-        total = 0;
-        found.forEach(this::take);
-        keptMeanwhile.forEach(this::take);
-    }
-
-    private void take(NodeId owner, Owed owed) {
-        counts.computeIfAbsent(owner, name -> new Owed()).add(owed.hints, owed.bytes, owed.sinceNanos);
-        total += owed.bytes;
-    }
-
-    private static void add(Map<NodeId, Owed> sums, NodeId owner, long bytes, long nanos) {
-        sums.computeIfAbsent(owner, name -> new Owed()).add(1, bytes, nanos);
+    /** Since when the oldest hint of an owner is stored at most. One that was not counted may be of any age. */
+    long sinceNanos(NodeId owner) {
+        Owed owed = counts.get(owner);
+        return owed == null ? EVER : owed.sinceNanos;
     }
 }

@@ -50,6 +50,7 @@ public final class HintReplayer {
 
     private void tick() {
         census.runIfDue();
+        store.saveCounts();
         sweeps.values().removeIf(HintSweep::isOver);
         for (NodeId owner : store.owners()) {
             if (transport.isDue(owner)) {

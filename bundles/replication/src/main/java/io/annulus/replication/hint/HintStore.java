@@ -9,6 +9,7 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageFullException;
+import io.annulus.api.storage.SystemStore;
 import io.annulus.api.storage.Table;
 import io.annulus.support.loop.Completions;
 import java.util.Collection;
@@ -40,6 +41,7 @@ public final class HintStore {
     /** The size assumed for the largest of them: that of a value at the default limit. */
     private static final long UNKNOWN_LARGEST_BYTES = KeyspaceSettings.DEFAULT_MAX_VALUE_BYTES;
 
+    private static final Token LAST = new Token(-1, -1);
     private static final long CENSUS_NANOS = 3_600_000_000_000L;
 
     /** A new census is due when hints that joined may make up this part of the bound. */
@@ -54,11 +56,20 @@ public final class HintStore {
     private final long maxMillis;
     private final TimeSource time;
     private final long startNanos;
-    private final HintCounts counts = new HintCounts();
+    private final SavedCounts saved;
+    private final HintCounts unwritten = new HintCounts();
     private final Set<NodeId> expected = new TreeSet<>();
     private final Map<HintKey, InFlight> appending = new HashMap<>();
     private final Map<NodeId, Set<HintKey>> appendedDuringReplay = new HashMap<>();
     private IntPredicate diskTakes = bytes -> true;
+
+    /** An estimate until the first census ends, and never too low afterwards. */
+    private HintCounts counts;
+
+    /** By how many bytes, at most, hints that joined have made the counts too high. */
+    private long slackBytes;
+
+    private Optional<Recount> recount = Optional.empty();
     private boolean counted;
     private long countedNanos;
 
@@ -81,9 +92,11 @@ public final class HintStore {
      * @param maxBytes what they may take on disk
      * @param maxMillis after how long an owner that takes none is given up, 0 for never
      */
-    public HintStore(Table table, long maxBytes, long maxMillis, TimeSource time) {
+    public HintStore(Table table, SystemStore system, long maxBytes, long maxMillis, TimeSource time) {
         this.table = table;
         this.growth = new HintGrowth(table);
+        this.saved = new SavedCounts(system, table.name(), maxBytes);
+        this.counts = saved.load();
         this.maxBytes = maxBytes;
         this.maxMillis = maxMillis;
         this.time = time;
@@ -144,21 +157,29 @@ public final class HintStore {
             return keys;
         });
         kept++;
-        counts.kept(owner, bytes, time.nanos());
+        long nanos = time.nanos();
+        counts.add(owner, 1, bytes, nanos);
+        unwritten.add(owner, 1, bytes, nanos);
+        slackBytes += bytes;
         appending.merge(
                 hint, new InFlight(1, time.nanos()), (now, one) -> new InFlight(now.appends() + 1, now.sinceNanos()));
         largestBytes.merge(owner, bytes, Math::max);
-        Completion<Durability> counted = Completion.of(completion::onResult, cause -> {
-            counts.less(owner, bytes);
-            completion.onFailure(cause);
-        });
-        growth.append(hint, record, limit, Completions.after(() -> appended(hint), counted));
+        Completion<Durability> counted = Completion.of(
+                durability -> {
+                    recount.ifPresent(running -> running.stored(hint, bytes, nanos));
+                    completion.onResult(durability);
+                },
+                cause -> {
+                    counts.less(owner, bytes);
+                    completion.onFailure(cause);
+                });
+        growth.append(hint, record, limit, Completions.after(() -> appended(hint, bytes), counted));
     }
 
     /** Whether all hints and some more bytes stay within a limit. If not, a census may find that hints have joined. */
     boolean fits(long moreBytes, long limitBytes) {
         boolean fits = counts.bytes() + moreBytes <= limitBytes;
-        if (!fits && counts.bytes() - counts.slack() + moreBytes <= limitBytes) {
+        if (!fits && counts.bytes() - slackBytes + moreBytes <= limitBytes) {
             fullAtBytes = Math.max(SLACK_PARTS, Math.max(limitBytes, counts.bytes()));
         }
         return fits;
@@ -188,14 +209,21 @@ public final class HintStore {
         return counts.byOwner(time.nanos());
     }
 
-    /** For each owner, the maximum age in milliseconds of the writes in its hints. A hint that had another owner before may be of any age. */
-    public Map<NodeId, Long> agesOfWrites() {
+    /**
+     * For each owner, the maximum age in milliseconds of the writes in its hints. A hint that had another owner before may be of any age.
+     *
+     * @param self stands for the former members, whose hints only the first census is sure to find
+     */
+    public Map<NodeId, Long> agesOfWrites(NodeId self) {
         long knownMillis = (time.nanos() - readdressedNanos) / 1_000_000;
         Map<NodeId, Long> ages = new TreeMap<>();
         byOwner()
                 .forEach((owner, owed) ->
                         ages.put(owner, owed.oldestMillis() <= knownMillis ? owed.oldestMillis() : Long.MAX_VALUE));
         expected.forEach(owner -> ages.put(owner, Long.MAX_VALUE));
+        if (!counted) {
+            ages.put(self, Long.MAX_VALUE);
+        }
         return ages;
     }
 
@@ -236,13 +264,22 @@ public final class HintStore {
     boolean isCensusDue() {
         return !counted
                 || time.nanos() - countedNanos >= CENSUS_NANOS
-                || fullAtBytes > 0 && counts.slack() >= fullAtBytes / SLACK_PARTS;
+                || fullAtBytes > 0 && slackBytes >= fullAtBytes / SLACK_PARTS;
     }
 
     /** Begins to count; {@link #countNext} until it yields nothing. */
     void beginCensus() {
         fullAtBytes = 0;
-        counts.beginCensus();
+        slackBytes = 0;
+        recount = Optional.of(new Recount());
+    }
+
+    void abandonCensus() {
+        recount = Optional.empty();
+    }
+
+    void saveCounts() {
+        saved.saveIfChanged(counts, time.nanos());
     }
 
     /**
@@ -255,7 +292,7 @@ public final class HintStore {
         Token from = after.map(Entry::token).orElse(new Token(0, 0));
         table.scan(
                 from,
-                new Token(-1, -1),
+                LAST,
                 after.map(Entry::key),
                 limit,
                 Completions.then(completion, entries -> completion.onResult(counted(entries, limit))));
@@ -263,7 +300,7 @@ public final class HintStore {
 
     /** How many hints of an owner may be taken at a time, so that they have about so many bytes, or one. */
     int entriesOf(NodeId owner, int bytes) {
-        long each = Math.max(1, counted ? counts.meanBytes(owner) : UNKNOWN_BYTES);
+        long each = meanBytes(owner);
         return fitting((int) Math.min(MOST_TAKEN, bytes / each), largestBytes.getOrDefault(owner, 0L));
     }
 
@@ -279,9 +316,14 @@ public final class HintStore {
 
     /** About how many bytes they have. */
     int bytesOf(NodeId owner, int entries) {
-        long each = Math.max(1, counted ? counts.meanBytes(owner) : UNKNOWN_BYTES);
+        long each = meanBytes(owner);
         long owed = counted ? Math.max(1, counts.bytesOf(owner)) : Long.MAX_VALUE;
         return (int) Math.min(Integer.MAX_VALUE, Math.min(owed, entries * each));
+    }
+
+    private long meanBytes(NodeId owner) {
+        long mean = counts.meanBytes(owner);
+        return mean == 0 && !counted ? UNKNOWN_BYTES : Math.max(1, mean);
     }
 
     /** All hints of an owner that were kept before this time are there to be taken. */
@@ -298,6 +340,7 @@ public final class HintStore {
     /** What was kept for an owner before that time has been delivered. */
     void deliveredBefore(NodeId owner, long nanos) {
         counts.deliveredBefore(owner, nanos);
+        recount.ifPresent(running -> running.counts().deliveredBefore(owner, nanos));
     }
 
     /**
@@ -331,10 +374,10 @@ public final class HintStore {
         }
     }
 
-    /** Removes a hint whose key cannot be read. */
-    void discard(NodeId owner, Entry hint, Completion<Durability> completion) {
+    /** Removes a hint whose key cannot be read, and which no census counts. */
+    void discard(Entry hint, Completion<Durability> completion) {
         dropped++;
-        remove(owner, hint, completion);
+        table.remove(hint.token(), hint.key(), completion);
     }
 
     /**
@@ -346,6 +389,7 @@ public final class HintStore {
         Set<HintKey> appended = appendedDuringReplay.remove(owner);
         if (none && appended.isEmpty()) {
             counts.none(owner);
+            recount.ifPresent(running -> running.counts().none(owner));
             expected.remove(owner);
             largestBytes.remove(owner);
             if (counted && counts.hints() == 0) {
@@ -357,8 +401,12 @@ public final class HintStore {
     }
 
     private void remove(NodeId owner, Entry hint, Completion<Durability> completion) {
+        HintCounts before = counts;
+        Optional<Recount> past = recount.filter(running -> running.hasPassed(hint.token()));
         table.remove(hint.token(), hint.key(), Completions.then(completion, durability -> {
-            counts.less(owner, bytesOf(hint));
+            // A census that has ended meanwhile may not have seen the hint.
+            before.less(owner, bytesOf(hint));
+            past.ifPresent(running -> running.counts().less(owner, bytesOf(hint)));
             completion.onResult(durability);
         }));
     }
@@ -367,29 +415,40 @@ public final class HintStore {
         return hint.key().length + hint.record().length;
     }
 
-    private void appended(HintKey hint) {
+    private void appended(HintKey hint, long bytes) {
+        unwritten.less(hint.owner(), bytes);
         appending.computeIfPresent(
                 hint, (key, open) -> open.appends() > 1 ? new InFlight(open.appends() - 1, open.sinceNanos()) : null);
     }
 
     private Optional<Entry> counted(List<Entry> entries, int limit) {
+        Recount running = recount.orElseThrow();
         for (Entry entry : entries) {
             HintKey.read(entry)
                     .ifPresentOrElse(
                             hint -> {
                                 largestBytes.merge(hint.owner(), bytesOf(entry), Math::max);
-                                counts.found(hint.owner(), bytesOf(entry));
+                                long since = counted ? counts.sinceNanos(hint.owner()) : HintCounts.EVER;
+                                running.counts().add(hint.owner(), 1, bytesOf(entry), since);
                                 growth.found(hint, entry.record());
                             },
                             () -> largestUnreadableBytes = Math.max(largestUnreadableBytes, bytesOf(entry)));
         }
         if (entries.size() < limit) {
-            counts.endCensus();
+            running.scannedTo(LAST);
+            counts = running.counts();
+            counts.addAll(unwritten);
+            recount = Optional.empty();
             counted = true;
             countedNanos = time.nanos();
             expected.clear();
             return Optional.empty();
         }
-        return Optional.of(entries.get(entries.size() - 1));
+        Entry last = entries.get(entries.size() - 1);
+        running.scannedTo(last.token());
+        if (!counted) {
+            counts.raiseTo(running.counts());
+        }
+        return Optional.of(last);
     }
 }

@@ -148,7 +148,7 @@ final class HintSweep {
         Optional<HintKey> readable = HintKey.read(entry);
         if (readable.isEmpty()) {
             sentOne(sentNanos, false);
-            store.discard(owner, entry, removed);
+            store.discard(entry, removed);
             return;
         }
         HintKey hint = readable.get();

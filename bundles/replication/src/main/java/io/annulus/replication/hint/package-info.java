@@ -4,8 +4,8 @@
  * <p>The owner is whom a hint was kept for; it goes to whoever owns its key by the time that it is delivered.
  *
  * <p>Replay is safe at any age and in any order, since records join. The bound on their number is a bound on space: a hint that
- * is dropped costs nothing but a later repair. Hints of one key join into one. They are counted once in a life, and again when
- * the joined ones may be what fills the bound, so that the bound holds over restarts and a busy key does not use it up.
+ * is dropped costs nothing but a later repair. Hints of one key join into one. A census counts them after a start, every hour, and when
+ * the joined ones may be what fills the bound, so that a busy key does not use it up. Until the first ends, the saved counts apply.
  *
  * <p>The hint of one key grows only up to a {@link io.annulus.replication.hint.HintLimit}. One that is larger anyway, because
  * release 0.1 stored it or because hints of several owners were merged after a ring change, is delivered in parts.

@@ -8,45 +8,17 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.HintStatus;
-import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
-import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.DiskSettings;
-import io.annulus.simulator.SimulatedNode;
-import io.annulus.simulator.SimulatedWorld;
-import java.nio.charset.StandardCharsets;
-import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
-import java.util.function.Consumer;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** Hints on the disk of one simulated node. */
-final class HintTest {
-
-    private static final NodeId OWNER = new NodeId("owner");
-    private static final NodeId OTHER = new NodeId("other");
-
-    private final SimulatedWorld world = new SimulatedWorld(2);
-    private final SimulatedNode node = world.addNodes(1).get(0);
-    private final FakeOwners owners = new FakeOwners();
-    /** Of a hint of one letter for a key of one letter. */
-    private static final int SMALL = 12;
-
-    /** So that eight are taken at a time. */
-    private static final String LARGE = "1".repeat(32_000);
-
-    private long maxBytes = 10 << 20;
-    private long maxMillis;
-    private Table table;
-    private HintStore store;
-    private HintReplayer replayer;
+final class HintTest extends HintFixture {
 
     @Test
     void hintIsBroughtOnceItsOwnerIsUp() {
@@ -350,92 +322,5 @@ final class HintTest {
                 key.token().compareTo(HintKey.first(OWNER)) >= 0 && key.token().compareTo(HintKey.last(OWNER)) <= 0);
         assertThrows(CorruptDataException.class, () -> HintKey.decode(new byte[] {1, 40, 1, 1}));
         assertThrows(CorruptDataException.class, () -> HintKey.decode(new byte[] {2, 1, 'a', 1, 'b'}));
-    }
-
-    private void start() {
-        node.run(() -> {
-            table = node.storage().openTable(new TableSpec(HintStore.TABLE, new SetJoin()));
-            store = new HintStore(table, maxBytes, maxMillis, node.time());
-            replayer = new HintReplayer(node.loop(), store, owners);
-            replayer.start();
-        });
-    }
-
-    private void keep(NodeId owner, String key, String record) {
-        boolean[] kept = new boolean[1];
-        node.run(() -> store.keep(
-                owner, "ks", bytes(key), bytes(record), Completion.of(durability -> kept[0] = true, cause -> {
-                    throw new AssertionError(cause);
-                })));
-        assertTrue(world.runUntil(() -> kept[0], Duration.ofSeconds(1)));
-    }
-
-    private Throwable keepFails(NodeId owner, String key, String record) {
-        Throwable[] failure = new Throwable[1];
-        node.run(() -> store.keep(
-                owner, "ks", bytes(key), bytes(record), Completion.of(durability -> {}, cause -> failure[0] = cause)));
-        return failure[0];
-    }
-
-    private void run(long millis) {
-        world.runFor(Duration.ofMillis(millis));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Owners that take hints, hold their answers back, or refuse. */
-    private static final class FakeOwners implements HintTransport {
-
-        private final Set<NodeId> up = new TreeSet<>();
-        private final List<String> delivered = new ArrayList<>();
-        private final List<Consumer<Boolean>> held = new ArrayList<>();
-        private final List<Consumer<Boolean>> offers = new ArrayList<>();
-        private int grants = Integer.MAX_VALUE;
-        private boolean hold;
-        private boolean refuses;
-
-        @Override
-        public boolean isDue(NodeId owner) {
-            return up.contains(owner);
-        }
-
-        @Override
-        public void offer(NodeId owner, int bytes, Consumer<Boolean> receiver) {
-            if (grants > 0) {
-                grants--;
-                receiver.accept(true);
-            } else {
-                offers.add(receiver);
-            }
-        }
-
-        void grantLate() {
-            List<Consumer<Boolean>> now = List.copyOf(offers);
-            offers.clear();
-            now.forEach(receiver -> receiver.accept(true));
-        }
-
-        @Override
-        public void deliver(NodeId owner, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
-            String text = SetJoin.text(record);
-            if (refuses && text.equals("refused")) {
-                receiver.accept(false);
-                return;
-            }
-            delivered.add(owner + " " + keyspace + " " + SetJoin.text(key) + " " + text);
-            if (hold) {
-                held.add(receiver);
-            } else {
-                receiver.accept(true);
-            }
-        }
-
-        void release() {
-            List<Consumer<Boolean>> now = List.copyOf(held);
-            held.clear();
-            now.forEach(receiver -> receiver.accept(true));
-        }
     }
 }

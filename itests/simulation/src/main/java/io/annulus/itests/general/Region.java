@@ -71,6 +71,8 @@ final class Region {
             zones = 2 + random.nextInt(2);
             founders = 5;
             settings.keys.put("max.optional.hint.bytes", Integer.toString(500 * random.nextInt(3)));
+            // Under this limit, nodes save the counts of even a few hints for their next start.
+            settings.keys.put("max.hint.bytes", "16MB");
         }
         nodes = stage.world.addZonedRing(name, founders, spares, zones).stream()
                 .map(node -> new SimulatedAnnulus(node, settings.wiring(), seams.under(settings), settings.upkeep()))
