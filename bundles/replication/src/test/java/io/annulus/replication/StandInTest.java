@@ -18,6 +18,7 @@ import io.annulus.simulator.DiskSettings;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.Test;
 
@@ -72,6 +73,34 @@ final class StandInTest {
         owners.forEach(owner -> cluster.believe(owner, MemberStatus.UP));
         cluster.settle();
         assertEquals(0, cluster.await(records.awaitStandIns(Duration.ZERO)).size());
+    }
+
+    /** So the placement of the absent nodes cannot show that an export is complete. */
+    @Test
+    void anyTwoAbsentNodesCanHideAWriteFromAnExport() {
+        Cluster cluster = Cluster.of(9, KeyspaceMode.CAUSAL);
+        List<Host> absent = List.of(cluster.owner(KEY, 7), cluster.owner(KEY, 8));
+        for (int i = 0; i < 7; i++) {
+            Host other = cluster.owner(KEY, i);
+            for (Host host : absent) {
+                host.membership.believe(other.node.settings().node(), MemberStatus.DOWN);
+                other.membership.believe(host.node.settings().node(), MemberStatus.DOWN);
+            }
+        }
+        cluster.await(absent.get(0)
+                .keyspace()
+                .put(KEY, bytes("a"), WriteOptions.acks(2).withSloppy(true)));
+        absent.forEach(host -> host.node.crash());
+        cluster.settle();
+
+        for (int i = 0; i < 3; i++) {
+            assertEquals(List.of(), cluster.heldValues(cluster.owner(KEY, i), KEY));
+        }
+        assertEquals(
+                Set.of(
+                        absent.get(0).node.settings().node(),
+                        absent.get(1).node.settings().node()),
+                cluster.await(cluster.owner(KEY, 0).keyspace().records().awaitStandIns(Duration.ZERO)));
     }
 
     @Test
