@@ -14,14 +14,15 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.function.Consumer;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The largest zone of nine nodes loses power, and later one more node does. The others take default puts of new keys throughout, in a causal
  * and a last-write-wins keyspace. The limits of hints and of the journal are scaled so that they fill as in six hours of 250 writes a second
- * for each of the nine.
+ * for each of the nine. The throttle of hints is not scaled, so the time to catch up is no forecast.
  *
  * @param minutes until the further node is lost; all return a twelfth of that later
  * @param writes the puts in those minutes
@@ -56,7 +57,9 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
         private final ScaleWorld store;
         private final List<Integer> acknowledged = new ArrayList<>();
         private int begun;
-        private int forwardedToLost;
+        private final Set<Integer> retried = new TreeSet<>();
+        private int sloppy;
+        private long detectedNanos;
 
         Run(ZoneOutage size, long seed, int zones) {
             this.size = size;
@@ -77,17 +80,16 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
         }
 
         Figure measure() {
-            IntStream.range(0, NODES).filter(i -> i % zones == 0).forEach(i -> store.node(i)
-                    .crash());
-            write(EARLY_WRITES, DETECTION, this::noteIfForwarded);
-            write(size.writes, Duration.ofMinutes(size.minutes), failure -> {});
+            lose(IntStream.range(0, NODES).filter(i -> i % zones == 0));
+            write(size.writes, Duration.ofMinutes(size.minutes));
             store.world.runFor(Duration.ofSeconds(1));
-            store.node(1).crash();
-            write(EARLY_WRITES, DETECTION, this::noteIfForwarded);
-            write(size.writes / 12, Duration.ofMinutes(size.minutes).dividedBy(12), failure -> {});
+            lose(IntStream.of(1));
+            write(size.writes / 12, Duration.ofMinutes(size.minutes).dividedBy(12));
             store.world.runFor(Duration.ofSeconds(6));
             long hintBytes = mostHintBytes();
-            int failed = begun - acknowledged.size() - forwardedToLost;
+            int failed = begun - acknowledged.size();
+            boolean wasUnderPressure = sloppy > 0
+                    && hintBytes * scale > ReplicationConfig.defaults().optionalHintBytes();
 
             long start = store.world.nanos();
             store.world.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::restart);
@@ -109,42 +111,51 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
                             zones,
                             size.minutes,
                             scale),
-                    "every default write succeeds; nothing is lost; the zone catches up by itself",
+                    "every default write succeeds, after a retry if it was forwarded to a lost node before that was marked down; nothing is lost; the zone catches up by itself",
                     String.format(
                             Locale.ROOT,
-                            "%d of %,d puts failed, besides %d causal ones with unknown outcome that were forwarded to a node before it was marked down;"
-                                    + " up to %.1f GiB of hints on a node, scaled back; %d keys lack a replica %.0f s after the return",
+                            "%d of %,d puts failed, %d were retried, and stand-ins acknowledged %,d;"
+                                    + " up to %.1f GiB of hints on a node, scaled back; %d keys lack a replica %.0f s after the return, with the throttle unscaled",
                             failed,
                             begun,
-                            forwardedToLost,
+                            retried.size(),
+                            sloppy,
                             (double) hintBytes * scale / (1 << 30),
                             missing.size(),
                             seconds),
-                    failed == 0 && missing.isEmpty() && isHealthy);
+                    failed == 0 && missing.isEmpty() && isHealthy && wasUnderPressure);
         }
 
-        /** A put counts as failed unless it is acknowledged or the receiver of its failure notes it. */
-        private void write(int count, Duration time, Consumer<Throwable> failures) {
+        private void lose(IntStream nodes) {
+            nodes.forEach(i -> store.node(i).crash());
+            detectedNanos = store.world.nanos() + DETECTION.toNanos();
+            write(EARLY_WRITES, DETECTION);
+        }
+
+        private void write(int count, Duration time) {
             List<Annulus> running = running().toList();
             for (int i = 0; i < count; i++) {
                 int number = begun++;
-                running.get(number / KEYSPACES.size() % running.size())
-                        .keyspace(keyspaceOf(number))
-                        .orElseThrow()
-                        .put(ScaleWorld.key(number), ScaleWorld.value(number, VALUE_BYTES))
-                        .whenComplete((result, failure) -> {
-                            if (failure == null) {
-                                acknowledged.add(number);
-                            } else {
-                                failures.accept(failure);
-                            }
-                        });
+                put(running.get(number / KEYSPACES.size() % running.size()), number);
                 store.world.runFor(time.dividedBy(count));
             }
         }
 
-        private void noteIfForwarded(Throwable failure) {
-            forwardedToLost += failure.toString().contains("has not replied to the forwarded write") ? 1 : 0;
+        /** A put counts as failed until it is acknowledged. The store does not repeat a forwarded one, because that could add a sibling. */
+        private void put(Annulus node, int number) {
+            boolean isEarly = store.world.nanos() < detectedNanos;
+            node.keyspace(keyspaceOf(number))
+                    .orElseThrow()
+                    .put(ScaleWorld.key(number), ScaleWorld.value(number, VALUE_BYTES))
+                    .whenComplete((result, failure) -> {
+                        if (failure == null) {
+                            acknowledged.add(number);
+                            sloppy += Math.min(1, result.receipt().standIns());
+                        } else if (isEarly && failure.toString().contains("has not replied to the forwarded write")) {
+                            retried.add(number);
+                            put(node, number);
+                        }
+                    });
         }
 
         /** The puts that one of their owners lacks. Unlike a read, the question repairs nothing. */
