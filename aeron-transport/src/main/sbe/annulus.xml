@@ -54,6 +54,7 @@
       <validValue name="CORRUPT">6</validValue>
       <validValue name="FAILED">7</validValue>
       <validValue name="IN_DOUBT">8</validValue>
+      <validValue name="HINT_TOO_LARGE">9</validValue>
     </enum>
     <enum name="DurabilityCode" encodingType="uint8">
       <validValue name="MEMORY">0</validValue>

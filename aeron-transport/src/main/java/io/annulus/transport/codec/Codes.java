@@ -68,6 +68,7 @@ final class Codes {
             case CORRUPT -> StatusCode.CORRUPT;
             case FAILED -> StatusCode.FAILED;
             case IN_DOUBT -> StatusCode.IN_DOUBT;
+            case HINT_TOO_LARGE -> StatusCode.HINT_TOO_LARGE;
         };
     }
 
@@ -82,6 +83,7 @@ final class Codes {
             case CORRUPT -> ReplicaStatus.CORRUPT;
             case FAILED -> ReplicaStatus.FAILED;
             case IN_DOUBT -> ReplicaStatus.IN_DOUBT;
+            case HINT_TOO_LARGE -> ReplicaStatus.HINT_TOO_LARGE;
             case NULL_VAL -> throw payload.unknown("status", code);
         };
     }

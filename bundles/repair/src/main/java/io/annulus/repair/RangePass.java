@@ -268,7 +268,7 @@ final class RangePass {
     static Optional<String> refusal(ReplicaStatus status) {
         return switch (status) {
             case DONE, NOT_ADMITTED, IN_DOUBT, CORRUPT -> Optional.empty();
-            case OVERLOADED -> Optional.of("is overloaded");
+            case OVERLOADED, HINT_TOO_LARGE -> Optional.of("is overloaded");
             case UNKNOWN_KEYSPACE -> Optional.of("does not serve the keyspace; configure it on that node");
             case WRONG_EPOCH -> Optional.of("uses an older or different ring");
             case FENCED, FAILED -> Optional.of("cannot read its records; check its log");

@@ -49,7 +49,7 @@ final class HintGrowth {
         if (limit.isSurelyKept(bounds[bucket(hint)] + HintLimit.weight(record))) {
             write(hint, record, completion);
         } else if (waitingBytes > 0 && waitingBytes + record.length > MOST_WAITING_BYTES) {
-            completion.onFailure(new StorageFullException(
+            completion.onFailure(HintLimit.refusal(
                     waitingBytes + " bytes of hints are waiting for the disk. The hint was not stored; retry."));
         } else {
             waitingBytes += record.length;

@@ -20,6 +20,11 @@ public final class HintLimit {
     /** Far below what the record format can hold. */
     static final int MOST_SIBLINGS = 16_384;
 
+    /** Marks the refusals that concern the key, and not this node's space. */
+    private static final class Reached extends Exception {
+        private static final long serialVersionUID = 1L;
+    }
+
     private final Optional<Versioning> versioning;
 
     private HintLimit(Optional<Versioning> versioning) {
@@ -29,6 +34,15 @@ public final class HintLimit {
     /** The limit for new writes. */
     public static HintLimit of(Versioning versioning) {
         return new HintLimit(Optional.of(versioning));
+    }
+
+    static StorageFullException refusal(String message) {
+        return new StorageFullException(message, new Reached());
+    }
+
+    /** Whether a hint was refused because the hint of its key is, or may be, at the limit. */
+    public static boolean isCauseOf(Throwable failure) {
+        return failure instanceof Reached || failure.getCause() != null && isCauseOf(failure.getCause());
     }
 
     /** What a record counts for: a tiny one counts for more than its bytes, so that one sum bounds bytes and siblings. */
@@ -54,7 +68,7 @@ public final class HintLimit {
         }
         int siblings = records.view(joined).siblings().size();
         if (siblings > MOST_SIBLINGS || siblings > 1 && joined.length > MOST_BYTES) {
-            throw new StorageFullException("The hint for this key would grow to " + siblings + " siblings and "
+            throw refusal("The hint for this key would grow to " + siblings + " siblings and "
                     + joined.length + " bytes, and the limit is " + MOST_SIBLINGS + " siblings and " + MOST_BYTES
                     + " bytes. The hint was not stored. Bring the key's owners back online.");
         }

@@ -16,6 +16,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Outbox;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintKeeper;
+import io.annulus.replication.hint.HintLimit;
 import io.annulus.spi.write.WriteBatch;
 import io.annulus.spi.write.WriteReplies;
 import java.util.List;
@@ -193,7 +194,10 @@ final class ReplicaWriteHandler {
                 .isPresent();
     }
 
-    private static ReplicaStatus statusOf(Throwable cause) {
+    private ReplicaStatus statusOf(Throwable cause) {
+        if (HintLimit.isCauseOf(cause) && node.ring().featureLevel() >= FeatureLevel.THIRD) {
+            return ReplicaStatus.HINT_TOO_LARGE;
+        }
         return cause instanceof StorageFencedException ? ReplicaStatus.FENCED : LocalReplica.statusOf(cause);
     }
 

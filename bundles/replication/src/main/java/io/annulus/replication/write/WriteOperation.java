@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer.Outcome;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.WriteReply;
@@ -16,11 +17,11 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.hint.HintKeeper;
+import io.annulus.replication.hint.HintLimit;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.write.WriteSender.Request;
 import io.annulus.spi.write.WriteBatch;
-import io.annulus.support.loop.MachineState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -35,27 +36,6 @@ final class WriteOperation extends Underway {
     /** Appends the record to this node's table, if this node is an owner. */
     interface LocalAppend {
         void append(byte[] record, Completion<Durability> done);
-    }
-
-    private enum State implements MachineState<State> {
-        /** The targets are chosen, and nothing has been sent. */
-        PLANNED,
-        /** The caller waits for W acknowledgements. */
-        AWAITING_QUORUM,
-        /** The caller has its result or error, and some replicas have not replied yet. */
-        LINGERING,
-        /** No request or timer is left, and hints have replaced the missing acknowledgements. */
-        FINISHED;
-
-        @Override
-        public boolean mayBecome(State next) {
-            return switch (this) {
-                case PLANNED -> next == AWAITING_QUORUM || next == FINISHED;
-                case AWAITING_QUORUM -> next == LINGERING || next == FINISHED;
-                case LINGERING -> next == FINISHED;
-                case FINISHED -> false;
-            };
-        }
     }
 
     /** What all writes of a node share. */
@@ -76,11 +56,12 @@ final class WriteOperation extends Underway {
     private final List<Request> sent = new ArrayList<>(2);
     private final WriteEffects effects = new WriteEffects();
     private final OverlapWait overlap = new OverlapWait();
-    private State state = State.PLANNED;
+    private WriteState state = WriteState.PLANNED;
     private WriteRound round;
     private byte[] record;
     private Completion<Receipt> completion;
     private Optional<Throwable> localRefusal = Optional.empty();
+    private boolean isHintTooLarge;
     private long epochSeen;
     private Optional<Placement> firstPlacement = Optional.empty();
     private long deadlineNanos;
@@ -113,12 +94,12 @@ final class WriteOperation extends Underway {
         this.completion = result;
         appendLocally(append);
         if (localRefusal.isPresent()) {
-            state = state.to(State.FINISHED);
+            state = state.to(WriteState.FINISHED);
             local.appendFailed(localRefusal.get());
             result.onFailure(WriteErrors.refusedHere(localRefusal.get(), receipt()));
             return false;
         }
-        state = state.to(State.AWAITING_QUORUM);
+        state = state.to(WriteState.AWAITING_QUORUM);
         deadlineNanos = node.now() + timeoutMillis * 1_000_000L;
         node.begin(this, timeoutMillis, this::finish);
         sendToIdle();
@@ -151,15 +132,15 @@ final class WriteOperation extends Underway {
 
     /** Stops waiting and stores hints for the missing replicas. Does nothing once the operation has finished. */
     void finish() {
-        State before = state;
-        if (before == State.FINISHED) {
+        WriteState before = state;
+        if (before == WriteState.FINISHED) {
             return;
         }
-        state = state.to(State.FINISHED);
+        state = state.to(WriteState.FINISHED);
         patience.ifPresent(Cancellable::cancel);
         node.ended(this);
         forgetRequests();
-        if (before == State.LINGERING) {
+        if (before == WriteState.LINGERING) {
             parts.lingering().remove(this);
         } else {
             completion.onFailure(failure());
@@ -188,7 +169,7 @@ final class WriteOperation extends Underway {
     @Override
     public void resendTo(NodeId restarted) {
         for (Request request : sent) {
-            if (state == State.AWAITING_QUORUM
+            if (state == WriteState.AWAITING_QUORUM
                     && request.target().member().node().equals(restarted)
                     && node.requests().isAwaited(request.id())) {
                 parts.sender().sendNow(request);
@@ -198,7 +179,7 @@ final class WriteOperation extends Underway {
 
     @Override
     public void memberDown() {
-        if (state == State.AWAITING_QUORUM && isRunning() && round.quorum().verdict() == Verdict.PENDING) {
+        if (state == WriteState.AWAITING_QUORUM && isRunning() && round.quorum().verdict() == Verdict.PENDING) {
             round.withoutUnreachable(command, keyspace.isSynced(), this::canBeAsked)
                     .ifPresent(this::begin);
         }
@@ -206,15 +187,20 @@ final class WriteOperation extends Underway {
 
     /** Replies can arrive while a round is still being sent. They are counted, but decide nothing until it is out. */
     private boolean isRunning() {
-        return round.isSent() && state != State.FINISHED;
+        return round.isSent() && state != WriteState.FINISHED;
     }
 
     private void decide() {
         if (!isRunning()) {
             return;
         }
-        if (state == State.AWAITING_QUORUM) {
+        if (state == WriteState.AWAITING_QUORUM) {
             Verdict verdict = round.quorum().verdict();
+            Optional<WriteRound> next = verdict == Verdict.REACHED ? Optional.empty() : withOtherStandIns();
+            if (next.isPresent()) {
+                begin(next.get());
+                return;
+            }
             if (verdict != Verdict.REACHED && round.canRelyOnStandIns()) {
                 waitForOwners(Math.min(LONG_PATIENCE_MILLIS, command.timeoutMillis() / 4));
                 return;
@@ -222,7 +208,7 @@ final class WriteOperation extends Underway {
             if (verdict == Verdict.PENDING || verdict == Verdict.REACHED && mustWait()) {
                 return;
             }
-            state = state.to(State.LINGERING);
+            state = state.to(WriteState.LINGERING);
             if (verdict == Verdict.REACHED) {
                 MissingCopies.hintUncovered(parts.hints(), round, keyspace.wireName(), command.key(), record);
                 completion.onResult(receipt());
@@ -232,9 +218,16 @@ final class WriteOperation extends Underway {
         }
         if (!round.quorum().awaitsAny()) {
             finish();
-        } else if (state == State.LINGERING) {
+        } else if (state == WriteState.LINGERING) {
             parts.lingering().add(this);
         }
+    }
+
+    /** Further stand-ins would multiply the {@link HintLimit} of the key. Below feature level 3, any refusal may be due to it. */
+    private Optional<WriteRound> withOtherStandIns() {
+        return round.hasFailedStandIn() && !isHintTooLarge && node.ring().featureLevel() >= FeatureLevel.THIRD
+                ? round.withOtherStandIns(command, keyspace.isSynced(), this::canBeAsked)
+                : Optional.empty();
     }
 
     /**
@@ -259,7 +252,7 @@ final class WriteOperation extends Underway {
         } else if (patience.isEmpty()) {
             patience = Optional.of(node.after(millis, () -> {
                 patience = Optional.empty();
-                if (state == State.AWAITING_QUORUM && round.canRelyOnStandIns()) {
+                if (state == WriteState.AWAITING_QUORUM && round.canRelyOnStandIns()) {
                     begin(round.keptForAll(command, keyspace.isSynced(), this::canBeAsked));
                 }
             }));
@@ -315,7 +308,7 @@ final class WriteOperation extends Underway {
 
     private void sendToIdle() {
         for (int i = 0; i < round.targets().size(); i++) {
-            if (round.quorum().isIdle(i) && state != State.FINISHED) {
+            if (round.quorum().isIdle(i) && state != WriteState.FINISHED) {
                 send(i);
             }
         }
@@ -365,6 +358,7 @@ final class WriteOperation extends Underway {
         if (now < 0) {
             return;
         }
+        isHintTooLarge |= reply.status() == ReplicaStatus.HINT_TOO_LARGE;
         switch (reply.status()) {
             case DONE, NOT_ADMITTED, IN_DOUBT -> {
                 effects.acknowledged(round.targets().get(now), false, reply.replaced());
@@ -372,7 +366,7 @@ final class WriteOperation extends Underway {
             }
             case OVERLOADED, UNKNOWN_KEYSPACE, CORRUPT -> round.quorum().refused(now);
             case WRONG_EPOCH -> refusedForEpoch(asked, now);
-            case FENCED, FAILED -> round.quorum().failed(now);
+            case FENCED, FAILED, HINT_TOO_LARGE -> round.quorum().failed(now);
         }
         decide();
     }
@@ -435,10 +429,16 @@ final class WriteOperation extends Underway {
 
         @Override
         public void onFailure(Throwable cause) {
+            isHintTooLarge |= HintLimit.isCauseOf(cause);
             if (returned) {
                 failed(cause);
-            } else if (state != State.PLANNED || target.hintFor().isPresent() && asked.reachesAnOwner()) {
+            } else if (state != WriteState.PLANNED || target.hintFor().isPresent()) {
                 asked.quorum().refused(replica);
+                boolean isHopeless = state == WriteState.PLANNED
+                        && !asked.reachesAnOwner()
+                        && asked.quorum().verdict() == Verdict.IMPOSSIBLE
+                        && withOtherStandIns().isEmpty();
+                localRefusal = Optional.of(cause).filter(any -> isHopeless);
             } else {
                 localRefusal = Optional.of(cause);
             }
@@ -454,7 +454,7 @@ final class WriteOperation extends Underway {
                 round.quorum().acknowledged(now, durability, admitted);
                 decide();
             }
-            if (state == State.FINISHED && first && command.writeId().isPresent()) {
+            if (state == WriteState.FINISHED && first && command.writeId().isPresent()) {
                 leaveHints();
             }
         }

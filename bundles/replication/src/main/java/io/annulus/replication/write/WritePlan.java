@@ -39,7 +39,8 @@ final class WritePlan {
             boolean forAll = keptForAll || needsStandIns(placement, demand.acks(), reachable);
             for (int i = 0; i < owners.size(); i++) {
                 if (!targets.get(i).reachable()) {
-                    addStandIn(owners.get(i), forAll, placement, targets, reachable);
+                    nextStandIn(new Custody(owners.get(i).node(), forAll), placement, targets, reachable)
+                            .ifPresent(targets::add);
                 }
             }
         }
@@ -53,22 +54,18 @@ final class WritePlan {
     }
 
     /** One for whom no other owner or stand-in of this write is taken, from the list of a set that the owner is in. */
-    private static void addStandIn(
-            RingMember owner,
-            boolean keptForAll,
-            Placement placement,
-            List<Target> targets,
-            Predicate<RingMember> reachable) {
+    static Optional<Target> nextStandIn(
+            Custody custody, Placement placement, List<Target> targets, Predicate<RingMember> reachable) {
         for (ReplicaSet set : placement.replicas().write()) {
-            if (set.isOwner(owner.node())) {
+            if (set.isOwner(custody.owner())) {
                 for (RingMember candidate : set.list().standIns()) {
                     if (reachable.test(candidate) && !isTaken(candidate, targets)) {
-                        targets.add(new Target(candidate, Optional.of(new Custody(owner.node(), keptForAll)), true));
-                        return;
+                        return Optional.of(new Target(candidate, Optional.of(custody), true));
                     }
                 }
             }
         }
+        return Optional.empty();
     }
 
     private static boolean isTaken(RingMember candidate, List<Target> targets) {

@@ -20,10 +20,14 @@ import java.util.stream.IntStream;
  */
 final class WriteRound {
 
+    /** Limits the messages of a write in a large ring in which all nodes are full. */
+    private static final int MOST_REPLACED = 8;
+
     private final Placement placement;
     private final List<Target> targets;
     private final WriteQuorum quorum;
     private final int lineage;
+    private List<RingMember> replaced = List.of();
     private long refusedForEpoch;
     private boolean sent;
     private boolean hasUnreachable;
@@ -35,19 +39,13 @@ final class WriteRound {
      * @param reachable selects the replicas that are asked
      */
     WriteRound(Placement placement, PutCommand command, boolean synced, Predicate<RingMember> reachable) {
-        this(placement, command, synced, reachable, 0, false);
+        this(placement, command, synced, WritePlan.of(placement, command.demand(), false, reachable), 0);
     }
 
-    private WriteRound(
-            Placement placement,
-            PutCommand command,
-            boolean synced,
-            Predicate<RingMember> reachable,
-            int lineage,
-            boolean keptForAll) {
+    private WriteRound(Placement placement, PutCommand command, boolean synced, List<Target> targets, int lineage) {
         this.placement = placement;
         this.lineage = lineage;
-        this.targets = WritePlan.of(placement, command.demand(), keptForAll, reachable);
+        this.targets = targets;
         this.quorum = new WriteQuorum(
                 WritePlan.needs(placement, targets, command.acks(), synced && !placement.isNarrowed()),
                 participants(targets),
@@ -76,13 +74,50 @@ final class WriteRound {
                         next.quorum.isIdle(i) && next.targets.get(i).hintFor().isPresent()));
     }
 
+    /** Whether a stand-in on which the write relies has refused it or failed. */
+    boolean hasFailedStandIn() {
+        return hasUnreachable && isKeptForAll() && anyTarget(this::isFailedStandIn);
+    }
+
+    /** The next round under the same ring, in which the next nodes of the preference list replace the failed stand-ins, if it can reach W. */
+    Optional<WriteRound> withOtherStandIns(PutCommand command, boolean synced, Predicate<RingMember> reachable) {
+        List<Target> planned = new ArrayList<>(targets);
+        List<RingMember> failed = new ArrayList<>(replaced);
+        Predicate<RingMember> untried = reachable.and(member -> !failed.contains(member));
+        for (int i = 0; i < targets.size() && failed.size() < MOST_REPLACED; i++) {
+            Optional<Target> other = isFailedStandIn(i)
+                    ? WritePlan.nextStandIn(targets.get(i).hintFor().orElseThrow(), placement, planned, untried)
+                    : Optional.empty();
+            if (other.isPresent()) {
+                failed.add(planned.set(i, other.get()).member());
+            }
+        }
+        if (failed.size() == replaced.size()) {
+            return Optional.empty();
+        }
+        WriteRound round = new WriteRound(placement, command, synced, planned, lineage);
+        round.replaced = failed;
+        round.refusedForEpoch = refusedForEpoch;
+        IntStream.range(0, targets.size())
+                .filter(i -> planned.get(i).isSameCopy(targets.get(i)))
+                .forEach(i -> round.quorum.carryOver(i, quorum, i));
+        return Optional.of(round).filter(next -> next.quorum.verdict() != Verdict.IMPOSSIBLE);
+    }
+
+    private boolean isFailedStandIn(int replica) {
+        return targets.get(replica).hintFor().isPresent()
+                && !quorum.isAwaited(replica)
+                && (quorum.outcome(replica) == Outcome.REFUSED || quorum.outcome(replica) == Outcome.UNKNOWN);
+    }
+
     /** An owner and its stand-in never both count: one that has acknowledged gets none, and one that has a stand-in is no longer awaited. */
     private WriteRound next(
             Placement next, PutCommand command, boolean synced, Predicate<RingMember> reachable, boolean forAll) {
         boolean kept = placement.isKeptUnder(next);
         Predicate<RingMember> counted =
                 reachable.or(member -> kept && next.replicas().takesWrites(member.node()) && hasAcknowledged(member));
-        WriteRound round = new WriteRound(next, command, synced, counted, kept ? lineage : lineage + 1, forAll);
+        List<Target> planned = WritePlan.of(next, command.demand(), forAll, counted);
+        WriteRound round = new WriteRound(next, command, synced, planned, kept ? lineage : lineage + 1);
         for (int i = 0; kept && i < round.targets.size(); i++) {
             int formerly = indexOf(round.targets.get(i));
             if (formerly >= 0 && quorum.outcome(formerly) != Outcome.NOT_ASKED && !isRefusedForEpoch(formerly)) {
@@ -121,7 +156,10 @@ final class WriteRound {
 
     /** Whether a round of {@link #keptForAll} can complete the write if no further owner acknowledges. */
     boolean canRelyOnStandIns() {
-        return hasUnreachable && (quorum.verdict() == Verdict.REACHED ? !isInGoodHands() : anyTarget(this::isDeclined));
+        return hasUnreachable
+                && (quorum.verdict() == Verdict.REACHED
+                        ? !isInGoodHands()
+                        : !isKeptForAll() && anyTarget(this::isFailedStandIn));
     }
 
     /**
