@@ -191,7 +191,7 @@ class SparseStreamsTest {
     /** Another thread resolves the address of a new stream, so here the clock does not outrun real time. */
     private void awaitNewStream(SteppedNode to, int messages) throws Exception {
         for (int i = 0; i < 15_000 && to.received.size() < messages; i++) {
-            TimeUnit.MILLISECONDS.sleep(1);
+            (to == one ? two : one).awaitEvent(TimeUnit.MILLISECONDS.toNanos(1));
             step(TimeUnit.MILLISECONDS.toNanos(1));
         }
         assertEquals(messages, to.received.size());

@@ -7,6 +7,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Pollable;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.loop.BlockingPollable;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.seal.ClusterKey;
@@ -94,6 +95,11 @@ final class SteppedNode implements EventLoop, AutoCloseable {
         while (work > 0) {
             work = pollable.poll();
         }
+    }
+
+    /** Blocks as the loop does: until a datagram or a resolved address arrives, or Aeron must run again. */
+    void awaitEvent(long timeoutNanos) {
+        ((BlockingPollable) pollable).await(timeoutNanos);
     }
 
     @Override
