@@ -272,6 +272,11 @@ public final class RecordVersioning implements RecordFormat {
     }
 
     @Override
+    public boolean hasCoveringMarks(byte[] record) {
+        return ContextMarks.areCovering(openCausal(record).context());
+    }
+
+    @Override
     public byte[] marked(byte[] record, long nowMillis) {
         CausalRecord opened = openCausal(record);
         return RecordCodec.encode(

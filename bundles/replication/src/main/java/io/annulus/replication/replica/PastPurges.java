@@ -1,8 +1,10 @@
 package io.annulus.replication.replica;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.support.peer.Majority;
+import java.util.List;
 import java.util.function.Consumer;
 
 /**
@@ -24,6 +26,9 @@ public final class PastPurges {
     private final PurgeHorizon horizon;
     private final Times times;
     private boolean isKnown;
+
+    /** A node that was away may have asked the members of an earlier ring. */
+    private List<RingMember> askedMembers = List.of();
 
     public PastPurges(NodeContext node, PurgeHorizon horizon, Times times) {
         this.node = node;
@@ -48,11 +53,13 @@ public final class PastPurges {
      * @param receiver gets false if members that are up did not reply
      */
     void learn(Consumer<Boolean> receiver) {
-        if (isKnown || node.ring().featureLevel() < FeatureLevel.SECOND) {
+        List<RingMember> members = node.ring().members();
+        if (isKnown && members.equals(askedMembers) || node.ring().featureLevel() < FeatureLevel.SECOND) {
             receiver.accept(true);
             return;
         }
         horizon.confirmed(announced -> times.confirm(isConfirmed -> {
+            askedMembers = members;
             isKnown = announced.isPresent() && isConfirmed
                     || !Majority.among(node.ring().members(), node::isReachable);
             receiver.accept(isKnown);

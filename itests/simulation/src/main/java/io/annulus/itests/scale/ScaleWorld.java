@@ -14,6 +14,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Stage;
+import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.simulator.SimulatedNode;
@@ -206,13 +207,26 @@ final class ScaleWorld {
 
     Optional<byte[]> stored(SimulatedAnnulus holder, byte[] key) {
         CompletableFuture<Optional<byte[]>> found = new CompletableFuture<>();
-        Table table = holder.node()
-                .storage()
-                .openTable(holder.keyspace(KEYSPACE).orElseThrow().settings().table(new RecordVersioning()));
+        Table table = tableOf(holder);
         holder.node()
                 .run(() ->
                         table.read(Token.of(key), key, Completion.of(found::complete, found::completeExceptionally)));
         return await(found);
+    }
+
+    /** Joins a record into a node's own table. */
+    void append(int i, byte[] key, byte[] record) {
+        CompletableFuture<Durability> stored = new CompletableFuture<>();
+        Table table = tableOf(nodes.get(i));
+        node(i).run(() -> table.append(
+                Token.of(key), key, record, Completion.of(stored::complete, stored::completeExceptionally)));
+        await(stored);
+    }
+
+    private static Table tableOf(SimulatedAnnulus holder) {
+        return holder.node()
+                .storage()
+                .openTable(holder.keyspace(KEYSPACE).orElseThrow().settings().table(new RecordVersioning()));
     }
 
     /** The ring of the first node. */

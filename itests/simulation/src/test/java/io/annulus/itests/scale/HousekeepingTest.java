@@ -12,6 +12,11 @@ import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Floor;
+import io.annulus.api.version.Stamp;
+import io.annulus.api.version.Versioned;
 import io.annulus.itests.figures.Figure;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
@@ -21,8 +26,10 @@ import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
@@ -40,7 +47,7 @@ class HousekeepingTest {
     private ScaleWorld store;
 
     @ParameterizedTest
-    @ValueSource(ints = {0, 5})
+    @ValueSource(ints = {0, 6})
     void theRowIsReachedInASmallRing(int linkedSize) {
         Figure row = new Housekeeping(8, linkedSize).measure(SEED, 1).get(0);
         assertTrue(row.reached(), row.measured());
@@ -66,8 +73,9 @@ class HousekeepingTest {
         assertEquals(0, values(key));
     }
 
-    @Test
-    void theHintOfAnAbsentMemberBringsNoRetiredVersionBack() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theHintOfAnAbsentMemberBringsNoRetiredVersionBack(boolean hasReleasedMarks) {
         store = new ScaleWorld(
                 SEED,
                 10,
@@ -87,9 +95,10 @@ class HousekeepingTest {
                 .findFirst()
                 .orElseThrow();
         int owner = store.owners(key).get(0);
+        int writer = store.owners(key).get(1);
         store.node(owner).stop();
-        store.awaitUp();
-        store.await(store.keyspace(0).put(key, key));
+        restartWithSkew(writer, Duration.ofSeconds(40));
+        store.await(store.keyspace(writer).put(key, key));
         store.world.runFor(Duration.ofSeconds(1));
         int holder = IntStream.range(0, 10)
                 .filter(node ->
@@ -98,16 +107,20 @@ class HousekeepingTest {
                 .orElseThrow();
         store.node(holder).stop();
         store.node(owner).restart();
-        store.awaitUp();
+        restartWithSkew(writer, Duration.ZERO);
         IntStream.range(0, 10).filter(node -> node != holder).forEach(node -> overwrite(node, key));
+        if (hasReleasedMarks) {
+            markAsTheSecondRelease(key);
+        }
         assertSoon(() ->
                 new RecordVersioning().contextSize(store.stored(owner, key).orElseThrow()) == 1);
 
         store.node(holder).restart();
         store.awaitUp();
 
-        assertSoon(() -> store.annulus(holder).heldHints().records() > 0);
+        store.world.runFor(Duration.ofSeconds(10));
         assertEquals(1, values(key));
+        assertEquals(1, store.annulus(holder).heldHints().records());
     }
 
     @ParameterizedTest
@@ -123,8 +136,7 @@ class HousekeepingTest {
         store.node(ABSENT).crash();
         store.commit(emptying(ABSENT));
         store.world.runFor(Duration.ofSeconds(30));
-        assertEquals(
-                Movement.Phase.SWITCHED, store.ring().movement().orElseThrow().phase());
+        assertWaitsFor(Movement.Phase.SWITCHED, ABSENT);
     }
 
     @Test
@@ -133,8 +145,7 @@ class HousekeepingTest {
         store.node(ABSENT).crash();
         store.commit(new RingChange.Leave(store.node(ABSENT).settings().node()));
         store.world.runFor(Duration.ofSeconds(60));
-        assertEquals(
-                Movement.Phase.SWITCHED, store.ring().movement().orElseThrow().phase());
+        assertWaitsFor(Movement.Phase.SWITCHED, ABSENT);
     }
 
     @Test
@@ -165,12 +176,69 @@ class HousekeepingTest {
         assertEquals(moves, owned.stream().map(key -> store.holds(ABSENT, key)).toList());
     }
 
+    @Test
+    void aJobWaitsForTwoOwnersOfAMovingArcAndEndsWhenOneReturns() {
+        start();
+        store.node(3).crash();
+        store.node(ABSENT).crash();
+        store.commit(new RingChange.Join(newMember()));
+        store.world.runFor(Duration.ofSeconds(40));
+        assertWaitsFor(Movement.Phase.COPYING, 3, ABSENT);
+        store.node(3).restart();
+        store.awaitSettled();
+    }
+
+    private RingMember newMember() {
+        RingMember member = store.add();
+        store.awaitUp();
+        return member;
+    }
+
+    private void assertWaitsFor(Movement.Phase phase, int... nodes) {
+        assertEquals(phase, store.ring().movement().orElseThrow().phase());
+        String said = store.await(store.topology().jobs()).get(0).explanation();
+        IntStream.of(nodes)
+                .forEach(node -> assertTrue(said.contains(store.node(node).toString()), said));
+    }
+
     private void start() {
         store = new ScaleWorld(
                 SEED,
                 5,
                 StoreKind.MAP,
                 ScaleWorld.with(KeyspaceMode.CAUSAL, new Upkeep(RepairConfig.defaults(), PERIODS, 0)));
+    }
+
+    private void restartWithSkew(int node, Duration skew) {
+        store.node(node).stop();
+        store.node(node).skewWall(skew);
+        store.node(node).restart();
+        store.awaitUp();
+    }
+
+    /** Its marks have the time of the marking node, even if a replaced version is later. */
+    private void markAsTheSecondRelease(byte[] key) {
+        RecordVersioning format = new RecordVersioning();
+        store.world.runFor(Duration.ofSeconds(1));
+        byte[] record = store.stored(store.owners(key).get(0), key).orElseThrow();
+        Versioned live = format.view(record).siblings().get(0);
+        UnaryOperator<Dot> twin = dot -> new Dot(dot.origin() ^ 0x5851f42d4c957f2dL, dot.sequence());
+        Floor seen = format.floor(record);
+        byte[] looseMarks = format.witness(
+                seen.dots().stream()
+                        .filter(dot -> !dot.equals(live.dot()))
+                        .map(twin)
+                        .toList(),
+                1);
+        byte[] marked = Stream.concat(
+                        seen.prefixes().stream()
+                                .filter(dot -> !dot.equals(live.dot()))
+                                .map(twin),
+                        Stream.of(new Dot(0x6d61726b2d617421L, HybridClock.millisOf(live.timestamp()))))
+                .map(entry -> format.update(Optional.empty(), new byte[0], new Stamp(entry, 1, 0), Optional.empty()))
+                .reduce(format.join(record, looseMarks), format::join);
+        assertEquals(1, format.contextSize(format.retired(marked)));
+        store.owners(key).forEach(owner -> store.append(owner, key, marked));
     }
 
     private void overwrite(int node, byte[] key) {
