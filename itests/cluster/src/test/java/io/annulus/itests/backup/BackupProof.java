@@ -10,6 +10,7 @@ import io.annulus.embedded.AnnulusNode;
 import io.annulus.spi.health.Blocking;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -81,10 +82,14 @@ public final class BackupProof {
     }
 
     private void fillDisk(Backups backups) throws Exception {
-        Path filler = Files.write(
-                BACKUPS.resolve("filler"),
-                new byte[(int) Files.getFileStore(BACKUPS).getUsableSpace() - (2 << 20)]);
-        await("a full disk", () -> status(backups).failure().orElse("").contains("No space left"));
+        Path filler = Files.createFile(BACKUPS.resolve("filler"));
+        await("a full disk", () -> {
+            // Retention may free space meanwhile. What is left holds only part of a backup.
+            while (Files.getFileStore(BACKUPS).getUsableSpace() > 3 << 20) {
+                Files.write(filler, new byte[1 << 18], StandardOpenOption.APPEND);
+            }
+            return status(backups).failure().orElse("").contains("No space left");
+        });
         say(status(backups).failure().orElseThrow());
         backups.verify(BACKUPS.resolve(status(backups).lastGood().orElseThrow().name()), Progress.NONE);
         Files.delete(filler);
