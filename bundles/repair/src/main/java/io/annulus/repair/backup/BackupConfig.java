@@ -22,6 +22,9 @@ public record BackupConfig(
 
     public static BackupConfig of(Values values) {
         values.requireNoDoubts("An ignored key could leave the cluster without backups, or delete some early.");
+        if (values.get(BackupKeys.PATH).filter(path -> !path.isAbsolute()).isPresent()) {
+            throw values.invalid(BackupKeys.PATH, "is not absolute. Allowed: empty, or an absolute path.");
+        }
         long every = values.validated().get(BackupKeys.EVERY);
         return new BackupConfig(
                 values.get(BackupKeys.PATH),

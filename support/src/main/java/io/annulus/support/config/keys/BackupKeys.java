@@ -67,9 +67,7 @@ public final class BackupKeys {
     private BackupKeys() {}
 
     private static void checkTogether(Values values) {
-        if (values.get(PATH).filter(path -> !path.isAbsolute()).isPresent()) {
-            throw values.invalid(PATH, "is not absolute. Allowed: empty, or an absolute path.");
-        }
+
         if (values.get(MAX_AGE).filter(age -> age <= values.get(EVERY)).isPresent()) {
             throw values.invalid(
                     MAX_AGE,
