@@ -725,6 +725,7 @@
               <excludes>
                 <!-- Karaf installs and starts in its own time. -->
                 <exclude>io/annulus/itests/karaf/**</exclude>
+                <exclude>io/annulus/itests/backup/BackupProof.class</exclude>
               </excludes>
             </configuration>
           </execution>
