@@ -21,6 +21,11 @@
     <!-- Must equal Karaf's version. Pax Web itself is not in the distribution. -->
     <pax-web.version>8.0.34</pax-web.version>
     <assembly.directory>${project.build.directory}/assembly</assembly.directory>
+    <annulus.sbom.contents.skip>false</annulus.sbom.contents.skip>
+    <annulus.sbom.contents>${assembly.directory}</annulus.sbom.contents>
+    <annulus.sbom.dependencies>false</annulus.sbom.dependencies>
+    <!-- For install and deploy: the tar.gz is attached, and there is no main file. -->
+    <allowIncompleteProjects>true</allowIncompleteProjects>
   </properties>
 
   <dependencies>
@@ -67,6 +72,12 @@
         <directory>src/main/filtered</directory>
         <filtering>true</filtering>
       </resource>
+      <resource>
+        <directory>${maven.multiModuleProjectDirectory}</directory>
+        <includes>
+          <include>LICENSE</include>
+        </includes>
+      </resource>
     </resources>
     <plugins>
       <plugin>
@@ -104,9 +115,8 @@
           </installedFeatures>
           <featuresProcessing>${project.build.outputDirectory}/etc/org.apache.karaf.features.xml</featuresProcessing>
           <libraries />
-          <archiveTarGz>true</archiveTarGz>
+          <archiveTarGz>false</archiveTarGz>
           <archiveZip>false</archiveZip>
-          <pathPrefix>annulus-${project.version}</pathPrefix>
           <useReferenceUrls>true</useReferenceUrls>
         </configuration>
       </plugin>
@@ -135,10 +145,41 @@
                 <delete includeEmptyDirs="true">
                   <fileset dir="${assembly.directory}/system/org/ops4j/pax/logging" excludes="*/${pax-logging.version}/**" />
                 </delete>
+                <!-- Karaf writes the time of the build into the files that it edits. -->
+                <replaceregexp match="^#\w{3} \w{3} \d\d \d\d:\d\d:\d\d \S+ \d{4}\R" replace="" flags="gm" encoding="ISO-8859-1">
+                  <fileset dir="${assembly.directory}/etc" />
+                </replaceregexp>
               </target>
             </configuration>
           </execution>
         </executions>
+      </plugin>
+      <plugin>
+        <!-- Karaf's own archive is not reproducible: it has the times and the order of the file system. -->
+        <groupId>org.apache.maven.plugins</groupId>
+        <artifactId>maven-assembly-plugin</artifactId>
+        <version>3.7.1</version>
+        <executions>
+          <execution>
+            <id>archive</id>
+            <phase>package</phase>
+            <goals>
+              <goal>single</goal>
+            </goals>
+            <configuration>
+              <appendAssemblyId>false</appendAssemblyId>
+              <tarLongFileMode>gnu</tarLongFileMode>
+              <descriptors>
+                <descriptor>src/main/karaf/archive.xml</descriptor>
+              </descriptors>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <!-- Completes the SBOM in the profile release. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
       </plugin>
       <plugin>
         <!-- The integration tests take the distribution from the local repository: "mvn verify" must put it there. -->
