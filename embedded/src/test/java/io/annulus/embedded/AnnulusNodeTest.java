@@ -125,6 +125,38 @@ class AnnulusNodeTest {
         }
     }
 
+    @Test
+    void aNodeJoinsAutomaticallyAndGetsTheKeyspaces() throws Exception {
+        Path key = state.resolve("annulus.key");
+        AnnulusConfig.createClusterKey(key);
+        List<Integer> ports = freePorts(2);
+        String seed = "127.0.0.1:" + ports.get(0);
+        try (AnnulusNode one = config("one", ports.get(0), key, seed)
+                .withKeyspaces(KeyspaceSettings.of("orders", KeyspaceMode.CAUSAL, 3))
+                .start()) {
+            one.awaitServing(60);
+            await(one.keyspace("orders").put(KEY, VALUE));
+            try (AnnulusNode other = config("other", ports.get(1), key, seed)
+                    .with("join", "auto")
+                    .with("join.settle.seconds", "1")
+                    .start()) {
+                other.awaitServing(60);
+                // Each call waits 300 ms for the members' reports.
+                for (int i = 0;
+                        await(other.topology().jobs()).stream()
+                                .noneMatch(job -> job.state().isEnd());
+                        i++) {
+                    assertTrue(i < 300, () -> "no join: " + other.annulus().diagnose());
+                }
+                assertArrayEquals(
+                        VALUE,
+                        await(other.keyspace("orders").get(KEY, ReadOptions.of(2)))
+                                .value()
+                                .orElseThrow());
+            }
+        }
+    }
+
     /** For how long a member was silent when it was found to be down; from two and a half seconds on silence alone tells it. */
     private static long silenceOfTheDead(AnnulusNode witness) {
         Optional<MemberView> dead = Optional.empty();
