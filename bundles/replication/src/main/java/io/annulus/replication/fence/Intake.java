@@ -16,6 +16,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
@@ -93,6 +94,7 @@ public final class Intake {
                 long epoch = bar.getValue().ringEpoch();
                 if (bar.getValue().settled()) {
                     completion.onFailure(refusal(dot, "was resolved as not applied and is fenced"));
+                    dropOutlivedBars(table, token, key);
                 } else if (!waits) {
                     completion.onFailure(undecided(dot));
                     resolver.resolve(table, token, key, dot, epoch, () -> goOn(dot));
@@ -195,7 +197,39 @@ public final class Intake {
      * @param completion gets whether they were dropped
      */
     public void retire(Table table, Token token, byte[] key, long markedMillis, Completion<Boolean> completion) {
-        retirements.retire(table, token, key, markedMillis, completion);
+        retirements.retire(table, token, key, markedMillis, Completions.then(completion, isRetired -> {
+            dropOutlivedBars(table, token, key);
+            completion.onResult(isRetired);
+        }));
+    }
+
+    /**
+     * Retirement and purge remove a fence, but later contexts may still cover its version, so its bar would refuse every write of the key.
+     * After a failed read, the next refusal tries again.
+     */
+    private void dropOutlivedBars(Table table, Token token, byte[] key) {
+        RecordKey id = new RecordKey(table.name(), key);
+        Map<Dot, Bars.Bar> settled = new TreeMap<>(bars.of(id));
+        settled.values().removeIf(bar -> !bar.settled());
+        if (!settled.isEmpty()) {
+            table.read(
+                    token,
+                    key,
+                    Completion.of(
+                            record -> settled.forEach((dot, bar) -> {
+                                if (isOutlived(dot, bar, record)) {
+                                    lift(table, key, dot);
+                                }
+                            }),
+                            cause -> {}));
+        }
+    }
+
+    /** A record that lacks the version too may have been lost or handed over, while the barred write is still in flight. */
+    private boolean isOutlived(Dot dot, Bars.Bar bar, Optional<byte[]> record) {
+        return record.filter(own -> Fence.isAround(versioning, own, dot)).isEmpty()
+                && (record.filter(own -> versioning.hasSeen(own, dot)).isPresent()
+                        || time.nanos() - bar.sinceNanos() > LEFT_BEHIND_NANOS);
     }
 
     /**

@@ -126,6 +126,22 @@ class RetirementTest {
         assertEquals(WriteFate.APPLIED, store.await(keyspace.outcome(VALUE, id)));
     }
 
+    @Test
+    void aKeyTakesWritesAfterItsFenceIsRetired() {
+        Keyspace keyspace = store.keyspace(0);
+        WriteId fenced = keyspace.newWriteId(VALUE);
+        WriteId live = keyspace.newWriteId(VALUE);
+        assertEquals(fenced.origin(), live.origin());
+        assertEquals(WriteFate.NOT_APPLIED, store.await(keyspace.outcome(VALUE, fenced)));
+        store.await(keyspace.put(VALUE, new byte[8], WriteOptions.all().withWriteId(live)));
+        store.world.runFor(row.timeToRetire());
+
+        assertEquals(
+                3,
+                store.await(keyspace.put(VALUE, new byte[1], WriteOptions.all()))
+                        .siblings());
+    }
+
     private boolean isReported() {
         return store.nodes.stream()
                 .filter(node -> node.node().isRunning())
