@@ -148,17 +148,16 @@ final class OpenKeyspaces implements LocalKeyspaces {
         if (definition.flatMap(Definition::defaults).isPresent()) {
             return agreed;
         }
-        KeyspaceDefinition file = Optional.ofNullable(open.get(name))
-                .flatMap(OpenKeyspace::file)
-                .orElseThrow(() ->
-                        new IllegalStateException("Keyspace '" + name + "' is configured on some members, but not on "
-                                + node.self() + ". Give every member its file, or run kv:keyspace-create."));
-        return definition
+        Optional<KeyspaceDefinition> file = Optional.ofNullable(open.get(name)).flatMap(OpenKeyspace::file);
+        Definition current = definition
                 .filter(found -> found.pause().isEmpty()
-                        && found.terms().mode().equals(file.terms().mode()))
+                        && file.stream()
+                                .allMatch(own ->
+                                        own.terms().mode().equals(found.terms().mode())))
                 .orElseThrow(() -> new IllegalStateException("The definition of keyspace '" + name
-                        + "' is changing, or differs from the file on " + node.self() + ". Run kv:doctor there."))
-                .sharedIn(agreed, file.settings(), file.rules());
+                        + "' is changing, or differs from the file on " + node.self() + ". Run kv:doctor there."));
+        KeyspaceDefinition model = file.orElseGet(() -> KeyspaceDefinition.created(name, current.defaultValues(name)));
+        return current.sharedIn(agreed, model.settings(), model.rules());
     }
 
     private void onRing() {

@@ -17,6 +17,8 @@ import io.annulus.support.peer.Peers;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -151,19 +153,41 @@ final class JoinLeader {
             throw new IllegalStateException(
                     "No majority of the members has reported its keyspaces. Start those that kv:status shows as down.");
         }
-        AgreedValues values = latest.agreed();
-        for (KeyspaceQuorum quorum : mover.keyspaces(ring)) {
-            if (!nodes.stream().allMatch(node -> serves(latest, node, quorum.keyspace()))) {
-                values = formation.shared(values, quorum.keyspace());
-            }
-        }
-        return RingSteps.committed(latest.with(values), joins);
+        return RingSteps.committed(latest.with(withKeyspacesShared(ring, nodes)), joins);
     }
 
-    private boolean serves(RingValue ring, RingMember node, String keyspace) {
+    /** A job stalls on a keyspace that either the old or the new owners do not serve. */
+    private AgreedValues withKeyspacesShared(EvenRing ring, List<RingMember> nodes) {
+        RingValue value = ring.value();
+        Set<String> own = servedBy(value, value.layout().member(peers.self()).orElseThrow());
+        List<Set<String>> theirs =
+                nodes.stream().map(node -> servedBy(value, node)).toList();
+        Set<String> partial = new TreeSet<>();
+        theirs.forEach(partial::addAll);
+        for (KeyspaceQuorum quorum : mover.keyspaces(ring)) {
+            String name = quorum.keyspace();
+            if (theirs.stream().allMatch(served -> served.contains(name))) {
+                partial.remove(name);
+            } else if (own.contains(name)) {
+                partial.add(name);
+            } else {
+                throw new IllegalStateException(
+                        "Members hold keyspace '" + name + "', but " + peers.self()
+                                + " does not serve it. Give every member its file, or run kv:keyspace-create or kv:keyspace-drop.");
+            }
+        }
+        AgreedValues values = value.agreed();
+        for (String name : partial) {
+            values = formation.shared(values, name);
+        }
+        return values;
+    }
+
+    private Set<String> servedBy(RingValue ring, RingMember node) {
         return mover.reportOf(ring, node).stream()
                 .flatMap(report -> report.complete().stream())
-                .anyMatch(quorum -> quorum.keyspace().equals(keyspace));
+                .map(KeyspaceQuorum::keyspace)
+                .collect(Collectors.toSet());
     }
 
     private void fail(String why) {
