@@ -7,6 +7,8 @@ import java.util.Optional;
 public final class Expected {
     private static final Expected ABSENT = new Expected(0, Optional.empty());
 
+    private static final Expected UNWRITTEN = new Expected(0, Optional.empty());
+
     private final long version;
     private final Optional<byte[]> value;
 
@@ -50,8 +52,16 @@ public final class Expected {
                 : 0;
     }
 
+    /** For the store: as {@link #absent}, and the key has no tombstone either. */
+    public static Expected unwritten() {
+        return UNWRITTEN;
+    }
+
     /** For the store: whether a key with this value and version meets the condition. */
     public boolean isMetBy(Optional<byte[]> current, long currentVersion) {
+        if (this == UNWRITTEN) {
+            return current.isEmpty() && currentVersion <= 1;
+        }
         if (value.isPresent()) {
             return current.isPresent() && Arrays.equals(value.get(), current.get());
         }

@@ -48,7 +48,7 @@ public interface Records {
 
     /**
      * As {@link #join(List)}, for records of a known age. A key fails with a {@link io.annulus.api.LimitExceededException}, and is not
-     * applied, if its turn comes when the records are older than {@link #tombstoneRetention}.
+     * applied, if its turn comes when the records are older than {@link #tombstoneRetention}. A linearizable keyspace keeps its deletes too.
      *
      * @param asOfMillis the wall time since which the records may have missed deletes, such as the start of their export
      */

@@ -12,7 +12,7 @@ import java.util.Optional;
  *
  * @param obstacle why this node cannot begin one
  */
-public record BackupHealth(BackupStatus status, Optional<String> obstacle) {
+public record BackupHealth(BackupStatus status, Optional<String> obstacle, Optional<String> warning) {
 
     static String unfinished(String backup) {
         return "The restore of backup " + backup + " has not finished, so keys are missing and no backups are taken."
@@ -46,6 +46,7 @@ public record BackupHealth(BackupStatus status, Optional<String> obstacle) {
                 .or(() -> Optional.of("A backup is overdue. "
                                 + obstacle.orElse("See kv:backup status, and check the clocks and max.age."))
                         .filter(any -> status.isOverdue()))
+                .or(() -> warning)
                 .map(fault -> fault + " " + good);
     }
 }

@@ -16,6 +16,7 @@ public final class BackupJob {
     private final CompletableFuture<Optional<String>> result = new CompletableFuture<>();
 
     private volatile boolean hasThreads = true;
+    private volatile String warning = "";
 
     BackupJob(Claim claim, Set<String> keyspaces) {
         this.claim = claim;
@@ -43,6 +44,11 @@ public final class BackupJob {
         });
     }
 
+    /** Reports a fault that leaves the backup good. */
+    public void warn(String text) {
+        warning = text;
+    }
+
     public void succeed() {
         result.complete(Optional.empty());
     }
@@ -55,6 +61,10 @@ public final class BackupJob {
     public void release() {
         fail("Its thread ended with an error. See that node's log.");
         hasThreads = false;
+    }
+
+    String warning() {
+        return warning;
     }
 
     long steps() {

@@ -106,7 +106,8 @@ public final class BackupScheduler {
         Optional<Series> series = seen();
         Optional<Claim> running = series.flatMap(Series::running);
         job.ifPresent(own -> watch(own, running));
-        health = new BackupHealth(status(series), obstacle(series));
+        health = new BackupHealth(
+                status(series), obstacle(series), series.map(Series::failure).filter(text -> !text.isEmpty()));
         boolean isTurn = isTurn(series);
         if (isClosed
                 || isVoting
@@ -261,7 +262,8 @@ public final class BackupScheduler {
             Optional<String> failure = own.map(BackupJob::failure)
                     .orElse(Optional.of("That node restarted, was reconfigured or lost the voters."));
             vote(
-                    failure.map(series::failed).orElseGet(series::succeeded),
+                    failure.map(series::failed)
+                            .orElseGet(() -> series.succeeded(own.get().warning())),
                     Completion.of(
                             ring -> {},
                             cause -> LOG.info("The result of a backup is not recorded yet: {}", cause.getMessage())));

@@ -2,10 +2,12 @@ package io.annulus.repair.backup;
 
 import io.annulus.api.backup.BackupStatus;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.spi.ring.AgreedValues;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.time.format.DateTimeFormatter;
 import java.util.Locale;
+import java.util.Optional;
 
 /**
  * One attempt at a backup. As text it is its components, separated by spaces.
@@ -20,6 +22,10 @@ public record Claim(String series, long number, long startMillis, NodeId node) {
     public static Claim parse(String text) {
         String[] words = text.split(" ", 4);
         return new Claim(words[0], Long.parseLong(words[1]), Long.parseLong(words[2]), new NodeId(words[3]));
+    }
+
+    public static Optional<Claim> lastGood(AgreedValues agreed) {
+        return Series.of(agreed).flatMap(Series::good);
     }
 
     public String text() {

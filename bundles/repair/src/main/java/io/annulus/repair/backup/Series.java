@@ -15,7 +15,7 @@ import java.util.stream.Stream;
  *
  * @param sinceMillis the start of the last good backup, or else of the first attempt
  * @param failures the number of failed attempts since the last good one
- * @param failure describes the last of those; otherwise empty text
+ * @param failure describes the last of those; otherwise a warning of the good one, or empty text
  */
 record Series(Claim last, boolean isRunning, Optional<Claim> good, long sinceMillis, int failures, String failure) {
     static final String NAME = "backup";
@@ -74,8 +74,8 @@ record Series(Claim last, boolean isRunning, Optional<Claim> good, long sinceMil
                 failure);
     }
 
-    Series succeeded() {
-        return new Series(last, false, Optional.of(last), last.startMillis(), 0, "");
+    Series succeeded(String warning) {
+        return new Series(last, false, Optional.of(last), last.startMillis(), 0, warning);
     }
 
     Series failed(String why) {

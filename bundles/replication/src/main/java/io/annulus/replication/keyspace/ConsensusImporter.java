@@ -56,7 +56,7 @@ final class ConsensusImporter extends Importer {
                 .map(value -> keys.withoutDefaultTtl()
                         .compareAndSet(
                                 record.key(),
-                                Expected.absent(),
+                                asOfMillis == Long.MAX_VALUE ? Expected.absent() : Expected.unwritten(),
                                 Optional.of(value.bytes()),
                                 WriteOptions.defaults().withTtlMillis(ttlOf(value)))
                         .thenApply(ConditionalResult::receipt))

@@ -111,7 +111,11 @@ final class Writes {
         return checked;
     }
 
-    private static void checkValues(Keyspace keyspace, List<Ack> owed) {
+    private static void checkValues(Keyspace keyspace, List<Ack> all) {
+        // The last write of a key supersedes the others.
+        List<Ack> owed = List.copyOf(all.stream()
+                .collect(Collectors.toMap(Ack::key, ack -> ack, (earlier, later) -> later))
+                .values());
         List<KeyResult<ReadResult>> reads = Blocking.await(
                 keyspace.getAll(owed.stream().map(ack -> bytes(ack.key())).toList(), ReadOptions.defaults()));
         for (int i = 0; i < owed.size(); i++) {

@@ -1,10 +1,12 @@
 package io.annulus.itests.general;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -95,17 +97,43 @@ class BackupScenariosTest {
     }
 
     @Test
-    void deletesInALinearizableKeyspaceRefuseTheContinuationButReadsDoNot() throws URISyntaxException {
+    void deletesInALinearizableKeyspacePrevailOverARestoreButReadsAndFailedConditionsDoNot() throws URISyntaxException {
         start(1, 0);
         interruptRestore("linearizable");
         assertTrue(count("linearizable") < KEYS);
-        interruptRestore("linearizable");
-        deleteAll("linearizable");
-        assertRefused("could come back", frozen());
+        long deleted = deleteAll("linearizable");
+        for (byte key = 0; key < KEYS; key++) {
+            assertFalse(await(keyspace("linearizable").deleteIf(new byte[] {key}, Expected.version(7)))
+                    .applied());
+        }
+        restore(0, frozen());
+        assertEquals(KEYS - deleted, count("linearizable"));
 
         await(annulus(0).truncate("linearizable"));
-        restore(0, frozen());
-        assertEquals(KEYS, count("linearizable"));
+        after.put("linearizable refusalOfJoin", () -> {
+            Coroutine.await(keyspace("linearizable").put(new byte[1], new byte[2]));
+            Coroutine.await(keyspace("linearizable").delete(new byte[1], WriteOptions.defaults()));
+        });
+        Path frozen = frozen();
+        run(0, () -> service(0).restore(frozen, Set.of("linearizable"), BackupNodes.VIRTUAL));
+        assertEquals(KEYS - 1, count("linearizable"));
+    }
+
+    @Test
+    void aDirectoryThatLacksTheLastBackupIsRefusedAndStuckRetentionIsAProblem() throws IOException {
+        start(1, 3_600);
+        await(keyspace("default").put(new byte[1], new byte[1]));
+        Path old = run(0, () -> service(0).create(BackupNodes.VIRTUAL)).path();
+        Path obstacle = Files.createFile(Path.of(old + ".deleted"));
+        Path last = run(0, () -> service(0).create(BackupNodes.VIRTUAL)).path();
+        assertTrue(problem(0).contains("could not delete"), problem(0));
+
+        Files.move(last, Files.createDirectory(directory.resolve("elsewhere")).resolve("last"));
+        assertRefused(last.getFileName().toString(), directory);
+
+        Files.delete(obstacle);
+        run(0, () -> service(0).create(BackupNodes.VIRTUAL));
+        assertEquals("", problem(0));
     }
 
     @Test

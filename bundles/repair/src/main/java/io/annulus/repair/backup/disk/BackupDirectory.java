@@ -10,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -105,8 +106,10 @@ record BackupDirectory(Path path) {
     /**
      * Deletes the unfinished folders of a claim's series up to its number, and the backups before the last {@code keep} whole ones. A folder with a
      * foreign file stays, and does not count.
+     *
+     * @return the names of the folders that could not be deleted
      */
-    void prune(Claim claim, int keep) throws IOException {
+    List<String> prune(Claim claim, int keep) throws IOException {
         List<Matcher> own = entries(path).stream()
                 .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
                 .map(entry -> FOLDER.matcher(entry.getFileName().toString()))
@@ -116,6 +119,7 @@ record BackupDirectory(Path path) {
                 .sorted(Comparator.comparingLong(name -> -numberOf(name)))
                 .toList();
         int kept = 0;
+        List<String> stuck = new ArrayList<>();
         for (Matcher name : own) {
             Path folder = path.resolve(name.group());
             try {
@@ -130,8 +134,10 @@ record BackupDirectory(Path path) {
             } catch (IOException e) {
                 // It must not keep new backups from being taken.
                 LOG.warn("{} could not be deleted; the next backup tries again: {}", folder, e.toString());
+                stuck.add(name.group("name"));
             }
         }
+        return stuck;
     }
 
     private void delete(Path renamed) throws IOException {

@@ -68,7 +68,12 @@ final class BackupRun {
         }
         job.step();
         BackupFolder taken = directory.publish(folder, new Manifest(job.claim(), parts));
-        directory.prune(job.claim(), config.keep());
+        directory.prune(job.claim(), config.keep()).stream()
+                .findFirst()
+                .ifPresent(
+                        name -> job.warn(
+                                "Retention on " + job.claim().node().name() + " could not delete backup " + name
+                                        + ", so the disk may fill up. See that node's log, and check the folder's permissions."));
         return taken;
     }
 
@@ -105,7 +110,13 @@ final class BackupRun {
             } catch (IllegalStateException | AnnulusException e) {
                 if (tries == TRIES
                         || generation.equals(node.generation(keyspace)) && !(e instanceof StoreClosedException)) {
-                    throw e;
+                    throw e instanceof AnnulusException
+                            ? new IllegalStateException(
+                                    "Keyspace '" + keyspace
+                                            + "' cannot be exported; exclude in annulus.backup.cfg would leave it out. "
+                                            + e.getMessage(),
+                                    e)
+                            : e;
                 }
             }
             for (int index = 0; index < config.slices(); index++) {

@@ -10,7 +10,9 @@ import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.BackupEnvironment;
 import io.annulus.repair.backup.BackupJob;
 import io.annulus.repair.backup.BackupScheduler;
+import io.annulus.repair.backup.Claim;
 import io.annulus.repair.backup.RestoreMark;
+import io.annulus.spi.ring.AgreedValues;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
@@ -117,14 +119,14 @@ public final class NodeBackups implements Backups {
 
     @Override
     public BackupFolder verify(Path path, Progress progress) throws IOException, InterruptedException {
-        Path folder = new BackupDirectory(path).choose();
+        Path folder = choose(path);
         return verified(folder, Set.of(), progress).in(folder);
     }
 
     @Override
     public BackupFolder restore(Path path, Set<String> keyspaces, Progress progress)
             throws IOException, InterruptedException {
-        Path folder = new BackupDirectory(path).choose();
+        Path folder = choose(path);
         Manifest manifest = verified(folder, keyspaces, progress);
         progress.note("Verified " + folder + ".");
         new RestoreRun(node, folder, manifest, progress, this::checkOpen).run();
@@ -142,6 +144,21 @@ public final class NodeBackups implements Backups {
             return RestoreMark.without(agreed, marked);
         });
         refresh();
+    }
+
+    /** With local directories, another node may have a later backup. */
+    private Path choose(Path path) throws IOException {
+        Path folder = new BackupDirectory(path).choose();
+        Claim found = Manifest.read(folder).claim();
+        Optional<Claim> later = Claim.lastGood(
+                        AgreedValues.of(node.parts().rings().state()))
+                .filter(good -> good.series().equals(found.series()) && good.number() > found.number());
+        if (later.isPresent() && !folder.equals(path)) {
+            throw new IllegalStateException(
+                    path + " lacks the last good backup, " + later.get().name() + ". Run the command on "
+                            + later.get().node().name() + ", or name the older " + folder + ".");
+        }
+        return folder;
     }
 
     private Manifest verified(Path folder, Set<String> keyspaces, Progress progress)

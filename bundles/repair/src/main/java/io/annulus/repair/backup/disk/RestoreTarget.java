@@ -6,12 +6,10 @@ import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.RestoreMark;
-import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.Map;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** Decides whether a keyspace may receive its part of a backup. It refuses with an {@link IllegalStateException}. */
 record RestoreTarget(Manifest.Part part, Keyspace keyspace, RecordFormat versioning, Progress progress) {
@@ -30,47 +28,32 @@ record RestoreTarget(Manifest.Part part, Keyspace keyspace, RecordFormat version
     }
 
     void checkEmpty() throws InterruptedException {
-        if (has(
-                Cursor.start(),
-                record ->
-                        !keyspace.settings().linearizable() || !record.values().isEmpty() || isDeleted(record))) {
+        if (Import.anyMatch(keyspace, Cursor.start(), this::wasWritten, progress)) {
             throw refusal(
                     "already has keys or tombstones", "Empty it with kv:truncate or choose other keyspaces with -k");
         }
     }
 
     /** Clients may have deleted restored keys since the interruption. */
-    void checkContinuation(RestoreMark mark, String backup, long nowMillis) throws InterruptedException {
-        String startOver = "Empty it with kv:truncate";
+    void checkContinuation(RestoreMark mark, String backup, long nowMillis) {
         if (!mark.backup().equals(backup)) {
             throw refusal(
                     "has an unfinished restore of backup " + mark.backup(),
                     "Name that backup or empty the keyspace with kv:truncate");
         }
         long retention = keyspace.records().tombstoneRetention().toMillis();
-        for (int index = mark.slices(); index < part.slices().size(); index++) {
-            if (retention > 0 && nowMillis - mark.emptyMillis() > retention) {
-                throw refusal(
-                        "has a restore that began more than tombstone.hours ago, so deleted keys could come back",
-                        startOver);
-            }
-            if (keyspace.settings().linearizable()
-                    && has(Cursor.slice(index, part.slices().size()), this::isDeleted)) {
-                throw refusal(
-                        "is linearizable, and keys that were deleted since the restore began could come back",
-                        startOver);
-            }
+        if (mark.slices() < part.slices().size() && retention > 0 && nowMillis - mark.emptyMillis() > retention) {
+            throw refusal(
+                    "has a restore that began more than tombstone.hours ago, so deleted keys could come back",
+                    "Empty it with kv:truncate");
         }
     }
 
-    /** In a linearizable keyspace a read, an interrupted write and an expiry leave a record without a value too. */
-    private boolean isDeleted(StoredRecord record) {
-        KeyValue decided = versioning.decode(record.record()).value();
-        return record.values().isEmpty() && decided.version() > 1 && decided.expiryMillis() == 0;
-    }
-
-    private boolean has(Cursor start, Predicate<StoredRecord> wanted) throws InterruptedException {
-        return Import.anyMatch(keyspace, start, wanted, progress);
+    /** In a linearizable keyspace, a read leaves a record too. */
+    private boolean wasWritten(StoredRecord record) {
+        return !keyspace.settings().linearizable()
+                || !record.values().isEmpty()
+                || versioning.decode(record.record()).value().version() > 1;
     }
 
     private IllegalStateException refusal(String state, String fix) {
