@@ -37,6 +37,7 @@ import io.annulus.replication.handoff.Leftovers;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintSpace;
 import io.annulus.replication.hint.HintStore;
+import io.annulus.replication.hint.HintsAhead;
 import io.annulus.replication.journal.ChangeLog;
 import io.annulus.replication.journal.Journal;
 import io.annulus.replication.keys.AwayKeys;
@@ -124,6 +125,7 @@ final class RequestPath {
     private final Semaphore subscriptions = new Semaphore(Subscription.MOST);
     final NodeLeases leases;
     final Consensus consensus;
+    final HintsAhead ahead;
     final PurgeHorizon horizon;
     final PurgedTimes purged;
     final Forgetter forgetter;
@@ -160,6 +162,8 @@ final class RequestPath {
         horizon = new PurgeHorizon(node, storage.system(), retention);
         purged = new PurgedTimes(node, storage.system(), retention);
         age = new DirectoryAge(node, storage.system(), versioning, retention, new PastPurges(node, horizon, purged));
+        ahead = new HintsAhead(storage.system(), versioning, retention, age::ringMillis);
+        hints.guardBy(ahead);
         intake = new Intake(versioning, storage.system(), runtime.time(), this::resolve);
         changes = new ChangeLog(runtime.loop(), storage, config.feedBytes());
         generations = new Generations(node, storage, versioning, intake, changes);
@@ -253,7 +257,7 @@ final class RequestPath {
     private HintedHandoff newHandoff(HintStore held) {
         return new HintedHandoff(
                 node,
-                new HintedHandoff.Stores(hints, held, horizon),
+                new HintedHandoff.Stores(hints, held, horizon, ahead),
                 environment.versioning(),
                 local,
                 age,
@@ -383,6 +387,9 @@ final class RequestPath {
         clients.measure();
         maintenance.refresh();
         handoff.held().refresh();
+        if (HintStore.isEmpty(hints.status())) {
+            ahead.emptied();
+        }
         annulus.hints(hints.status(), hints.byOwner());
         annulus.reads(reads.operations(), reads.extraRequests());
         statusTick = node.atNextTick(StoreAnnulus.STATUS_MILLIS, this::refreshStatus);

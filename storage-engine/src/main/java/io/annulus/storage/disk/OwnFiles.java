@@ -43,6 +43,7 @@ final class OwnFiles implements Directory {
             "dots",
             "doubts",
             "handed-over",
+            "hints-ahead",
             "keyspace-settings",
             "keyspaces",
             "lease-tokens",

@@ -13,7 +13,6 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
@@ -23,6 +22,7 @@ import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.hint.HintLimit;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.hint.HintTransport;
+import io.annulus.replication.hint.HintsAhead;
 import io.annulus.replication.hint.RecordDelivery;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
@@ -60,6 +60,7 @@ final class HintDelivery implements HintTransport {
     private final NodeContext node;
     private final HintStore hints;
     private final PurgeHorizon horizon;
+    private final HintsAhead ahead;
     private final OldRecords old;
     private final Versioning versioning;
     private final LocalReplica local;
@@ -80,6 +81,7 @@ final class HintDelivery implements HintTransport {
         this.node = node;
         this.hints = stores.hints();
         this.horizon = stores.horizon();
+        this.ahead = stores.ahead();
         this.old = new OldRecords(node, versioning, stores.held());
         this.versioning = versioning;
         this.local = local;
@@ -168,7 +170,7 @@ final class HintDelivery implements HintTransport {
                 .view(versioning.withoutExpired(record, node.clock().millis()))
                 .siblings()
                 .stream()
-                .noneMatch(value -> horizon.mayHavePassed(HybridClock.millisOf(value.timestamp())))) {
+                .noneMatch(value -> horizon.mayHavePassed(ahead.earliestMillis(value.timestamp())))) {
             judge(owner, keyspace, key, record, StaleCheck.NO_HORIZON, receiver);
         } else {
             horizon.confirmed(announced -> announced.ifPresentOrElse(
@@ -187,11 +189,11 @@ final class HintDelivery implements HintTransport {
             byte[] record,
             long announcedMillis,
             Consumer<Boolean> receiver) {
-        if (node.isClosed() || age.check().hasSuspects(record) && !knowsItsPlace()) {
+        if (node.isClosed() || ahead.widen(age.check()).hasSuspects(record) && !knowsItsPlace()) {
             receiver.accept(false);
             return;
         }
-        StaleCheck check = age.checkOfHints(announcedMillis);
+        StaleCheck check = ahead.widen(age.checkOfHints(announcedMillis));
         Optional<KeyspaceState> state = node.keyspaces().findOnWire(keyspace);
         if (!check.hasSuspects(record)) {
             replay(owner, keyspace, key, record, receiver);

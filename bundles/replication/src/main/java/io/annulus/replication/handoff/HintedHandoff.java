@@ -11,6 +11,7 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.hint.HintReplayer;
 import io.annulus.replication.hint.HintStore;
+import io.annulus.replication.hint.HintsAhead;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
@@ -21,7 +22,7 @@ import io.annulus.spi.version.RecordFormat;
 public final class HintedHandoff {
 
     /** Where hints wait, where they are held back, and what decides between the two. */
-    public record Stores(HintStore hints, HintStore held, PurgeHorizon horizon) {}
+    public record Stores(HintStore hints, HintStore held, PurgeHorizon horizon, HintsAhead ahead) {}
 
     private final NodeContext node;
     private final HintDelivery delivery;

@@ -15,6 +15,7 @@ import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -22,7 +23,7 @@ import java.util.function.Consumer;
  * Owned by the event loop, except for {@link #problems} and {@link #wasOutdated}.
  *
  * <p>Value {@code alive} of the system store, big endian: i64 wall time at which the node was last in touch with its ring, i64 the idle
- * period.
+ * period, and from format 9 i64 {@link #ringMillis}.
  */
 public final class DirectoryAge {
     private static final String ALIVE = "alive";
@@ -37,6 +38,9 @@ public final class DirectoryAge {
 
     /** After a partition or a suspension, gossip gets this long to replace what the node knew about the rings of others. */
     private static final long GOSSIP_MILLIS = 2_000;
+
+    /** A node that has been in touch for this long has compared its clock with others. */
+    private static final long COMPARED_MILLIS = 5_000;
 
     /** {@code alive} is written at least this often in the idle period. */
     private static final int LOOKS = 20;
@@ -53,6 +57,10 @@ public final class DirectoryAge {
     /** By the wall clock, because the monotonic one may stand still while the machine is suspended. */
     private long aliveMillis;
 
+    /** The last wall time that the ring confirmed, and the monotonic time of that or of this node's start. */
+    private long confirmedMillis;
+
+    private long confirmedNanos;
     private boolean isAliveWritten;
     private long lookedMillis;
 
@@ -89,10 +97,19 @@ public final class DirectoryAge {
                 .map(value -> ByteBuffer.wrap(value).getLong())
                 .orElse(lookedMillis);
         this.memberSinceMillis = aliveMillis;
+        this.confirmedMillis = system.read(ALIVE)
+                .filter(value -> value.length >= 3 * Long.BYTES)
+                .map(value -> ByteBuffer.wrap(value).getLong(2 * Long.BYTES))
+                .orElse(aliveMillis);
+        this.confirmedNanos = node.now();
     }
 
     public void start() {
         look();
+        if (backMillis <= lookedMillis - COMPARED_MILLIS && !node.clock().isUndecided()) {
+            confirmedMillis = lookedMillis + node.clock().offsetMillis();
+            confirmedNanos = node.now();
+        }
         node.lookAtVoters();
         if (memberSinceMillis == NEVER && backMillis != NEVER) {
             learnPurges(isKnown -> noteMissedPurges());
@@ -145,6 +162,11 @@ public final class DirectoryAge {
         return checkSince(
                 Math.min(nowMillis(), Math.min(memberSinceMillis, backMillis)),
                 Math.max(announcedMillis, missedMillis));
+    }
+
+    /** A wall time that the ring has reached, even if this node started with a wrong clock. Downtime counts only once the node is in touch again. */
+    public long ringMillis() {
+        return confirmedMillis + TimeUnit.NANOSECONDS.toMillis(node.now() - confirmedNanos);
     }
 
     /** Whether a whole record is older than tombstones are kept. */
@@ -237,9 +259,10 @@ public final class DirectoryAge {
     private void writeAlive() {
         isAliveWritten = true;
         aliveMillis = nowMillis();
-        byte[] value = ByteBuffer.allocate(2 * Long.BYTES)
+        byte[] value = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(aliveMillis)
                 .putLong(retention.idleMillis())
+                .putLong(ringMillis())
                 .array();
         system.write(ALIVE, value, Completion.of(done -> {}, failure -> isAliveWritten = false));
     }

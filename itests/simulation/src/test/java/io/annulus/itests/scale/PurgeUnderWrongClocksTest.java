@@ -102,7 +102,7 @@ class PurgeUnderWrongClocksTest {
         keys.forEach(key -> store.await(store.keyspace(0).delete(key, deleting)));
         OTHERS.forEach(i -> store.node(i).skewWall(Duration.ofDays(1)));
         keys.forEach(key -> await(() -> store.owners(key).stream().noneMatch(owner -> store.holds(owner, key))));
-        OTHERS.forEach(i -> store.node(i).correctClocks());
+        OTHERS.forEach(i -> store.node(i).skewWall(Duration.ZERO));
         await(() -> OTHERS.stream()
                 .map(store::node)
                 .allMatch(node -> node.clock().isTrusted()
