@@ -25,6 +25,7 @@ final class Workers implements Executor, AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(Workers.class);
     private static final int MAX_QUEUED = 4096;
     private static final long GRACE_MILLIS = 500;
+    private static final long CHECK_MILLIS = 100;
     private static final long IDLE_SECONDS = 10;
     private static final long STOP_SECONDS = 10;
 
@@ -112,14 +113,17 @@ final class Workers implements Executor, AutoCloseable {
     /** A period in which the creating thread depends on its client. Its lock keeps the timer from interrupting after the end. */
     private final class ClientWait {
         private final Thread thread = Thread.currentThread();
-        private final long deadlineNanos = System.nanoTime() + timeout.toNanos();
         private final Future<?> checks =
-                timer.scheduleWithFixedDelay(this::check, GRACE_MILLIS, GRACE_MILLIS / 2, TimeUnit.MILLISECONDS);
+                timer.scheduleWithFixedDelay(this::check, CHECK_MILLIS, CHECK_MILLIS, TimeUnit.MILLISECONDS);
         private boolean ended;
 
+        /** Counted by the checks, so that a pause of the JVM does not make a client look slow. */
+        private long waitedMillis;
+
         private synchronized void check() {
+            waitedMillis += CHECK_MILLIS;
             boolean crowded = !pool.getQueue().isEmpty() && pool.getActiveCount() == THREADS;
-            if (!ended && (crowded || System.nanoTime() - deadlineNanos >= 0)) {
+            if (!ended && waitedMillis >= (crowded ? GRACE_MILLIS : timeout.toMillis())) {
                 thread.interrupt();
             }
         }

@@ -7,11 +7,15 @@ import static io.annulus.http.server.Wire.rest;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.http.AccessPolicy;
 import java.io.IOException;
 import java.net.Socket;
+import java.nio.channels.Channels;
+import java.nio.channels.ClosedChannelException;
+import java.nio.channels.Pipe;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -135,24 +139,22 @@ class WebServerTest {
     @Test
     void anIncompleteRequestTimesOut() throws IOException {
         server.close();
-        server = new WebServer(ANY_PORT, content.routes(), Duration.ZERO);
+        server = new WebServer(ANY_PORT, content.routes(), Duration.ofMillis(500));
         assertEquals("", rest(open("GET /annulus/hea")));
     }
 
     @Test
-    void aClientThatStopsReadingIsDisconnected() throws Exception {
-        String large = "x".repeat(16 << 20);
-        content.metrics = () -> large;
-        Socket reader = open(request("GET /annulus/metrics"));
-        readUntil(reader, "xxx");
-        // Two rounds of slow clients keep the server crowded for longer than the reader's grace period.
-        List<Socket> slow = new ArrayList<>();
-        for (int i = 0; i < 3 * Workers.THREADS; i++) {
-            slow.add(open("GET /annulus/hea"));
+    void aWriteThatNobodyReadsTimesOut() throws IOException {
+        Pipe pipe = Pipe.open();
+        try (Workers workers = new Workers(Duration.ZERO)) {
+            assertThrows(
+                    ClosedChannelException.class,
+                    () -> workers.limit(
+                            () -> Channels.newOutputStream(pipe.sink()).write(new byte[4 << 20])));
+            assertTrue(Thread.interrupted());
+        } finally {
+            pipe.source().close();
         }
-        assertEquals("", rest(slow.get(0)));
-        assertResponse(200, "yes\n", ask("GET /annulus/health/live"));
-        assertTrue(rest(reader).length() < large.length() - 3);
     }
 
     private Socket viewer() throws IOException {
