@@ -189,6 +189,13 @@
                   </excludes>
                 </filter>
               </filters>
+              <relocations>
+                <relocation>
+                  <!-- An application's own Chronicle reads its version from there. -->
+                  <pattern>META-INF/maven/</pattern>
+                  <shadedPattern>META-INF/annulus/bundled/</shadedPattern>
+                </relocation>
+              </relocations>
               <transformers combine.children="append">
                 <transformer implementation="org.apache.maven.plugins.shade.resource.AppendingTransformer">
                   <resource>META-INF/NOTICE</resource>

@@ -49,7 +49,8 @@ class ClassPathIT {
 
     @Test
     void embeddedJarHasNoForeignNamesAndNoNestedJars() throws IOException {
-        String allowed = "io/annulus/.*(?<!\\.jar)|META-INF/(MANIFEST.MF|NOTICE|services/io\\.annulus.*)";
+        String allowed =
+                "io/annulus/.*(?<!\\.jar)|META-INF/(MANIFEST.MF|LICENSE|NOTICE|licenses/.*|annulus/.*|services/io\\.annulus.*)";
         try (ZipFile jar = new ZipFile("target/jars/embedded/annulus-embedded.jar")) {
             List<String> others = jar.stream()
                     .filter(entry -> !entry.isDirectory())
