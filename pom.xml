@@ -903,6 +903,29 @@
             </executions>
           </plugin>
           <plugin>
+            <!-- The GPG plugin omits the classifier of a main artifact, which a feature descriptor has. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-antrun-plugin</artifactId>
+            <version>3.1.0</version>
+            <executions>
+              <execution>
+                <id>name-signature</id>
+                <phase>deploy</phase>
+                <goals>
+                  <goal>run</goal>
+                </goals>
+                <configuration>
+                  <target>
+                    <move todir="${annulus.staging}">
+                      <fileset dir="${annulus.staging}" includes="**/${project.build.finalName}.xml.asc*" erroronmissingdir="false" />
+                      <regexpmapper from="(.*)(\.xml\.asc.*)" to="\1-features\2" />
+                    </move>
+                  </target>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+          <plugin>
             <!-- No flattened POM refers to this parent. -->
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-deploy-plugin</artifactId>
