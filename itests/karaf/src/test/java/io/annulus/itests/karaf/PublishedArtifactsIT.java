@@ -109,7 +109,8 @@ class PublishedArtifactsIT {
             return zip.stream()
                     .map(ZipEntry::getName)
                     .filter(name -> name.endsWith(".class"))
-                    .map(name -> name.substring(name.indexOf("/shaded/") + 1).split("/")[1])
+                    .map(name ->
+                            name.replaceFirst("^io/annulus/[a-z]+/shaded", "").split("/")[1])
                     .filter(vendor -> !vendor.equals("annulus"))
                     .distinct()
                     .toList();
