@@ -171,7 +171,7 @@ final class RequestPath {
         local = new LocalReplica(node, environment.rings(), storage, versioning, intake, journal, age);
 
         reads = new Reads(node, local, versioning, admission, maintenance, load);
-        composer = new RecordComposer(node, versioning, environment.dots(), retention);
+        composer = new RecordComposer(node, versioning, environment.dots(), retention, age);
         writes = new Writes(node, local, keeper, composer, reads, admission, load);
         outcomes = new Outcomes(node, versioning, retention, intake, local, reads, writes);
 

@@ -1,6 +1,7 @@
 package io.annulus.replication.write;
 
 import io.annulus.api.AnnulusException;
+import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.WriteId;
@@ -18,6 +19,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Fence;
+import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.spi.version.RecordFormat;
 import java.util.Optional;
 import java.util.function.Function;
@@ -71,13 +73,16 @@ public final class RecordComposer {
     private final DotSupply dots;
     private final Retention retention;
     private final OwnershipPeriods periods;
+    private final CausalTimes times;
 
-    public RecordComposer(NodeContext node, RecordFormat versioning, DotSupply dots, Retention retention) {
+    public RecordComposer(
+            NodeContext node, RecordFormat versioning, DotSupply dots, Retention retention, DirectoryAge age) {
         this.node = node;
         this.versioning = versioning;
         this.dots = dots;
         this.retention = retention;
         this.periods = new OwnershipPeriods(node.self());
+        this.times = new CausalTimes(node, versioning, retention, age);
     }
 
     /** Follows a change of the ring. */
@@ -186,12 +191,16 @@ public final class RecordComposer {
             Dot dot,
             Optional<byte[]> latest,
             Function<Stamp, byte[]> encoder) {
+        boolean isCausal = keyspace.settings().kind() == KeyspaceKind.CAUSAL;
         Stamp stamp = stamp(command, dot);
         byte[] record;
         try {
             record = encoder.apply(stamp);
         } catch (IllegalArgumentException | CorruptRecordException e) {
             throw Failures.notApplied(e, Acks.nobodyAsked(command.acks()));
+        }
+        if (isCausal && (command.value().isEmpty() || command.expiryMillis() != 0)) {
+            record = times.notBehind(record);
         }
         RecordFormat.Head head = versioning.head(record);
         if (isFull(keyspace, head, record) && head.siblings() > siblingsOf(latest)) {
