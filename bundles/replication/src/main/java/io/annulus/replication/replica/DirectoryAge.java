@@ -267,7 +267,8 @@ public final class DirectoryAge {
         system.write(ALIVE, value, Completion.of(done -> {}, failure -> isAliveWritten = false));
     }
 
-    private boolean isInTouch() {
+    /** Whether this node reaches half of the members that are not declared dead. */
+    public boolean isInTouch() {
         return node.reachesHalfOf(livingMembers());
     }
 
