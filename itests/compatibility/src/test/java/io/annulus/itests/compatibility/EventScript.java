@@ -3,6 +3,7 @@ package io.annulus.itests.compatibility;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingState;
@@ -60,9 +61,12 @@ final class EventScript {
         after(() -> overrides.answer(Ring.class, "epoch", 99L));
         overrides.answer(HybridClock.class, "isUndecided", false);
         after(() -> overrides.answer(HybridClock.class, "isTrusted", false));
-        List<String> many = Stream.iterate("a", text -> text + "a").limit(100).toList();
-        after(() -> overrides.answer(Annulus.class, "problems", many));
-        after(() -> overrides.answer(Annulus.class, "problems", List.of()));
+        List<Problem> many = Stream.iterate("a", text -> text + "a")
+                .limit(100)
+                .map(text -> Problem.degraded(Problem.BACKUP, text))
+                .toList();
+        after(() -> overrides.answer(Annulus.class, "diagnose", many));
+        after(() -> overrides.answer(Annulus.class, "diagnose", List.of()));
         for (int i = 0; i < CALM_POLLS; i++) {
             after(overrides::clear);
         }
