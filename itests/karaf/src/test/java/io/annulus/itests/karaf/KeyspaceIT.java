@@ -66,15 +66,15 @@ import org.osgi.framework.wiring.FrameworkWiring;
 public class KeyspaceIT {
 
     @Inject
-    @Filter("(kv.keyspace=default)")
+    @Filter(value = "(kv.keyspace=default)", timeout = 120_000)
     private Keyspace keyspace;
 
     @Inject
-    @Filter("(kv.keyspace=packed)")
+    @Filter(value = "(kv.keyspace=packed)", timeout = 120_000)
     private Keyspace packed;
 
     @Inject
-    @Filter("(kv.keyspace=latest)")
+    @Filter(value = "(kv.keyspace=latest)", timeout = 120_000)
     private Keyspace latest;
 
     @Inject

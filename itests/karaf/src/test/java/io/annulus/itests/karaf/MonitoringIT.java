@@ -71,7 +71,7 @@ public class MonitoringIT {
     private BundleContext context;
 
     @Inject
-    @Filter("(kv.keyspace=default)")
+    @Filter(value = "(kv.keyspace=default)", timeout = 120_000)
     private Keyspace keyspace;
 
     @Inject

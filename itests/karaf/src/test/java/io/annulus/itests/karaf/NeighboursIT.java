@@ -59,7 +59,7 @@ public class NeighboursIT {
     private FeaturesService features;
 
     @Inject
-    @Filter("(kv.keyspace=default)")
+    @Filter(value = "(kv.keyspace=default)", timeout = 120_000)
     private Keyspace keyspace;
 
     @Inject

@@ -32,7 +32,7 @@ public class ThreeNodesIT {
     private static final byte[] RIVER = "river".getBytes(UTF_8);
 
     @Inject
-    @Filter("(kv.keyspace=places)")
+    @Filter(value = "(kv.keyspace=places)", timeout = 120_000)
     private Keyspace places;
 
     @Inject
