@@ -267,8 +267,7 @@ public final class DirectoryAge {
         system.write(ALIVE, value, Completion.of(done -> {}, failure -> isAliveWritten = false));
     }
 
-    /** Whether this node reaches half of the members that are not declared dead. */
-    public boolean isInTouch() {
+    private boolean isInTouch() {
         return node.reachesHalfOf(livingMembers());
     }
 

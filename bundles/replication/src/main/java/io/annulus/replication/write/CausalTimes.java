@@ -1,7 +1,6 @@
 package io.annulus.replication.write;
 
 import io.annulus.api.runtime.HybridClock;
-import io.annulus.api.version.Stamp;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.replica.DirectoryAge;
@@ -27,19 +26,6 @@ record CausalTimes(NodeContext node, RecordFormat versioning, Retention retentio
         return keepMillis == 0 || behindMillis <= keepMillis / MARGIN_PARTS
                 ? record
                 : versioning.join(record, versioning.witness(List.of(), nowMillis << COUNTER_BITS));
-    }
-
-    /** Lowers a timestamp so far that a stale holder finds the value old by the time that a later delete can be purged. */
-    Stamp notAhead(Stamp stamp) {
-        long keepMillis = retention.leastKeepMillis();
-        long leadMillis = keepMillis / 2 - keepMillis / MARGIN_PARTS;
-        long millis = HybridClock.millisOf(stamp.timestamp());
-        if (keepMillis == 0 || millis <= age.ringMillis() + leadMillis) {
-            return stamp;
-        }
-        // For some seconds after a start, the ring's time still lacks the downtime.
-        long mostMillis = (age.isInTouch() ? correctedMillis() : age.ringMillis()) + leadMillis;
-        return millis <= mostMillis ? stamp : new Stamp(stamp.dot(), mostMillis << COUNTER_BITS, stamp.expiryMillis());
     }
 
     /** The offset of a trusted clock comes from a single peer, which may be the wrong one. */

@@ -135,11 +135,7 @@ public final class RecordComposer {
                 period * OWNER_SINCE ^ keyspace.generation().epoch() * GENERATION ^ (inDoubt ? DOUBT_ORIGIN : 0);
         if (command.isDelta()) {
             return DeltaWrites.compose(
-                    versioning,
-                    keyspace,
-                    command,
-                    times.notAhead(stamp(command, derived(command, dot, originBits))),
-                    latest);
+                    versioning, keyspace, command, stamp(command, derived(command, dot, originBits)), latest);
         }
         return compose(
                 keyspace,
@@ -196,7 +192,7 @@ public final class RecordComposer {
             Optional<byte[]> latest,
             Function<Stamp, byte[]> encoder) {
         boolean isCausal = keyspace.settings().kind() == KeyspaceKind.CAUSAL;
-        Stamp stamp = isCausal ? times.notAhead(stamp(command, dot)) : stamp(command, dot);
+        Stamp stamp = stamp(command, dot);
         byte[] record;
         try {
             record = encoder.apply(stamp);

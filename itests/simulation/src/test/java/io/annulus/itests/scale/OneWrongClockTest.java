@@ -8,9 +8,6 @@ import io.annulus.api.Context;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.ring.RingChange;
-import io.annulus.api.ring.RingMember;
-import io.annulus.api.ring.RingState.Standing;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
@@ -65,35 +62,6 @@ class OneWrongClockTest {
         run(15);
 
         assertHeldBy(STAND_IN);
-    }
-
-    /** The smaller error lies in the past by the time that the owner returns. */
-    @ParameterizedTest
-    @CsvSource({"70, false", "86400, false", "86400, true"})
-    void aLeftoverFromAClockThatIsAheadIsHeld(int aheadSeconds, boolean hasId) {
-        run(6);
-        RingMember member = store.ring().members().stream()
-                .filter(each -> each.node().equals(store.node(OWNER).settings().node()))
-                .findAny()
-                .orElseThrow();
-        store.world.network().isolate(store.node(OWNER));
-        restartOwner(aheadSeconds);
-        Context seen = put(
-                OWNER,
-                hasId ? WriteOptions.acks(1).withWriteId(store.keyspace(OWNER).newWriteId(key)) : ALONE);
-        store.node(OWNER).crash();
-        store.change(new RingChange.Remove(member.node()));
-        store.await(store.keyspace(0).delete(key, WriteOptions.all().withContext(seen)));
-        awaitPurge();
-        store.world.network().heal();
-        store.node(OWNER).skewWall(Duration.ZERO);
-        store.node(OWNER).restart();
-        run(3);
-        await(() -> store.annulus(OWNER).ring().standing() == Standing.CLIENT);
-        store.change(new RingChange.Join(member));
-        run(5);
-
-        assertHeldBy(OWNER);
     }
 
     private void restartOwner(int aheadSeconds) {
