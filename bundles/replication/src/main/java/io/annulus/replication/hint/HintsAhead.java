@@ -33,6 +33,9 @@ public final class HintsAhead implements HintStore.Gate {
     /** The setting may be lowered to this while the node is away. */
     private static final long LEAST_KEEP_MILLIS = TimeUnit.HOURS.toMillis(48);
 
+    /** A smaller correction is not worth a write. */
+    private static final long CORRECTION_MILLIS = 1_000;
+
     private record Span(long fromMillis, long toMillis) {
         static final Span NONE = new Span(Long.MAX_VALUE, 0);
 
@@ -53,6 +56,9 @@ public final class HintsAhead implements HintStore.Gate {
     private Span wanted;
     private boolean isWriting;
 
+    /** Whether the span includes hints of an earlier incarnation. */
+    private boolean isInherited;
+
     /** @param ringMillis a wall time that the ring has reached, whatever this node's clock says */
     public HintsAhead(SystemStore system, RecordFormat versioning, Retention retention, LongSupplier ringMillis) {
         this.system = system;
@@ -64,6 +70,7 @@ public final class HintsAhead implements HintStore.Gate {
                 .map(value -> new Span(value.getLong(), value.getLong()))
                 .orElse(Span.NONE);
         this.wanted = stored;
+        this.isInherited = !stored.equals(Span.NONE);
     }
 
     /** A hint that is ahead waits until a span that covers it is on disk. */
@@ -109,9 +116,22 @@ public final class HintsAhead implements HintStore.Gate {
                 : new StaleCheck(versioning, check.nowMillis(), Math.max(check.horizonMillis(), stored.toMillis));
     }
 
+    /**
+     * The ring has confirmed this node's clock. Hints that this incarnation has stored are no older than its start, whatever downtime
+     * preceded that.
+     */
+    public void startedAt(long millis) {
+        if (!isInherited && !isWriting && stored.fromMillis < millis - CORRECTION_MILLIS) {
+            stored = new Span(millis, stored.toMillis);
+            wanted = stored;
+            write();
+        }
+    }
+
     /** The node has no hints. If the write fails, the next incarnation repeats it. */
     public void emptied() {
         if (!isWriting && !wanted.equals(Span.NONE)) {
+            isInherited = false;
             stored = Span.NONE;
             wanted = Span.NONE;
             write();

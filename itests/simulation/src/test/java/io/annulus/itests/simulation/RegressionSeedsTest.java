@@ -22,6 +22,13 @@ class RegressionSeedsTest {
     }
 
     private static final String REGRESSIONS = """
+            a node that restarted out of touch took its downtime for a wrong clock and held its new hints \
+            | --seed 150 --nodes 3 --copies 1 --reads 1 --writes 1 --time 8774ms \
+            --faults power-cut,kill,stop,pause,cut,isolate,partition,slow-link,thin-link,rough-network,slow-disk,full-disk,\
+            failed-sync,clock-jump,clock-drift,disk-replaced,disk-restored,flipped-bit,misdirected-write,lost-write,\
+            two-owners-corrupt,death,directory-moved,address-changed,directory-reowned,disk-rolled-back \
+            --down 3 --damaged 0 --pace 600ms --storage lsm --ring still --compared 21s --clients 4 --keys 3 \
+            --value-bytes 16384 --think 60ms --durability written --modes siblings,counter,set,map --sessions 0
             a version that the full log of its coordinator did not take was claimed as seen by the next \
             | --seed 55 --nodes 4 --copies 4 --reads 3 --writes 3 --time 1613ms \
             --faults stop,cut,isolate,rough-network,slow-disk,full-disk --down 3 --damaged 1 --pace 2000ms --storage lsm \
