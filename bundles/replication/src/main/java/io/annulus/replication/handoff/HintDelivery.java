@@ -163,7 +163,10 @@ final class HintDelivery implements HintTransport {
 
     private void checkAge(
             NodeId owner, String keyspace, byte[] key, byte[] record, boolean knowsPurges, Consumer<Boolean> receiver) {
-        if (!node.clock().isUndecided() && node.clock().isTrusted() && age.isCurrent()) {
+        if (ahead.canBeCorrected()
+                && !node.clock().isUndecided()
+                && node.clock().isTrusted()
+                && age.isCurrent()) {
             // With one peer, even a wrong clock is trusted, so the earlier of the two times counts.
             long nowMillis = node.clock().millis() + Math.min(0, node.clock().offsetMillis());
             ahead.startedAt(nowMillis - (node.now() - startNanos) / 1_000_000);

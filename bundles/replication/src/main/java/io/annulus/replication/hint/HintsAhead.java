@@ -121,11 +121,16 @@ public final class HintsAhead implements HintStore.Gate {
      * preceded that.
      */
     public void startedAt(long millis) {
-        if (!isInherited && !isWriting && stored.fromMillis < millis - CORRECTION_MILLIS) {
+        if (canBeCorrected() && stored.fromMillis < millis - CORRECTION_MILLIS) {
             stored = new Span(millis, stored.toMillis);
             wanted = stored;
             write();
         }
+    }
+
+    /** Whether {@link #startedAt} can have an effect. Usually no hint is ahead. */
+    public boolean canBeCorrected() {
+        return !isInherited && !isWriting && !stored.equals(Span.NONE);
     }
 
     /** The node has no hints. If the write fails, the next incarnation repeats it. */
