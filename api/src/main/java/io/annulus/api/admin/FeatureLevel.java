@@ -17,11 +17,14 @@ public final class FeatureLevel {
     /** The ring holds everything that safety depends on, such as the definitions of keyspaces. */
     public static final int THIRD = 3;
 
+    /** Values record a confirmed time, and a write can keep an expiry or set it as an instant. */
+    public static final int FOURTH = 4;
+
     private FeatureLevel() {}
 
     /** The highest level that this version supports. A method, so that callers do not compile the number in. */
     public static int highest() {
-        return THIRD;
+        return FOURTH;
     }
 
     /**
