@@ -68,7 +68,13 @@ public enum Ingredient {
     /** Nodes get {@code join = auto}, at times beside an open plan or without the files of the keyspaces. */
     AUTO_JOIN(Kind.ACTION, 15),
     /** The nodes take scheduled backups, on disks that are slow and at times full. The last one is restored into a new cluster. */
-    BACKUPS(Kind.FEATURE, 8);
+    BACKUPS(Kind.FEATURE, 8),
+    /** The file or bundle of a keyspace is away on some or all nodes, until a later step brings it back. */
+    KEYSPACE_AWAY(Kind.ACTION, 15),
+    /** The operator changes any setting of a keyspace with {@code kv:keyspace-set}. */
+    KEYSPACE_SET(Kind.ACTION, 15),
+    /** Most voters are lost, and the operator runs {@code kv:recover}. A lost node may start again afterwards. */
+    RECOVER(Kind.ACTION, 8);
 
     enum Kind {
         FEATURE,

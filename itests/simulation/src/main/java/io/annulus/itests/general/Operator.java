@@ -3,8 +3,10 @@ package io.annulus.itests.general;
 import io.annulus.replication.TombstoneConfig;
 import io.annulus.simulator.SimulatedRandom;
 import java.time.Duration;
+import java.util.EnumMap;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 
 /** Takes steps that the manual allows, in an order that the seed draws, and in the end does what problems and runbooks ask for. */
 final class Operator {
@@ -23,6 +25,7 @@ final class Operator {
     private final Decisions decisions;
     private final AutoJoins joins;
     private final SimulatedRandom duringLeaps;
+    private final Map<Ingredient, Procedure> procedures = new EnumMap<>(Ingredient.class);
     private int leaps;
 
     Operator(Stage stage, Clients clients, Linking linking) {
@@ -38,6 +41,9 @@ final class Operator {
         decisions = new Decisions(stage);
         joins = new AutoJoins(stage, nodes, rings, weather);
         duringLeaps = new SimulatedRandom(stage.plan.seed()).fork("leaps");
+        procedures.put(Ingredient.KEYSPACE_AWAY, new KeyspaceAbsences(stage, clients, nodes, rings, weather));
+        procedures.put(Ingredient.KEYSPACE_SET, new KeyspaceTuning(stage, clients, nodes, rings, weather));
+        procedures.put(Ingredient.RECOVER, new Recoveries(stage, clients, nodes, rings, weather));
     }
 
     void work() {
@@ -84,6 +90,7 @@ final class Operator {
         for (Region region : stage.regions) {
             nodes.bringBack(region);
             nodes.restartFailed(region);
+            procedures.values().forEach(procedure -> procedure.tidyUp(region));
             nodes.finishEdits(region);
         }
         clients.wake();
@@ -99,6 +106,9 @@ final class Operator {
 
     private boolean tend(Region region) {
         boolean isAtRest = rings.tend(region) & generations.createDropped(region) & joins.tend(region);
+        for (Procedure procedure : procedures.values()) {
+            isAtRest &= procedure.tend(region);
+        }
         decisions.take(region);
         return isAtRest;
     }
@@ -135,7 +145,7 @@ final class Operator {
             case IMPORT -> transfers.step(region);
             case RELINK -> linking.step(region);
             case FAIL_OVER -> linking.failOver(clients.leases);
-            default -> throw new IllegalArgumentException(action + " is no action.");
+            default -> procedures.get(action).step(region);
         };
     }
 
