@@ -58,7 +58,7 @@ public enum Ingredient {
     RELINK(Kind.ACTION, 8, REGIONS),
     /** Another region becomes the home of the linearizable keyspace. */
     FAIL_OVER(Kind.ACTION, 3, REGIONS, LINEARIZABLE),
-    /** The rings begin at the previous feature level. */
+    /** Each ring begins at the feature level of an earlier release, from level 2 on. */
     UPGRADE(Kind.ACTION, 12),
 
     /** All nodes update one causal key, or change one counter, at the same moment. */
