@@ -17,6 +17,10 @@ enum Space {
         this.ingredient = ingredient;
     }
 
+    boolean isCausal() {
+        return mode.equals(CAUSAL.mode);
+    }
+
     /** The full name of one of its settings. */
     String setting(String key) {
         return "annulus.keyspace-" + keyspace + "/" + key;
