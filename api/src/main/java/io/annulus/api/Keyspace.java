@@ -45,6 +45,25 @@ public interface Keyspace {
     /** Reads a key. */
     CompletionStage<ReadResult> get(byte[] key, ReadOptions options);
 
+    /** Reads a key as {@link #get} does, and also returns its expiry. */
+    default CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options) {
+        throw unsupported("reads of an expiry");
+    }
+
+    /**
+     * A view of this keyspace whose puts, updates, conditional writes and batches set or keep an expiry. It is cheap, and shares this object's
+     * limits and lifetime. Deletes, leases and {@link #records} are not affected. Its writes can have a TTL only with {@link Expiry#keep}.
+     * CRDTs cannot expire, so a view with an instant refuses to change them.
+     */
+    default Keyspace withExpiry(Expiry expiry) {
+        throw unsupported("writes with an expiry");
+    }
+
+    /** The argument of {@link #withExpiry}, if this is such a view. */
+    default Optional<Expiry> expiry() {
+        return Optional.empty();
+    }
+
     /**
      * Writes a key with the keyspace's W and no context. In a causal keyspace, an existing value stays as a sibling (a concurrent value).
      */

@@ -3,6 +3,7 @@ package io.annulus.testkit;
 import io.annulus.api.Candidacy;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
@@ -15,6 +16,7 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.Singleton;
 import io.annulus.api.StoreClosedException;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
@@ -54,19 +56,46 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
     private final SimulatedAnnulus node;
     private final int number;
     private final KeyspaceSettings settings;
+    private final Optional<Expiry> expiry;
 
     DrivenKeyspace(
             DrivenWorld driven, FaultQueue faults, SimulatedAnnulus node, int number, KeyspaceSettings settings) {
+        this(driven, faults, node, number, settings, Optional.empty());
+    }
+
+    private DrivenKeyspace(
+            DrivenWorld driven,
+            FaultQueue faults,
+            SimulatedAnnulus node,
+            int number,
+            KeyspaceSettings settings,
+            Optional<Expiry> expiry) {
         this.driven = driven;
         this.faults = faults;
         this.node = node;
         this.number = number;
         this.settings = settings;
+        this.expiry = expiry;
     }
 
     @Override
     public CompletionStage<ReadResult> get(byte[] key, ReadOptions options) {
         return reading(options.timeoutMillis(), real -> real.get(key, options));
+    }
+
+    @Override
+    public CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options) {
+        return reading(options.timeoutMillis(), real -> real.getTimed(key, options));
+    }
+
+    @Override
+    public Keyspace withExpiry(Expiry other) {
+        return new DrivenKeyspace(driven, faults, node, number, settings, Optional.of(other));
+    }
+
+    @Override
+    public Optional<Expiry> expiry() {
+        return expiry;
     }
 
     @Override
@@ -318,6 +347,7 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
 
     private <T> T whileUp(Function<Keyspace, T> call) {
         return driven.ask(world -> call.apply(node.keyspace(settings.name())
+                .map(real -> expiry.map(real::withExpiry).orElse(real))
                 .orElseThrow(() -> new StoreClosedException(
                         "Node " + number + " is down or starting. Call restart or awaitAllUp first.",
                         Receipt.none(0)))));

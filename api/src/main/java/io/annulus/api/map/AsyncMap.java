@@ -2,6 +2,7 @@ package io.annulus.api.map;
 
 import io.annulus.api.Context;
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
@@ -15,6 +16,7 @@ import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.feed.Subscription;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.MapObserver;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
@@ -60,6 +62,12 @@ public final class AsyncMap<K, V> {
     public CompletionStage<Outcome<Optional<V>>> get(K key) {
         byte[] name = convert.key(key);
         return keyspace.get(name, read).thenApply(result -> outcomeOf(name, result));
+    }
+
+    /** See {@link TypedMap#expiryOf}. */
+    public CompletionStage<Outcome<Optional<Instant>>> expiryOf(K key) {
+        return keyspace.getTimed(convert.key(key), read)
+                .thenApply(timed -> new Outcome<>(timed.expiry(), timed.result().receipt()));
     }
 
     /** See {@link TypedMap#put}. */
@@ -108,13 +116,14 @@ public final class AsyncMap<K, V> {
                     .thenApply(result -> new Outcome<>(last.get(), result.receipt()));
         }
         BiConsumer<ReadResult, WriteResult> observer = MapObserver.of(keyspace).computing(name);
-        return keyspace.get(name, read).thenCompose(seen -> {
+        return readForUpdate(name).thenCompose(basis -> {
+            ReadResult seen = basis.seen();
             Optional<V> next = own.apply(valueOf(name, seen));
             if (next.isEmpty() && !(seen instanceof ReadResult.Found)) {
                 return CompletableFuture.completedStage(new Outcome<>(next, seen.receipt()));
             }
-            WriteOptions replacing = write.withContext(seen.context());
-            return next.map(value -> keyspace.put(name, convert.value(value), replacing))
+            WriteOptions replacing = basis.options().withContext(seen.context());
+            return next.map(value -> basis.target().put(name, convert.value(value), replacing))
                     .orElseGet(() -> keyspace.delete(name, replacing.withTtlMillis(0)))
                     .thenApply(result -> {
                         observer.accept(seen, result);
@@ -164,6 +173,28 @@ public final class AsyncMap<K, V> {
 
     AsyncMap<K, V> with(WriteOptions options) {
         return new AsyncMap<>(keyspace, convert, read, options);
+    }
+
+    AsyncMap<K, V> with(Expiry expiry) {
+        return new AsyncMap<>(keyspace.withExpiry(expiry), convert, read, write);
+    }
+
+    /** What a compute has read, and the view through which it writes. */
+    private record Basis(ReadResult seen, Keyspace target, WriteOptions options) {}
+
+    /** A put would look up the expiry again, and find none if the value expired while the function ran. */
+    private CompletionStage<Basis> readForUpdate(byte[] key) {
+        if (keyspace.expiry().filter(Expiry.keep()::equals).isEmpty()) {
+            return keyspace.get(key, read).thenApply(seen -> new Basis(seen, keyspace, write));
+        }
+        return keyspace.getTimed(key, read)
+                .thenApply(timed -> timed.result() instanceof ReadResult.Found found
+                        ? new Basis(
+                                found,
+                                keyspace.withExpiry(
+                                        timed.expiry().map(Expiry::at).orElse(Expiry.never())),
+                                write.withTtlMillis(0))
+                        : new Basis(timed.result(), keyspace, write));
     }
 
     /** Equal values may have different bytes, as JSON with another order of fields has. */

@@ -1,5 +1,6 @@
 package io.annulus.api.map;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
@@ -9,6 +10,7 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.feed.Subscription;
 import io.annulus.spi.health.Blocking;
+import java.time.Instant;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -62,6 +64,11 @@ public final class TypedMap<K, V> {
         return new TypedMap<>(async.with(options));
     }
 
+    /** The same map with writes that set or keep an expiry; see {@link Keyspace#withExpiry}. */
+    public TypedMap<K, V> with(Expiry expiry) {
+        return new TypedMap<>(async.with(expiry));
+    }
+
     public AsyncMap<K, V> async() {
         return async;
     }
@@ -69,6 +76,11 @@ public final class TypedMap<K, V> {
     /** The key's value, or empty if it has none. */
     public Optional<V> get(K key) {
         return Blocking.await(async.get(key)).value();
+    }
+
+    /** When the key expires. Empty if it has no value, or never expires. */
+    public Optional<Instant> expiryOf(K key) {
+        return Blocking.await(async.expiryOf(key)).value();
     }
 
     /** Stores or {@linkplain WriteOptions#overwriting overwrites} a value. */

@@ -16,6 +16,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
@@ -92,7 +93,8 @@ abstract class ConsensusFixture {
     }
 
     static KeyCommand put(String value, Optional<Expected> expected, Optional<WriteId> id) {
-        return new KeyCommand(KEY, true, expected, Optional.of(bytes(value)), 0, id, false, Optional.empty(), false);
+        return new KeyCommand(
+                KEY, true, expected, Optional.of(bytes(value)), Lifetime.UNLIMITED, id, false, Optional.empty(), false);
     }
 
     static KeyOutcome outcome(CompletableFuture<KeyOutcome> call) {

@@ -18,6 +18,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.replication.cas.KeyCommand;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.LeaseKeys;
@@ -83,7 +84,7 @@ class ConsensusProposerTest extends ConsensusFixture {
                 true,
                 Optional.empty(),
                 Optional.of(bytes("a")),
-                100,
+                new Lifetime(100, Optional.empty()),
                 Optional.empty(),
                 false,
                 Optional.empty(),
@@ -414,7 +415,7 @@ class ConsensusProposerTest extends ConsensusFixture {
                 true,
                 Optional.empty(),
                 Optional.of(value),
-                0,
+                Lifetime.UNLIMITED,
                 Optional.empty(),
                 false,
                 Optional.empty(),

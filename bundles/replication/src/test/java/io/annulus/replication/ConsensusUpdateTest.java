@@ -10,6 +10,7 @@ import io.annulus.api.OverloadedException;
 import io.annulus.api.UnavailableException;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyFunction;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.RecentWrites;
@@ -244,6 +245,6 @@ class ConsensusUpdateTest extends ConsensusFixture {
                 released++;
             }
         };
-        return KeyCommand.update(KEY, function, 0);
+        return KeyCommand.update(KEY, function, Lifetime.UNLIMITED);
     }
 }

@@ -30,7 +30,7 @@ final class Batch {
     private final List<Pending> included = new ArrayList<>();
 
     private final List<PendingFunction> writers = new ArrayList<>();
-    private Optional<byte[]> result = Optional.empty();
+    private KeyValue result;
 
     /**
      * Takes commands in their order. No update overtakes a write.
@@ -78,22 +78,23 @@ final class Batch {
     Optional<Call> chain(KeyValue stored, KeyBallot ballot) {
         included.clear();
         writers.clear();
-        result = stored.value();
+        result = stored;
         // A key at version 1 may have been purged, and then only the ballot is known to exceed its earlier versions.
         long mostWriters = stored.version() == 1 ? 1 : Math.max(1, ballot.number() - stored.version());
         for (PendingFunction update : updates) {
             if (update.isEnded() || writers.size() == mostWriters) {
                 continue;
             }
-            Optional<KeyFunction.Result> own =
-                    update.lookUp(stored, ballots.proposer()) ? Optional.empty() : update.resultFor(stored, result);
+            Optional<KeyFunction.Result> own = update.lookUp(stored, ballots.proposer())
+                    ? Optional.empty()
+                    : update.resultFor(stored, result.value());
             if (own.isEmpty() && !update.isProposed()) {
-                return Optional.of(new Call(update, result));
+                return Optional.of(new Call(update, result.value()));
             }
             included.add(update);
             if (own.filter(KeyFunction.Result::writes).isPresent()) {
                 writers.add(update);
-                result = own.get().value();
+                result = update.changed(result, own.get().value());
             }
         }
         return Optional.empty();

@@ -2,6 +2,7 @@ package io.annulus.replication.cas;
 
 import io.annulus.api.Expected;
 import io.annulus.api.WriteId;
+import io.annulus.replication.context.Lifetime;
 import java.util.Optional;
 
 /**
@@ -10,7 +11,7 @@ import java.util.Optional;
  * @param writes whether it may change the key; otherwise it only reads
  * @param expected its condition, if any
  * @param value the new value, empty for a delete or a read
- * @param ttlMillis 0 for a value that does not expire
+ * @param lifetime when the new value expires
  * @param writeId the client's id of the write; for a read, the id of a write to look for
  * @param hasSession whether a read has a session
  * @param function makes the new value of an update
@@ -21,31 +22,39 @@ public record KeyCommand(
         boolean writes,
         Optional<Expected> expected,
         Optional<byte[]> value,
-        long ttlMillis,
+        Lifetime lifetime,
         Optional<WriteId> writeId,
         boolean hasSession,
         Optional<KeyFunction> function,
         boolean isOfLease) {
     public KeyCommand withSession(boolean has) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, has, function, isOfLease);
+        return new KeyCommand(key, writes, expected, value, lifetime, writeId, has, function, isOfLease);
     }
 
     public KeyCommand withFunction(Optional<KeyFunction> other) {
-        return new KeyCommand(key, writes, expected, value, ttlMillis, writeId, hasSession, other, isOfLease);
+        return new KeyCommand(key, writes, expected, value, lifetime, writeId, hasSession, other, isOfLease);
     }
 
     public static KeyCommand read(byte[] key, Optional<WriteId> sought) {
         return new KeyCommand(
-                key, false, Optional.empty(), Optional.empty(), 0, sought, false, Optional.empty(), false);
+                key,
+                false,
+                Optional.empty(),
+                Optional.empty(),
+                Lifetime.UNLIMITED,
+                sought,
+                false,
+                Optional.empty(),
+                false);
     }
 
-    public static KeyCommand update(byte[] key, KeyFunction function, long ttlMillis) {
+    public static KeyCommand update(byte[] key, KeyFunction function, Lifetime lifetime) {
         return new KeyCommand(
                 key,
                 true,
                 Optional.empty(),
                 Optional.empty(),
-                ttlMillis,
+                lifetime,
                 Optional.empty(),
                 false,
                 Optional.of(function),

@@ -6,7 +6,6 @@ import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.HybridClock;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.KeyValue;
@@ -48,15 +47,22 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
         return isEnded;
     }
 
-    /** The key after this command has written a value. */
-    KeyValue written(KeyValue before, Optional<byte[]> value, RecentWrites.Write write, String keyspace) {
-        HybridClock clock = node.clock();
-        long expiryMillis = command.ttlMillis() == 0 || value.isEmpty() ? 0 : clock.millis() + command.ttlMillis();
+    /** The key with this command's value and expiry, but its old version. A value whose expiry has passed is a delete. */
+    KeyValue changed(KeyValue before, Optional<byte[]> value) {
+        long nowMillis = node.clock().millis();
+        OptionalLong current =
+                before.value().isPresent() ? OptionalLong.of(before.expiryMillis()) : OptionalLong.empty();
+        long expiryMillis = value.isEmpty() ? 0 : command.lifetime().expiryMillis(current, () -> nowMillis);
+        return new KeyValue(value, before.version(), before.timestamp(), expiryMillis, before.recent()).at(nowMillis);
+    }
+
+    /** The key after this command has written a result of {@link #changed}. */
+    KeyValue written(KeyValue before, KeyValue changed, RecentWrites.Write write, String keyspace) {
         KeyValue written = new KeyValue(
-                value,
+                changed.value(),
                 write.version(),
-                clock.next(),
-                expiryMillis,
+                node.clock().next(),
+                changed.expiryMillis(),
                 before.recent().with(write));
         return Claims.isLeaseKey(command.key())
                 ? Claims.stamped(written, before, node.ring().current().orElseThrow(), keyspace)

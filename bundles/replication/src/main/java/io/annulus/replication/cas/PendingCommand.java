@@ -72,7 +72,11 @@ final class PendingCommand extends Pending {
         isProposed = true;
         applied = OptionalLong.of(version);
         timestamp = timestamp == 0 ? ballots.stamp(node.clock()) : timestamp;
-        return written(before, command.value(), new RecentWrites.Write(id, timestamp, isNamed, version), keyspace);
+        return written(
+                before,
+                changed(before, command.value()),
+                new RecentWrites.Write(id, timestamp, isNamed, version),
+                keyspace);
     }
 
     private static long hash(WriteId id) {

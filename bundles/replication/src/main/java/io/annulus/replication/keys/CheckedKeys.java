@@ -4,8 +4,10 @@ import static io.annulus.replication.operation.ArgumentChecks.ownKey;
 
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.replication.client.StoreStage;
@@ -25,8 +27,18 @@ public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) implemen
         return protocols.of(caller);
     }
 
+    @Override
+    public CheckedKeys with(Expiry expiry) {
+        return new CheckedKeys(caller.with(expiry), protocols);
+    }
+
     public CheckedKeys withoutDefaultTtl() {
         return new CheckedKeys(caller.with(caller.access(), false), protocols);
+    }
+
+    @Override
+    public CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options) {
+        return protocol().getTimed(caller, ownKey(key), Objects.requireNonNull(options, "options"));
     }
 
     @Override
@@ -50,13 +62,13 @@ public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) implemen
         caller.checks().checkWrite(own, options);
         return value.length > caller.settings().maxValueBytes()
                 ? caller.refused(value, options)
-                : write(new PutRequest(own, Optional.of(value), caller.effective(options, true), firstOwners));
+                : write(new PutRequest(own, Optional.of(value), caller.effective(options), firstOwners));
     }
 
     public CompletionStage<WriteResult> delete(byte[] key, WriteOptions options, int firstOwners) {
         byte[] own = ownKey(key);
         caller.checks().checkDelete(own, options);
-        return write(new PutRequest(own, Optional.empty(), caller.effective(options, false), firstOwners));
+        return write(new PutRequest(own, Optional.empty(), caller.effective(options), firstOwners));
     }
 
     @Override

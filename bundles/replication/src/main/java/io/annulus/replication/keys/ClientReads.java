@@ -6,6 +6,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.Staleness;
+import io.annulus.api.TimedRead;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Floor;
@@ -47,7 +48,7 @@ public final class ClientReads {
      *
      * @param beginNanos when the client called
      */
-    void get(KeyspaceState keyspace, GetCommand command, long beginNanos, int leftMillis, Completion<ReadResult> done) {
+    void get(KeyspaceState keyspace, GetCommand command, long beginNanos, int leftMillis, Completion<TimedRead> done) {
         boolean shares = reads.countRead(command.token())
                 && command.options().session().isEmpty()
                 && keyspace.firstOwners() == 0
@@ -55,7 +56,7 @@ public final class ClientReads {
         if (shares && shared.join(keyspace.wireName(), command, beginNanos, done)) {
             return;
         }
-        Completion<ReadResult> all = shares ? shared.lead(keyspace.wireName(), command, node.now(), done) : done;
+        Completion<TimedRead> all = shares ? shared.lead(keyspace.wireName(), command, node.now(), done) : done;
         new Read(keyspace, command, leftMillis, all).tryLevel(command.options());
     }
 
@@ -73,7 +74,7 @@ public final class ClientReads {
     private final class Read implements Completion<ReadOutcome> {
 
         private final KeyspaceState keyspace;
-        private final Completion<ReadResult> completion;
+        private final Completion<TimedRead> completion;
         private final Optional<SessionKey> session;
         private final long deadlineNanos;
         private GetCommand current;
@@ -86,7 +87,7 @@ public final class ClientReads {
         /** When the replicas of a bounded read were asked. */
         private RecentReads.Moment asked;
 
-        Read(KeyspaceState keyspace, GetCommand command, int leftMillis, Completion<ReadResult> completion) {
+        Read(KeyspaceState keyspace, GetCommand command, int leftMillis, Completion<TimedRead> completion) {
             this.keyspace = keyspace;
             this.current = command;
             this.completion = completion;
@@ -196,12 +197,14 @@ public final class ClientReads {
             Receipt receipt = node.sure(
                     fallbacks == 0 ? outcome.receipt() : outcome.receipt().afterFallbacks(fallbacks));
             if (outcome.record().isEmpty()) {
-                completion.onResult(new ReadResult.Absent(Context.NONE, receipt));
+                completion.onResult(ReadResults.lasting(new ReadResult.Absent(Context.NONE, receipt)));
                 return;
             }
             RecordView view = versioning.view(outcome.record().get());
             node.clock().observe(view.timestamp());
-            completion.onResult(ReadResults.of(view, receipt, node.clock().millis()));
+            long nowMillis = node.clock().millis();
+            completion.onResult(
+                    ReadResults.timed(ReadResults.of(view, receipt, nowMillis), view.siblings(), nowMillis));
         }
 
         /** Whether the read is bounded by time. */

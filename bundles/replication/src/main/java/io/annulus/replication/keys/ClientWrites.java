@@ -18,12 +18,15 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Stamp;
+import io.annulus.api.version.Versioned;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
+import io.annulus.replication.read.ReadResults;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.write.PutOutcome;
 import io.annulus.replication.write.WriteIntent;
@@ -33,6 +36,7 @@ import io.annulus.spi.version.StampedContexts;
 import io.annulus.support.peer.Majority;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 
 /**
@@ -64,9 +68,14 @@ public final class ClientWrites {
     }
 
     /** Starts a write. The completion fails with an {@link AnnulusException}. */
-    void put(KeyspaceState keyspace, PutRequest request, int leftMillis, Completion<WriteResult> completion) {
+    void put(
+            KeyspaceState keyspace,
+            PutRequest request,
+            Lifetime lifetime,
+            int leftMillis,
+            Completion<WriteResult> completion) {
         if (request.generation().orElse(keyspace.wireName()).equals(keyspace.wireName())) {
-            new Write(keyspace, request, leftMillis, completion).start();
+            new Write(keyspace, request, lifetime, leftMillis, completion).start();
         } else {
             completion.onFailure(new UnavailableException(
                     "Keyspace '" + keyspace.name()
@@ -93,7 +102,8 @@ public final class ClientWrites {
         private final Completion<WriteResult> completion;
         private final Optional<SessionKey> session;
         private final long deadlineNanos;
-        private final long expiryMillis;
+        private final Lifetime lifetime;
+        private long expiryMillis;
         private PutRequest request;
         private WriteOptions level;
         private Floor floor;
@@ -102,14 +112,20 @@ public final class ClientWrites {
         /** Whether an overwrite could not read a quorum. */
         private boolean isPartlyBlind;
 
-        Write(KeyspaceState keyspace, PutRequest request, int leftMillis, Completion<WriteResult> completion) {
+        Write(
+                KeyspaceState keyspace,
+                PutRequest request,
+                Lifetime lifetime,
+                int leftMillis,
+                Completion<WriteResult> completion) {
             this.keyspace = keyspace;
             this.request = request;
             this.completion = completion;
             this.level = request.options();
             this.session = SessionKey.of(level.session(), node, keyspace.name(), request.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
-            this.expiryMillis = level.ttlMillis() == 0 ? 0 : node.clock().millis() + level.ttlMillis();
+            this.lifetime = lifetime;
+            this.expiryMillis = lifetime.expiryMillis(OptionalLong.empty(), node.clock()::millis);
             this.floor = session.isPresent() ? session.get().floor() : Floor.NONE;
         }
 
@@ -117,11 +133,50 @@ public final class ClientWrites {
             if (keyspace.rules().isBounded()) {
                 node.ring().requireSecondLevel("A keyspace with maxVersionsBehind");
             }
-            if (request.intent() == WriteIntent.OVERWRITE) {
+            if (lifetime.keeps()) {
+                readExpiry();
+            } else if (request.intent() == WriteIntent.OVERWRITE) {
                 readContext(ReadOptions.quorum(), this::withoutQuorum);
             } else {
                 followSession();
             }
+        }
+
+        /** It has no fallback, because a stale expiry could end the new value early. */
+        private void readExpiry() {
+            boolean readsMajority = Majority.isReached(
+                    keyspace.settings().reads(), keyspace.settings().copies());
+            ReadOptions replicas = readsMajority ? ReadOptions.defaults() : ReadOptions.quorum();
+            GetCommand read =
+                    new GetCommand(request.token(), request.key(), replicas, (int) Math.max(1, leftMillis() / 2));
+            reads.get(
+                    keyspace,
+                    read.after(floor).outlined(),
+                    Completion.of(outcome -> keepExpiry(outcome.record()), completion::onFailure));
+        }
+
+        private void keepExpiry(Optional<byte[]> outline) {
+            List<Versioned> versions =
+                    outline.map(record -> versioning.view(record).siblings()).orElse(List.of());
+            long nowMillis = node.clock().millis();
+            expiryMillis = earlierAttempt(versions)
+                    .map(Versioned::expiryMillis)
+                    .orElseGet(() ->
+                            lifetime.expiryMillis(ReadResults.expiryMillis(versions, nowMillis), () -> nowMillis));
+            if (request.intent() == WriteIntent.OVERWRITE) {
+                overwrite(outline);
+            } else {
+                followSession();
+            }
+        }
+
+        /** The version that has this write's id. A retry must not revive it after it has expired. */
+        private Optional<Versioned> earlierAttempt(List<Versioned> versions) {
+            return level.writeId()
+                    .map(id -> new Dot(id.origin(), id.sequence()))
+                    .flatMap(dot -> versions.stream()
+                            .filter(version -> version.dot().equals(dot))
+                            .findAny());
         }
 
         private void readContext(ReadOptions replicas, Consumer<Throwable> failure) {

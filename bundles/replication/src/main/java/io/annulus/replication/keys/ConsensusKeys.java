@@ -11,6 +11,7 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.Sibling;
 import io.annulus.api.Spread;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
@@ -28,16 +29,21 @@ import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.lease.Claims;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.operation.Caller;
+import io.annulus.replication.read.ReadResults;
 import io.annulus.replication.update.Updates;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.support.loop.Completions;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.EnumSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -49,6 +55,15 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
 
     @Override
     public StoreStage<ReadResult> get(Caller caller, byte[] key, ReadOptions options, int firstOwners) {
+        return read(caller, key, options, ConsensusKeys::readResult);
+    }
+
+    @Override
+    public CompletionStage<TimedRead> getTimed(Caller caller, byte[] key, ReadOptions options) {
+        return read(caller, key, options, this::timedRead);
+    }
+
+    private <T> StoreStage<T> read(Caller caller, byte[] key, ReadOptions options, Function<KeyOutcome, T> form) {
         check(caller, options);
         return decide(
                 caller,
@@ -57,7 +72,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
                         .withSession(options.session().isPresent()),
                 Operation.GET,
                 options.timeoutMillis(),
-                ConsensusKeys::readResult);
+                form);
     }
 
     @Override
@@ -92,7 +107,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
         return decide(
                 caller,
                 caller.newStage(),
-                command(caller, key, Optional.of(expected), value, caller.effective(options, value.isPresent())),
+                command(caller, key, Optional.of(expected), value, caller.effective(options)),
                 operationOf(value),
                 options.timeoutMillis(),
                 outcome -> {
@@ -146,7 +161,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
         decide(
                 caller,
                 decided,
-                KeyCommand.update(key, function, caller.effective(write, true).ttlMillis()),
+                KeyCommand.update(key, function, caller.lifetime(write)),
                 Operation.PUT,
                 write.timeoutMillis(),
                 outcome -> {
@@ -205,7 +220,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
                 true,
                 expected,
                 value,
-                value.isPresent() ? options.ttlMillis() : 0,
+                value.isPresent() ? caller.lifetime(options) : Lifetime.UNLIMITED,
                 options.writeId(),
                 false,
                 Optional.empty(),
@@ -254,6 +269,19 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
                         Context.NONE,
                         outcome.receipt()))
                 .orElseGet(() -> new ReadResult.Absent(Context.NONE, outcome.receipt()));
+    }
+
+    /** The round found the value alive, so some time remains even if the round ended after the expiry. */
+    private TimedRead timedRead(KeyOutcome outcome) {
+        KeyValue seen = outcome.seen();
+        if (seen.value().isEmpty() || seen.expiryMillis() == 0) {
+            return ReadResults.lasting(readResult(outcome));
+        }
+        return new TimedRead(
+                readResult(outcome),
+                Map.of(new Dot(0, seen.version()), Instant.ofEpochMilli(seen.expiryMillis())),
+                Optional.of(Duration.ofMillis(
+                        Math.max(1, seen.expiryMillis() - node.clock().millis()))));
     }
 
     private static WriteResult writeResult(long version, Optional<byte[]> value, Receipt receipt) {

@@ -6,6 +6,7 @@ import io.annulus.api.Leases;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
@@ -27,6 +28,8 @@ public interface KeyProtocol {
 
     /** @param firstOwners the number of owners to use, 0 for all */
     StoreStage<ReadResult> get(Caller caller, byte[] key, ReadOptions options, int firstOwners);
+
+    CompletionStage<TimedRead> getTimed(Caller caller, byte[] key, ReadOptions options);
 
     /** A read that calls no merge function. */
     CompletionStage<ReadResult> getUnmerged(Caller caller, byte[] key, ReadOptions options);

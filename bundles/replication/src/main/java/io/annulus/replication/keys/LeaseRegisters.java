@@ -7,6 +7,7 @@ import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.lease.KeyRegisters;
 import java.util.Optional;
@@ -45,7 +46,7 @@ final class LeaseRegisters implements KeyRegisters {
                         true,
                         Optional.of(Expected.version(version)),
                         value,
-                        0,
+                        Lifetime.UNLIMITED,
                         Optional.empty(),
                         false,
                         Optional.empty(),

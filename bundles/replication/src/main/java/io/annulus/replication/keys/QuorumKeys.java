@@ -7,6 +7,7 @@ import io.annulus.api.Merge;
 import io.annulus.api.Operation;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
@@ -20,6 +21,7 @@ import io.annulus.replication.bulk.Pages;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.operation.ArgumentChecks;
@@ -32,6 +34,7 @@ import io.annulus.replication.update.Updates;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntConsumer;
 
 /** The protocol of causal and last-write-wins keyspaces: reads ask R replicas, and writes wait for W. Any thread; never blocks. */
@@ -54,14 +57,14 @@ public record QuorumKeys(
         if (merging.isAsked()) {
             // The merge function is another bundle's code, and must not run on the caller's thread.
             StoreStage<ReadResult> merged = stage.mapped(merging::merged);
-            getOnLoop(caller, command, firstOwners, stage, beginNanos);
+            getOnLoop(caller, command, firstOwners, stage, beginNanos, TimedRead::result);
             return merged;
         }
         String name = caller.settings().name();
         Optional<ReadResult> local =
                 firstOwners > 0 ? Optional.empty() : localReads.read(name, caller.access(), command, beginNanos);
         if (local.isEmpty()) {
-            return getOnLoop(caller, command, firstOwners, stage, beginNanos);
+            return getOnLoop(caller, command, firstOwners, stage, beginNanos, TimedRead::result);
         }
         caller.operations().readLocally(name, caller.access(), node.now() - beginNanos, local.get());
         stage.complete(local.get());
@@ -69,15 +72,23 @@ public record QuorumKeys(
     }
 
     @Override
+    public CompletionStage<TimedRead> getTimed(Caller caller, byte[] key, ReadOptions options) {
+        StoreStage<TimedRead> stage = caller.newStage();
+        StoreStage<TimedRead> merged = stage.mapped(caller.merging()::mergedTimed);
+        getOnLoop(caller, command(caller, key, options), 0, stage, node.now(), Function.identity());
+        return merged;
+    }
+
+    @Override
     public CompletionStage<ReadResult> getUnmerged(Caller caller, byte[] key, ReadOptions options) {
-        return getOnLoop(caller, command(caller, key, options), 0, caller.newStage(), node.now());
+        return getOnLoop(caller, command(caller, key, options), 0, caller.newStage(), node.now(), TimedRead::result);
     }
 
     @Override
     public Optional<CompletionStage<ReadResult>> outline(Caller caller, byte[] key, ReadOptions options) {
         return Optional.of(command(caller, key, options).outlined())
                 .filter(GetCommand::outline)
-                .map(command -> getOnLoop(caller, command, 0, caller.newStage(), node.now()));
+                .map(command -> getOnLoop(caller, command, 0, caller.newStage(), node.now(), TimedRead::result));
     }
 
     private static GetCommand command(Caller caller, byte[] key, ReadOptions options) {
@@ -85,11 +96,17 @@ public record QuorumKeys(
         return new GetCommand(Token.of(key), key, options, caller.orDefault(options.timeoutMillis()));
     }
 
-    private StoreStage<ReadResult> getOnLoop(
-            Caller caller, GetCommand command, int firstOwners, StoreStage<ReadResult> stage, long beginNanos) {
-        Body<ReadResult> body = (state, leftMillis, done) -> {
+    private <T> StoreStage<T> getOnLoop(
+            Caller caller,
+            GetCommand command,
+            int firstOwners,
+            StoreStage<T> stage,
+            long beginNanos,
+            Function<TimedRead, T> form) {
+        Body<T> body = (state, leftMillis, done) -> {
             localReads.renew(state, command.options());
-            IntConsumer read = left -> reads.get(narrowed(state, firstOwners), command, beginNanos, left, done);
+            Completion<TimedRead> found = Completion.of(timed -> done.onResult(form.apply(timed)), done::onFailure);
+            IntConsumer read = left -> reads.get(narrowed(state, firstOwners), command, beginNanos, left, found);
             Arrivals.whenArrived(node, state, command.options().session(), leftMillis, done, read);
         };
         long bytes = caller.withAnswer(command.key().length);
@@ -98,8 +115,10 @@ public record QuorumKeys(
 
     @Override
     public CompletionStage<WriteResult> write(Caller caller, PutRequest request) {
+        Lifetime lifetime = request.value().isPresent() ? caller.lifetime(request.options()) : Lifetime.UNLIMITED;
         Body<WriteResult> body = (state, leftMillis, done) -> {
-            IntConsumer write = left -> writes.put(narrowed(state, request.firstOwners()), request, left, done);
+            IntConsumer write =
+                    left -> writes.put(narrowed(state, request.firstOwners()), request, lifetime, left, done);
             Arrivals.whenArrived(node, state, request.options().session(), leftMillis, done, write);
         };
         WriteOptions options = request.options();
@@ -121,7 +140,7 @@ public record QuorumKeys(
             Caller caller, Updates rounds, byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
         ArgumentChecks.checkFresh(read);
         caller.checks().checkLevels(read, key);
-        return rounds.submit(key, merge, read, write);
+        return rounds.submit(key, merge, read, write, caller.expiry());
     }
 
     @Override

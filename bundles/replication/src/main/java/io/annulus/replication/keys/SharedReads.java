@@ -1,6 +1,6 @@
 package io.annulus.replication.keys;
 
-import io.annulus.api.ReadResult;
+import io.annulus.api.TimedRead;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.read.GetCommand;
@@ -22,7 +22,7 @@ final class SharedReads {
         private final String keyspace;
         private final GetCommand command;
         private final long sentNanos;
-        private final List<Completion<ReadResult>> followers = new ArrayList<>();
+        private final List<Completion<TimedRead>> followers = new ArrayList<>();
 
         Flight(String keyspace, GetCommand command, long sentNanos) {
             this.keyspace = keyspace;
@@ -46,7 +46,7 @@ final class SharedReads {
      *
      * @param beginNanos when its caller asked
      */
-    boolean join(String keyspace, GetCommand command, long beginNanos, Completion<ReadResult> completion) {
+    boolean join(String keyspace, GetCommand command, long beginNanos, Completion<TimedRead> completion) {
         Flight flight = flights.get(command.token());
         if (flight == null || !flight.serves(keyspace, command, beginNanos)) {
             return false;
@@ -60,7 +60,7 @@ final class SharedReads {
      *
      * @return what to complete in place of {@code completion}
      */
-    Completion<ReadResult> lead(String keyspace, GetCommand command, long nowNanos, Completion<ReadResult> completion) {
+    Completion<TimedRead> lead(String keyspace, GetCommand command, long nowNanos, Completion<TimedRead> completion) {
         Flight flight = new Flight(keyspace, command, nowNanos);
         flights.put(command.token(), flight);
         return Completion.of(

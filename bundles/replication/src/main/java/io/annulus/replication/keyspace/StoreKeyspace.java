@@ -5,6 +5,7 @@ import static io.annulus.replication.operation.ArgumentChecks.ownKey;
 import io.annulus.api.Client;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.FirstOwners;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
@@ -13,6 +14,7 @@ import io.annulus.api.Merge;
 import io.annulus.api.Operation;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
@@ -86,6 +88,18 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
         this.handles = handles;
     }
 
+    private StoreKeyspace(StoreKeyspace handle, Expiry expiry) {
+        this.keys = handle.keys.with(expiry);
+        this.caller = keys.caller();
+        this.checks = handle.checks;
+        this.updates = handle.updates;
+        this.clients = handle.clients;
+        this.typed = handle.typed;
+        this.records = handle.records;
+        this.notifications = handle.notifications;
+        this.handles = handle.handles;
+    }
+
     /** A handle for one more consumer, with a share of its own in what the node can do. */
     public StoreKeyspace another(Client client) {
         return handles.apply(clients.open(client, settings().name()));
@@ -115,6 +129,22 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     public StoreStage<ReadResult> get(byte[] key, ReadOptions options) {
         caller.countRead(key);
         return keys.get(key, options, 0);
+    }
+
+    @Override
+    public CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options) {
+        caller.countRead(key);
+        return keys.getTimed(key, options);
+    }
+
+    @Override
+    public Keyspace withExpiry(Expiry expiry) {
+        return new StoreKeyspace(this, Objects.requireNonNull(expiry, "expiry"));
+    }
+
+    @Override
+    public Optional<Expiry> expiry() {
+        return caller.expiry();
     }
 
     @Override
@@ -154,6 +184,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     public CompletionStage<WriteResult> update(byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
         Objects.requireNonNull(merge, "merge");
         checks.checkUpdate(key, write);
+        caller.checkTtl(write);
         caller.countWrite(key);
         return keys.protocol().update(caller, updates, key.clone(), merge, Objects.requireNonNull(read, "read"), write);
     }
@@ -181,6 +212,10 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
             byte[] key, DataType type, Change change, ReadOptions read, WriteOptions write) {
         byte[] own = ownKey(key);
         checks.checkWrite(own, write);
+        caller.expiry().flatMap(Expiry::instant).ifPresent(instant -> {
+            throw new IllegalArgumentException("A " + type + " cannot expire, but this view sets expiry " + instant
+                    + ". Use the keyspace itself.");
+        });
         checks.checkLevels(Objects.requireNonNull(read, "read"), own);
         ArgumentChecks.checkFresh(read);
         caller.countWrite(key);
@@ -217,6 +252,7 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     public CompletionStage<List<KeyResult<WriteResult>>> putAll(
             List<Map.Entry<byte[], byte[]>> entries, WriteOptions options) {
         ArgumentChecks.checkBatch(options);
+        caller.checkTtl(options);
         List<byte[]> own = entries.stream().map(Map.Entry::getKey).toList();
         List<byte[]> values = entries.stream()
                 .map(entry -> Objects.requireNonNull(entry.getValue(), "value"))

@@ -1,6 +1,7 @@
 package io.annulus.replication.operation;
 
 import io.annulus.api.Context;
+import io.annulus.api.Expiry;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Operation;
@@ -9,6 +10,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.KeyspaceRules;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.operation.Operations.Body;
 import java.util.Optional;
@@ -19,6 +21,7 @@ import java.util.concurrent.atomic.AtomicReference;
  * One consumer of one keyspace, in whose name operations are admitted. Any thread.
  *
  * @param inForce shared by all consumers of the keyspace; set by the event loop, read by their threads
+ * @param expiry that of the view through which the consumer calls, if any
  */
 public record Caller(
         NodeContext node,
@@ -26,10 +29,25 @@ public record Caller(
         AtomicReference<InForce> inForce,
         ArgumentChecks checks,
         Access access,
-        boolean usesDefaultTtl) {
+        boolean usesDefaultTtl,
+        Optional<Expiry> expiry) {
+
+    public Caller(
+            NodeContext node,
+            Operations operations,
+            AtomicReference<InForce> inForce,
+            ArgumentChecks checks,
+            Access access,
+            boolean usesDefaultTtl) {
+        this(node, operations, inForce, checks, access, usesDefaultTtl, Optional.empty());
+    }
+
+    public Caller with(Expiry other) {
+        return new Caller(node, operations, inForce, checks, access, usesDefaultTtl, Optional.of(other));
+    }
 
     public Caller with(Access other, boolean withDefaultTtl) {
-        return new Caller(node, operations, inForce, checks, other, withDefaultTtl);
+        return new Caller(node, operations, inForce, checks, other, withDefaultTtl, expiry);
     }
 
     public KeyspaceSettings settings() {
@@ -48,15 +66,26 @@ public record Caller(
         return timeoutMillis == 0 ? settings().timeoutMillis() : timeoutMillis;
     }
 
-    /** The options with the default TTL, and without a request to overwrite where every write does. */
-    public WriteOptions effective(WriteOptions options, boolean hasValue) {
-        long defaultTtlMillis = usesDefaultTtl ? rules().defaultTtlMillis() : 0;
-        WriteOptions timed = hasValue && defaultTtlMillis != 0 && options.ttlMillis() == 0
-                ? options.withTtlMillis(defaultTtlMillis)
+    /** The options without a request to overwrite where every write does. */
+    public WriteOptions effective(WriteOptions options) {
+        return settings().mode() != KeyspaceMode.CAUSAL && options.isOverwriting()
+                ? options.withContext(Context.NONE)
                 : options;
-        return settings().mode() != KeyspaceMode.CAUSAL && timed.isOverwriting()
-                ? timed.withContext(Context.NONE)
-                : timed;
+    }
+
+    /** @throws IllegalArgumentException if the options have a TTL that the view's expiry would override */
+    public void checkTtl(WriteOptions options) {
+        if (options.ttlMillis() != 0 && expiry.isPresent() && !expiry.get().equals(Expiry.keep())) {
+            throw new IllegalArgumentException("TTL of " + options.ttlMillis() + " ms conflicts with expiry '"
+                    + expiry.get() + "'. Specify only one of them.");
+        }
+    }
+
+    /** The lifetime of a value that is written with these options. It throws as {@link #checkTtl} does. */
+    public Lifetime lifetime(WriteOptions options) {
+        checkTtl(options);
+        return new Lifetime(
+                options.ttlMillis() == 0 && usesDefaultTtl ? rules().defaultTtlMillis() : options.ttlMillis(), expiry);
     }
 
     public <T> CompletionStage<T> refused(byte[] tooLarge, WriteOptions options) {

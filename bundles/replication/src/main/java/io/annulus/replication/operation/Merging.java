@@ -3,8 +3,12 @@ package io.annulus.replication.operation;
 import io.annulus.api.ReadResult;
 import io.annulus.api.ReadResult.Found;
 import io.annulus.api.Sibling;
+import io.annulus.api.TimedRead;
 import io.annulus.api.type.MergeFunction;
+import io.annulus.api.version.Dot;
+import java.time.Instant;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -35,6 +39,18 @@ public record Merging(String name, MergeFunctions functions) {
         } catch (RuntimeException e) {
             return unmerged(found, "failed with " + e);
         }
+    }
+
+    /** The same with the expiry. A merged value has that of the key. */
+    public TimedRead mergedTimed(TimedRead read) {
+        ReadResult result = merged(read.result());
+        Map<Dot, Instant> expiries =
+                result instanceof Found found && found.siblings().size() == 1
+                        ? read.expiry()
+                                .map(last -> Map.of(found.siblings().get(0).dot(), last))
+                                .orElse(Map.of())
+                        : read.expiries();
+        return new TimedRead(result, expiries, read.remaining());
     }
 
     /** Siblings are in the order of their dots, so all readers merge alike. */

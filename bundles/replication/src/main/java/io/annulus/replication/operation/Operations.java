@@ -8,6 +8,7 @@ import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.Sibling;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteResult;
 import io.annulus.api.runtime.Completion;
@@ -264,9 +265,13 @@ public final class Operations {
             onFailure(isStarted ? asked.givenUp(access) : access.gone());
         }
 
+        private static Object untimed(Object result) {
+            return result instanceof TimedRead timed ? timed.result() : result;
+        }
+
         private static long valueBytes(Object result) {
             long sum = 0;
-            if (result instanceof ReadResult.Found found) {
+            if (untimed(result) instanceof ReadResult.Found found) {
                 for (Sibling sibling : found.siblings()) {
                     sum += sibling.value().length;
                 }
@@ -277,7 +282,8 @@ public final class Operations {
         /** A level that was given up, and an outcome that nobody knows, took as long as the deadline was, however little there is to do. */
         private static boolean hasWaitedForOthers(Object result) {
             return result == WriteFate.UNKNOWN
-                    || result instanceof ReadResult read && read.receipt().fallbacks() > 0
+                    || untimed(result) instanceof ReadResult read
+                            && read.receipt().fallbacks() > 0
                     || result instanceof WriteResult write && write.receipt().fallbacks() > 0;
         }
 

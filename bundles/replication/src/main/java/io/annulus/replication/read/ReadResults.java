@@ -4,11 +4,19 @@ import io.annulus.api.Context;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.Sibling;
+import io.annulus.api.TimedRead;
 import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.version.Dot;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Versioned;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 
 /** Converts a record into the result for a consumer, without its expired values. */
 public final class ReadResults {
@@ -24,24 +32,63 @@ public final class ReadResults {
                 : new ReadResult.Found(live, context, receipt);
     }
 
+    /** Adds the expiry to a result, which was made of these versions at that time. */
+    public static TimedRead timed(ReadResult result, List<Versioned> versions, long nowMillis) {
+        Map<Dot, Instant> expiries = new TreeMap<>();
+        for (Versioned version : versions) {
+            if (version.expiryMillis() != 0 && isLive(version, nowMillis)) {
+                expiries.put(version.dot(), Instant.ofEpochMilli(version.expiryMillis()));
+            }
+        }
+        long lastMillis = expiryMillis(versions, nowMillis).orElse(0);
+        return new TimedRead(
+                result,
+                expiries,
+                lastMillis == 0 ? Optional.empty() : Optional.of(Duration.ofMillis(lastMillis - nowMillis)));
+    }
+
+    /** A result in which nothing expires. */
+    public static TimedRead lasting(ReadResult result) {
+        return new TimedRead(result, Map.of(), Optional.empty());
+    }
+
+    /** When the last live version expires, 0 for never; empty if none is live. */
+    public static OptionalLong expiryMillis(List<Versioned> versions, long nowMillis) {
+        long lastMillis = 0;
+        for (Versioned version : versions) {
+            if (version.expiryMillis() == 0) {
+                return OptionalLong.of(0);
+            }
+            lastMillis = Math.max(lastMillis, version.expiryMillis());
+        }
+        return lastMillis > nowMillis ? OptionalLong.of(lastMillis) : OptionalLong.empty();
+    }
+
     /** A copy for another consumer, because each consumer owns the arrays that it receives. */
-    public static ReadResult copyOf(ReadResult result) {
-        if (result instanceof ReadResult.Found found) {
+    public static TimedRead copyOf(TimedRead read) {
+        if (read.result() instanceof ReadResult.Found found) {
             List<Sibling> siblings = found.siblings().stream()
                     .map(sibling -> new Sibling(sibling.value().clone(), sibling.dot(), sibling.writtenMillis()))
                     .toList();
-            return new ReadResult.Found(siblings, found.context(), found.receipt());
+            return new TimedRead(
+                    new ReadResult.Found(siblings, found.context(), found.receipt()),
+                    read.expiries(),
+                    read.remaining());
         }
-        return result;
+        return read;
     }
 
     static List<Sibling> siblings(RecordView view, long nowMillis) {
         List<Sibling> live = new ArrayList<>(view.siblings().size());
         for (Versioned version : view.siblings()) {
-            if (version.expiryMillis() == 0 || version.expiryMillis() > nowMillis) {
+            if (isLive(version, nowMillis)) {
                 live.add(new Sibling(version.value(), version.dot(), HybridClock.millisOf(version.timestamp())));
             }
         }
         return List.copyOf(live);
+    }
+
+    private static boolean isLive(Versioned version, long nowMillis) {
+        return version.expiryMillis() == 0 || version.expiryMillis() > nowMillis;
     }
 }

@@ -3,6 +3,7 @@ package io.annulus.replication.update;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.AnnulusException.Effect;
 import io.annulus.api.Context;
+import io.annulus.api.Expiry;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
@@ -12,6 +13,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
@@ -54,6 +56,9 @@ final class UpdateRound {
     private State state = State.READING;
     private Context readContext;
 
+    /** The expiry of the value to write; empty if its TTL applies. */
+    private Optional<Expiry> expiry;
+
     /** Set by the thread that starts the round, read by the thread that completes the read. */
     private volatile boolean isStarted;
 
@@ -61,6 +66,7 @@ final class UpdateRound {
         this.keyspace = keyspace;
         this.updates = updates;
         this.request = request;
+        this.expiry = request.expiry();
         this.beginNanos = updates.now();
         this.isShared = members.size() > 1;
         this.unapplied = new ArrayDeque<>(members);
@@ -82,7 +88,7 @@ final class UpdateRound {
     void start() {
         CompletionStage<ReadResult> read;
         try {
-            read = keyspace.get(request.key(), request.read());
+            read = request.keepsExpiry() ? readWithExpiry() : keyspace.get(request.key(), request.read());
         } catch (RuntimeException e) {
             // For example, the ring has lowered N below the requested R after the update was validated.
             onReadFailed(e);
@@ -99,6 +105,13 @@ final class UpdateRound {
             }
         });
         isStarted = true;
+    }
+
+    private CompletionStage<ReadResult> readWithExpiry() {
+        return keyspace.getTimed(request.key(), request.read()).thenApply(timed -> {
+            expiry = Optional.of(timed.expiry().map(Expiry::at).orElse(Expiry.never()));
+            return timed.result();
+        });
     }
 
     /**
@@ -137,6 +150,10 @@ final class UpdateRound {
         readContext = seen.context();
         List<byte[]> values = seen.values();
         for (Turn turn = nextTurn(); turn != null; turn = nextTurn()) {
+            if (values.isEmpty() && request.keepsExpiry()) {
+                // The key has no value, or an earlier update of this round has deleted it.
+                expiry = Optional.empty();
+            }
             values = apply(turn, values);
         }
         if (applied.isEmpty()) {
@@ -199,7 +216,7 @@ final class UpdateRound {
         try {
             write = values.isEmpty()
                     ? keyspace.deleteSeen(request.key(), replacing.withTtlMillis(0))
-                    : keyspace.put(request.key(), values.get(0), replacing);
+                    : put(values.get(0), replacing);
         } catch (RuntimeException e) {
             // For example, the ring has lowered N below the requested W after the update was validated.
             onWriteFailed(e);
@@ -214,6 +231,12 @@ final class UpdateRound {
                 onWriteFailed(failure);
             }
         });
+    }
+
+    private CompletionStage<WriteResult> put(byte[] value, WriteOptions options) {
+        return expiry.isPresent()
+                ? keyspace.with(expiry.get()).put(request.key(), value, options.withTtlMillis(0))
+                : keyspace.put(request.key(), value, options);
     }
 
     /**

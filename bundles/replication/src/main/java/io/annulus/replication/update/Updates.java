@@ -1,5 +1,6 @@
 package io.annulus.replication.update;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.Merge;
 import io.annulus.api.ReadOptions;
@@ -83,12 +84,13 @@ public final class Updates implements Executor {
     }
 
     /** Runs an update whose arguments were checked, and whose key was copied. */
-    public CompletionStage<WriteResult> submit(byte[] key, Merge merge, ReadOptions read, WriteOptions write) {
+    public CompletionStage<WriteResult> submit(
+            byte[] key, Merge merge, ReadOptions read, WriteOptions write, Optional<Expiry> expiry) {
         StoreStage<WriteResult> stage = caller.newStage();
         long tryMillis = (long) caller.orDefault(read.timeoutMillis()) + caller.orDefault(write.timeoutMillis());
         UpdateDeadline deadline = new UpdateDeadline(node.runtime().time(), PendingUpdate.MAX_TRIES * tryMillis, stage);
         stage.whileStarved(deadline::check);
-        UpdateRequest request = new UpdateRequest(key, read, write);
+        UpdateRequest request = new UpdateRequest(key, read, write, expiry);
         long lastRetryNanos = now() + TimeUnit.MILLISECONDS.toNanos(caller.orDefault(write.timeoutMillis()));
         enter(request, new PendingUpdate(deadline.guarding(merge), stage, lastRetryNanos));
         return stage;

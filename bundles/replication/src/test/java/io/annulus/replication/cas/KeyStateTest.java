@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Expected;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.consensus.AcceptorState;
@@ -117,7 +118,7 @@ class KeyStateTest {
                 true,
                 Optional.of(Expected.value(new byte[20])),
                 Optional.of(new byte[300]),
-                0,
+                Lifetime.UNLIMITED,
                 Optional.empty(),
                 false,
                 Optional.empty(),
