@@ -10,8 +10,10 @@ import java.util.function.LongSupplier;
  * @param admittedId the id by which the ring knew the node last; {@link #NEVER} if no ring has named this directory
  * @param vouchable whether witnesses record the later incarnations of this directory, so that they can vouch for a copy
  * @param provenance what happened to the directory while the node was down
+ * @param restoredWithAll whether it is a snapshot that was declared the latest, which is true only if every member was restored
  */
-public record Lineage(long storeId, long admittedId, boolean vouchable, Provenance provenance) {
+public record Lineage(
+        long storeId, long admittedId, boolean vouchable, Provenance provenance, boolean restoredWithAll) {
 
     /** The admitted id of a directory that no ring has named. */
     public static final long NEVER = 0;
@@ -30,6 +32,10 @@ public record Lineage(long storeId, long admittedId, boolean vouchable, Provenan
 
     public Lineage {
         Objects.requireNonNull(provenance, "provenance");
+    }
+
+    public Lineage(long storeId, long admittedId, boolean vouchable, Provenance provenance) {
+        this(storeId, admittedId, vouchable, provenance, false);
     }
 
     /** The lineage of a new, empty directory. */
@@ -55,8 +61,14 @@ public record Lineage(long storeId, long admittedId, boolean vouchable, Provenan
         return with(admittedId == NEVER ? storeId : admittedId, Provenance.DECLARED_LATEST);
     }
 
+    /** The lineage of a snapshot that the operator restores on every member. */
+    public Lineage declaredRestored() {
+        return new Lineage(declaredLatest().storeId, admittedId, vouchable, Provenance.DECLARED_LATEST, true);
+    }
+
     /** The same directory with another store id and provenance. */
     public Lineage with(long newStoreId, Provenance newProvenance) {
-        return new Lineage(newStoreId, admittedId, vouchable, newProvenance);
+        return new Lineage(
+                newStoreId, admittedId, vouchable, newProvenance, restoredWithAll && newProvenance == provenance);
     }
 }

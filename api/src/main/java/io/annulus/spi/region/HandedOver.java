@@ -3,12 +3,13 @@ package io.annulus.spi.region;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.spi.ring.Leavers;
 import java.nio.ByteBuffer;
 import java.util.OptionalLong;
 
 /**
  * The last topology change after which this node was found to hold no records of arcs that it does not own. Value {@code handed-over} of the system store: the
- * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64. It is written only while the ring has links. Event loop only.
+ * {@linkplain io.annulus.api.ring.Ring#settledEpoch settled epoch} as a big-endian i64. It is written only while the ring has links or {@link Leavers}. Event loop only.
  */
 public final class HandedOver {
     private static final String NAME = "handed-over";
@@ -23,7 +24,9 @@ public final class HandedOver {
 
     /** Call it again and again; after a failure, which the storage engine reports, the next call tries again. */
     public static void note(SystemStore system, Ring ring) {
-        if (!epoch(system).equals(OptionalLong.of(ring.settledEpoch())) && Links.existIn(ring.agreed())) {
+        if (!epoch(system).equals(OptionalLong.of(ring.settledEpoch()))
+                && (Links.existIn(ring.agreed())
+                        || !new Leavers(ring.agreed()).jobs().isEmpty())) {
             system.write(
                     NAME,
                     ByteBuffer.allocate(Long.BYTES).putLong(ring.settledEpoch()).array(),
