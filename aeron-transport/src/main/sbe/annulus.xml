@@ -383,6 +383,13 @@
     <field name="trusted" id="3" type="Flag"/>
   </sbe:message>
 
+  <sbe:message name="ConfirmedClockReply" id="140" description="A ClockReply with the sender's confirmed time; from feature level 4">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="millis" id="2" type="int64"/>
+    <field name="trusted" id="3" type="Flag"/>
+    <field name="confirmedMillis" id="4" type="int64"/>
+  </sbe:message>
+
   <sbe:message name="WitnessRequest" id="40" description="A node asks a witness what it knows of the node's data directory; from feature level 2">
     <field name="incarnation" id="1" type="int64"/>
     <field name="witness" id="2" type="int64"/>

@@ -1,5 +1,6 @@
 package io.annulus.simulator;
 
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.StorageEngine;
 
 /**
@@ -24,6 +25,9 @@ public interface SimulatedStore {
      * @throws RuntimeException when what is on the disk cannot be opened; then the node stays down
      */
     StorageEngine open(SimulatedNode node);
+
+    /** Has compaction in this incarnation drop expired values by the confirmed time of a clock. A store without compaction ignores it. */
+    default void expireBy(HybridClock clock) {}
 
     /**
      * Ends the life of the engine without its knowledge.

@@ -2,10 +2,13 @@ package io.annulus.transport.codec;
 
 import io.annulus.api.message.ClockReply;
 import io.annulus.api.message.ClockRequest;
+import io.annulus.spi.time.ConfirmedClockReply;
 import io.annulus.transport.sbe.ClockReplyDecoder;
 import io.annulus.transport.sbe.ClockReplyEncoder;
 import io.annulus.transport.sbe.ClockRequestDecoder;
 import io.annulus.transport.sbe.ClockRequestEncoder;
+import io.annulus.transport.sbe.ConfirmedClockReplyDecoder;
+import io.annulus.transport.sbe.ConfirmedClockReplyEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /** What nodes tell each other of their clocks. */
@@ -70,6 +73,43 @@ final class ClockCodec {
             ClockReplyDecoder reply = decoder.wrap(payload.view(), HEADER, ClockReplyDecoder.BLOCK_LENGTH, VERSION);
             payload.end(reply.limit());
             return new ClockReply(reply.requestId(), reply.millis(), payload.isSet(reply.trusted()));
+        }
+    }
+
+    static final class OfConfirmedClockReply extends Codec<ConfirmedClockReply> {
+
+        private final ConfirmedClockReplyEncoder encoder = new ConfirmedClockReplyEncoder();
+        private final ConfirmedClockReplyDecoder decoder = new ConfirmedClockReplyDecoder();
+
+        OfConfirmedClockReply() {
+            super(
+                    ConfirmedClockReply.class,
+                    ConfirmedClockReplyDecoder.TEMPLATE_ID,
+                    ConfirmedClockReplyDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(ConfirmedClockReply reply) {
+            return 0;
+        }
+
+        @Override
+        int encode(ConfirmedClockReply reply, MutableDirectBuffer buffer, int offset) {
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(reply.requestId())
+                    .millis(reply.millis())
+                    .trusted(Texts.flag(reply.trusted()))
+                    .confirmedMillis(reply.confirmedMillis());
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        ConfirmedClockReply decode(Payload payload) throws MalformedMessageException {
+            ConfirmedClockReplyDecoder reply =
+                    decoder.wrap(payload.view(), HEADER, ConfirmedClockReplyDecoder.BLOCK_LENGTH, VERSION);
+            payload.end(reply.limit());
+            return new ConfirmedClockReply(
+                    reply.requestId(), reply.millis(), payload.isSet(reply.trusted()), reply.confirmedMillis());
         }
     }
 }

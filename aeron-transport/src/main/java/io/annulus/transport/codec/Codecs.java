@@ -42,6 +42,7 @@ final class Codecs {
             case HINT_GRANT -> new HintCodec.OfHintGrant();
             case CLOCK_REQUEST -> new ClockCodec.OfClockRequest();
             case CLOCK_REPLY -> new ClockCodec.OfClockReply();
+            case CONFIRMED_CLOCK_REPLY -> new ClockCodec.OfConfirmedClockReply();
             case FENCE_REQUEST -> new FenceCodec.OfFenceRequest();
             case FENCE_REPLY -> new FenceCodec.OfFenceReply();
             case SUMS_REQUEST -> new SumsCodec.OfSumsRequest();

@@ -17,7 +17,7 @@ public final class FeatureLevel {
     /** The ring holds everything that safety depends on, such as the definitions of keyspaces. */
     public static final int THIRD = 3;
 
-    /** Values record a confirmed time, and a write can keep an expiry or set it as an instant. */
+    /** Nodes pass on their confirmed time, and a record that was written without one has bounds of its age. */
     public static final int FOURTH = 4;
 
     private FeatureLevel() {}

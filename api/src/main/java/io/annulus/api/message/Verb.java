@@ -140,6 +140,8 @@ public enum Verb {
     PLAN_REQUEST(TrafficKind.CONTROL),
     /** The node answers with the number of planned changes. */
     PLAN_REPLY(TrafficKind.CONTROL),
+    /** A node gives its clock and its confirmed time. */
+    CONFIRMED_CLOCK_REPLY(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

@@ -1,5 +1,6 @@
 package io.annulus.api.runtime;
 
+import io.annulus.spi.time.ConfirmedTime;
 import org.osgi.annotation.versioning.ProviderType;
 
 /**
@@ -56,6 +57,11 @@ public interface HybridClock {
      */
     default long greatest() {
         return 0;
+    }
+
+    /** The time that decides about data, for the bundles of Annulus. It differs from {@link #millis} if this machine's clock is wrong. */
+    default ConfirmedTime confirmed() {
+        return ConfirmedTime.following(this);
     }
 
     /** The wall milliseconds inside a timestamp. */

@@ -11,7 +11,12 @@ public record PurgedTime(String keyspace, long millis) {
 
     /** A time that covers a tombstone. It moves in steps, so that the rounds of all nodes cause few changes. */
     public static long covering(long tombstoneMillis, long keepMillis) {
-        long step = Math.max(1, keepMillis / MARGIN_PARTS);
+        long step = allowanceMillis(keepMillis);
         return (tombstoneMillis / step + 2) * step;
+    }
+
+    /** How far a covering time is after its tombstone, at least. */
+    public static long allowanceMillis(long keepMillis) {
+        return Math.max(1, keepMillis / MARGIN_PARTS);
     }
 }

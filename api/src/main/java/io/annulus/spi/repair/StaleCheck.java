@@ -19,7 +19,7 @@ import java.util.function.UnaryOperator;
  *
  * <p>The methods throw a {@link io.annulus.api.version.CorruptRecordException} for a corrupt record.
  *
- * @param nowMillis the wall time; a value that has expired is no suspect
+ * @param nowMillis the confirmed time, or a lower bound of it; a value that has expired is no suspect
  * @param horizonMillis siblings written up to this wall time are suspect; {@link #NO_HORIZON} if none is
  */
 public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMillis) {
@@ -51,12 +51,12 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
             return new Verdict(Optional.of(joined), Optional.empty());
         }
         RecordView view = versioning.view(record);
-        if (view.kind() != RecordKind.CAUSAL || isOld(view.timestamp())) {
+        if (view.kind() != RecordKind.CAUSAL || HybridClock.millisOf(view.timestamp()) <= horizonMillis) {
             return new Verdict(Optional.empty(), Optional.of(record));
         }
         List<Versioned> displaced =
                 owners.map(theirs -> displaced(theirs, joined)).orElse(List.of());
-        if (displaced.stream().anyMatch(value -> isOld(value.timestamp()))) {
+        if (displaced.stream().anyMatch(value -> isOld(owners.orElseThrow(), value))) {
             // A held sibling may have replaced it, and then the context alone would act as a delete.
             return new Verdict(Optional.empty(), Optional.of(record));
         }
@@ -92,7 +92,7 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
             return List.of();
         }
         return versioning.view(record).siblings().stream()
-                .filter(value -> isOld(value.timestamp()))
+                .filter(value -> isOld(record, value))
                 .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > nowMillis)
                 .toList();
     }
@@ -120,8 +120,8 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
         return versioning.rank(owners) >= versioning.rank(record) || !versioning.isTombstone(owners);
     }
 
-    private boolean isOld(long timestamp) {
-        return HybridClock.millisOf(timestamp) <= horizonMillis;
+    private boolean isOld(byte[] record, Versioned value) {
+        return versioning.earliestMillis(record, value) <= horizonMillis;
     }
 
     private static List<Dot> dotsOf(List<Versioned> values) {

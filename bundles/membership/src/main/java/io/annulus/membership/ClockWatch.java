@@ -13,11 +13,13 @@ import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
+import io.annulus.spi.time.ConfirmedClockReply;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
@@ -58,6 +60,7 @@ final class ClockWatch {
     private final Supplier<List<MemberView>> members;
     private final Consumer<Optional<String>> problem;
     private final Map<NodeId, Reading> readings = new HashMap<>();
+    private final TimePoll poll;
     private final Cancellable listening;
     private Cancellable timer;
     private int questions;
@@ -77,18 +80,22 @@ final class ClockWatch {
             NodeRuntime runtime,
             Messenger messenger,
             Supplier<List<MemberView>> members,
+            TimePoll poll,
             Consumer<Optional<String>> problem) {
         this.runtime = runtime;
         this.messenger = messenger;
         this.members = members;
+        this.poll = poll;
         this.problem = problem;
         this.asked = runtime.random().nextLong();
-        this.listening = messenger.listen(Set.of(Verb.CLOCK_REQUEST, Verb.CLOCK_REPLY), this::onMessage);
+        this.listening = messenger.listen(
+                Set.of(Verb.CLOCK_REQUEST, Verb.CLOCK_REPLY, Verb.CONFIRMED_CLOCK_REPLY), this::onMessage);
         this.timer = runtime.loop().schedule(FIRST_INTERVAL_NANOS, this::ask);
         runtime.clock().askingOthers();
     }
 
     void close() {
+        poll.close();
         listening.cancel();
         timer.cancel();
     }
@@ -138,14 +145,28 @@ final class ClockWatch {
 
     private void onMessage(Sender from, Message message) {
         if (message instanceof ClockRequest request) {
-            messenger.send(from.endpoint(), answer(request));
-        } else if (message instanceof ClockReply reply && reply.requestId() == asked) {
-            long roundTrip = now() - askedNanos;
-            if (roundTrip <= MOST_ROUND_TRIP_NANOS) {
-                long zero = reply.millis() - (now() - roundTrip / 2) / NANOS_PER_MILLI;
-                readings.put(from.node(), new Reading(zero, now(), reply.trusted(), wallZeroMillis()));
-                judge();
-            }
+            messenger.send(from.endpoint(), poll.completed(answer(request)));
+        } else if (message instanceof ClockReply reply) {
+            onReply(from.node(), reply, OptionalLong.empty());
+        } else if (message instanceof ConfirmedClockReply reply) {
+            onReply(
+                    from.node(),
+                    new ClockReply(reply.requestId(), reply.millis(), reply.trusted()),
+                    OptionalLong.of(reply.confirmedMillis()));
+        }
+    }
+
+    private void onReply(NodeId from, ClockReply reply, OptionalLong confirmedMillis) {
+        if (reply.requestId() != asked) {
+            poll.onReply(from, reply.millis(), confirmedMillis, poll.roundTripMillis(reply.requestId()));
+            return;
+        }
+        long roundTrip = now() - askedNanos;
+        poll.onReply(from, reply.millis(), confirmedMillis, roundTrip / NANOS_PER_MILLI);
+        if (roundTrip <= MOST_ROUND_TRIP_NANOS) {
+            long zero = reply.millis() - (now() - roundTrip / 2) / NANOS_PER_MILLI;
+            readings.put(from, new Reading(zero, now(), reply.trusted(), wallZeroMillis()));
+            judge();
         }
     }
 
@@ -197,7 +218,7 @@ final class ClockWatch {
                 ? Optional.of(
                         differs + " the clock of the only other reachable node; check both against a third machine,"
                                 + " and correct the wrong one")
-                : Optional.empty();
+                : poll.problem();
     }
 
     private long wallZeroMillis() {

@@ -10,12 +10,14 @@ import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.message.Gossip;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.spi.membership.Presence;
+import io.annulus.spi.time.TimeVoters;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -31,7 +33,7 @@ import org.slf4j.LoggerFactory;
  * Membership by gossip: runs the protocol's rounds, and shows others what it knows. Created, used and closed on the event loop;
  * only {@link #self}, {@link #members} and {@link #problems} are for any thread. Listeners are called in turns of their own.
  */
-public final class GossipMembership implements Membership, Presence, AutoCloseable {
+public final class GossipMembership implements Membership, Presence, TimeVoters, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GossipMembership.class);
     private static final Comparator<MemberView> BY_NAME =
@@ -43,6 +45,7 @@ public final class GossipMembership implements Membership, Presence, AutoCloseab
     private final GossipProtocol protocol;
     private final List<MembershipListener> listeners = new ArrayList<>();
     private final ClockWatch clocks;
+    private final TimePoll timePoll;
     private final Cancellable listening;
     private Cancellable timer = () -> {};
     /** Present while the node is withdrawn. The protocol is then paused. */
@@ -83,9 +86,11 @@ public final class GossipMembership implements Membership, Presence, AutoCloseab
                 0);
         SeedList seeds = new SeedList(messenger.local(), settings.founders(), runtime.names());
         Reports reports = new Reports();
+        timePoll = new TimePoll(runtime, messenger, identity.node(), this::member);
         protocol = new GossipProtocol(config, runtime, messenger, first, seeds, reports);
         publish();
-        clocks = new ClockWatch(runtime, messenger, this::members, found -> reports.onProblem("clock", found));
+        clocks =
+                new ClockWatch(runtime, messenger, this::members, timePoll, found -> reports.onProblem("clock", found));
         listening = messenger.listen(Set.of(Verb.GOSSIP), this::onMessage);
         scheduleRound(0);
     }
@@ -146,6 +151,13 @@ public final class GossipMembership implements Membership, Presence, AutoCloseab
     @Override
     public void noteSoleMember(boolean isSole) {
         clocks.noteSoleMember(isSole);
+    }
+
+    @Override
+    public void confirmTimeWith(Ring ring) {
+        if (!closed) {
+            timePoll.onRing(ring);
+        }
     }
 
     @Override
@@ -281,6 +293,9 @@ public final class GossipMembership implements Membership, Presence, AutoCloseab
                     view.status(),
                     view.silentMillis(),
                     view.member().generation());
+            if (view.status() == MemberStatus.UP) {
+                timePoll.onUp(view.member().node());
+            }
             for (MembershipListener listener : listeners) {
                 runtime.loop().execute(() -> {
                     if (!closed && listeners.contains(listener)) {

@@ -37,7 +37,7 @@ import io.annulus.replication.handoff.Leftovers;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintSpace;
 import io.annulus.replication.hint.HintStore;
-import io.annulus.replication.hint.HintsAhead;
+import io.annulus.replication.hint.InheritedHints;
 import io.annulus.replication.journal.ChangeLog;
 import io.annulus.replication.journal.Journal;
 import io.annulus.replication.keys.AwayKeys;
@@ -125,7 +125,7 @@ final class RequestPath {
     private final Semaphore subscriptions = new Semaphore(Subscription.MOST);
     final NodeLeases leases;
     final Consensus consensus;
-    final HintsAhead ahead;
+    final InheritedHints inherited;
     final PurgeHorizon horizon;
     final PurgedTimes purged;
     final Forgetter forgetter;
@@ -162,8 +162,7 @@ final class RequestPath {
         horizon = new PurgeHorizon(node, storage.system(), retention);
         purged = new PurgedTimes(node, storage.system(), retention);
         age = new DirectoryAge(node, storage.system(), versioning, retention, new PastPurges(node, horizon, purged));
-        ahead = new HintsAhead(storage.system(), versioning, retention, age::ringMillis);
-        hints.guardBy(ahead);
+        inherited = new InheritedHints(storage.system());
         intake = new Intake(versioning, storage.system(), runtime.time(), this::resolve);
         changes = new ChangeLog(runtime.loop(), storage, config.feedBytes());
         generations = new Generations(node, storage, versioning, intake, changes);
@@ -171,7 +170,7 @@ final class RequestPath {
         local = new LocalReplica(node, environment.rings(), storage, versioning, intake, journal, age);
 
         reads = new Reads(node, local, versioning, admission, maintenance, load);
-        composer = new RecordComposer(node, versioning, environment.dots(), retention, age);
+        composer = new RecordComposer(node, versioning, environment.dots(), retention);
         writes = new Writes(node, local, keeper, composer, reads, admission, load);
         outcomes = new Outcomes(node, versioning, retention, intake, local, reads, writes);
 
@@ -257,7 +256,7 @@ final class RequestPath {
     private HintedHandoff newHandoff(HintStore held) {
         return new HintedHandoff(
                 node,
-                new HintedHandoff.Stores(hints, held, horizon, ahead),
+                new HintedHandoff.Stores(hints, held, horizon, inherited),
                 environment.versioning(),
                 local,
                 age,
@@ -388,7 +387,7 @@ final class RequestPath {
         maintenance.refresh();
         handoff.held().refresh();
         if (HintStore.isEmpty(hints.status())) {
-            ahead.emptied();
+            inherited.emptied();
         }
         annulus.hints(hints.status(), hints.byOwner());
         annulus.reads(reads.operations(), reads.extraRequests());

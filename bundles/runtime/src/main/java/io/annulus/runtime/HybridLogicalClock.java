@@ -2,6 +2,7 @@ package io.annulus.runtime;
 
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.time.ConfirmedTime;
 import java.util.Objects;
 
 /**
@@ -25,6 +26,7 @@ public final class HybridLogicalClock implements HybridClock {
 
     private final TimeSource time;
     private final long limitMillis;
+    private final ConfirmedTime confirmed;
     private long startNanos;
     private long baseMillis;
     private long baseNanos;
@@ -52,6 +54,7 @@ public final class HybridLogicalClock implements HybridClock {
                     "the clock drift limit must not be negative, but is " + limitMillis + " ms");
         }
         this.limitMillis = limitMillis;
+        this.confirmed = new CarriedTime(time, this::millis, limitMillis);
         this.startNanos = time.nanos();
         follow();
     }
@@ -128,6 +131,11 @@ public final class HybridLogicalClock implements HybridClock {
     @Override
     public long greatest() {
         return greatest;
+    }
+
+    @Override
+    public ConfirmedTime confirmed() {
+        return confirmed;
     }
 
     private void remember(long timestamp) {

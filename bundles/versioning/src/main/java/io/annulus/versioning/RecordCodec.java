@@ -9,7 +9,8 @@ import java.util.function.Function;
 /** Records as bytes; the layout stands in the package's documentation. */
 final class RecordCodec {
 
-    private static final byte FORMAT = 1;
+    static final byte FORMAT = 1;
+
     private static final byte CAUSAL = 1;
     private static final byte REGISTER = 2;
     private static final byte ACCEPTOR = 3;
@@ -33,8 +34,9 @@ final class RecordCodec {
         if (record.length < 2 + Bytes.CRC_BYTES) {
             throw error.apply("it is too short");
         }
-        if (record[0] != FORMAT) {
-            throw error.apply("it has format " + record[0] + ", but this release supports format " + FORMAT);
+        if (!isKnownFormat(record)) {
+            throw error.apply("it has format " + record[0] + ", but this release supports formats " + FORMAT + " and "
+                    + TimeBounds.FORMAT);
         }
         if (!Bytes.isSealed(record)) {
             throw error.apply("its checksum does not match");
@@ -44,6 +46,10 @@ final class RecordCodec {
             case REGISTER, ACCEPTOR -> RecordKind.LAST_WRITE_WINS;
             default -> throw error.apply("it has unknown kind " + record[1]);
         };
+    }
+
+    private static boolean isKnownFormat(byte[] record) {
+        return record[0] == FORMAT || TimeBounds.areIn(record) && record[1] != ACCEPTOR;
     }
 
     static byte[] encode(CausalRecord record) {
@@ -89,7 +95,7 @@ final class RecordCodec {
         DotTable.checkCount("siblings", siblings, error);
         int headersAt = CAUSAL_HEADER_BYTES + DotTable.PAIR_BYTES * (vectorSize + cloudSize);
         int valuesAt = headersAt + SIBLING_BYTES * siblings;
-        if (valuesAt > record.length - Bytes.CRC_BYTES) {
+        if (valuesAt > TimeBounds.offsetIn(record)) {
             throw error.apply("it is too short for " + vectorSize + " version vector entries, " + cloudSize
                     + " dots and " + siblings + " siblings");
         }
@@ -106,7 +112,7 @@ final class RecordCodec {
     private static List<Cell> cells(
             byte[] record, int headersAt, int valuesAt, int count, Function<String, RuntimeException> error) {
         Cell[] cells = new Cell[count];
-        int end = record.length - Bytes.CRC_BYTES;
+        int end = TimeBounds.offsetIn(record);
         int valueAt = valuesAt;
         for (int i = 0; i < count; i++) {
             int at = headersAt + SIBLING_BYTES * i;
@@ -160,7 +166,9 @@ final class RecordCodec {
 
     /** Whether it looks like a last-write-wins record; its checksum is not looked at. */
     static boolean isRegister(byte[] record) {
-        return record.length >= REGISTER_HEADER_BYTES + Bytes.CRC_BYTES && record[0] == FORMAT && record[1] == REGISTER;
+        return record.length >= REGISTER_HEADER_BYTES + Bytes.CRC_BYTES
+                && isKnownFormat(record)
+                && record[1] == REGISTER;
     }
 
     /** Whether a record whose {@link #kindOf} was checked belongs to a linearizable keyspace. */
@@ -208,7 +216,7 @@ final class RecordCodec {
         if (record[2] < 0 || record[2] > 1 || tombstone && length != 0) {
             throw error.apply("its tombstone flag " + record[2] + " is invalid for a value of " + length + " bytes");
         }
-        long trailer = (long) record.length - REGISTER_HEADER_BYTES - Bytes.CRC_BYTES - length;
+        long trailer = (long) TimeBounds.offsetIn(record) - REGISTER_HEADER_BYTES - length;
         boolean fits = isAcceptorState(record)
                 ? trailer >= AcceptorCodec.FIXED_BYTES
                         && (trailer - AcceptorCodec.FIXED_BYTES) % AcceptorCodec.WRITE_BYTES == 0

@@ -1,6 +1,6 @@
 package io.annulus.versioning;
 
-import io.annulus.api.version.CorruptRecordException;
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordKind;
@@ -10,10 +10,10 @@ import io.annulus.api.version.Versioned;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.UnaryOperator;
 
 /** Records of dotted version vector sets and of last-write-wins registers. Stateless; any thread. */
@@ -29,18 +29,7 @@ public final class RecordVersioning implements RecordFormat {
 
     @Override
     public byte[] join(byte[] left, byte[] right) {
-        RecordKind kind = RecordCodec.kindOf(left);
-        RecordKind other = RecordCodec.kindOf(right);
-        if (kind != other) {
-            throw mixed(kind, other);
-        }
-        return switch (kind) {
-            case CAUSAL -> joinCausal(left, right);
-            case LAST_WRITE_WINS ->
-                RecordCodec.isAcceptorState(left) || RecordCodec.isAcceptorState(right)
-                        ? AcceptorCodec.join(left, right)
-                        : joinRegisters(left, right);
-        };
+        return RecordJoins.join(left, right);
     }
 
     @Override
@@ -49,6 +38,7 @@ public final class RecordVersioning implements RecordFormat {
             case CAUSAL -> RecordCodec.decodeCausal(record);
             case LAST_WRITE_WINS -> RecordCodec.checkRegister(record);
         }
+        TimeBounds.of(record);
     }
 
     /** {@inheritDoc} Of last-write-wins records the timestamp; causal records have none. */
@@ -104,7 +94,7 @@ public final class RecordVersioning implements RecordFormat {
         long timestamp = Long.compareUnsigned(before.timestamp(), stamp.timestamp()) >= 0
                 ? before.timestamp()
                 : stamp.timestamp();
-        return RecordCodec.encode(new CausalRecord(timestamp, united, siblings));
+        return changed(local.orElse(NOTHING), new CausalRecord(timestamp, united, siblings));
     }
 
     @Override
@@ -153,7 +143,7 @@ public final class RecordVersioning implements RecordFormat {
             return List.of(record);
         }
         return RecordSplit.of(RecordCodec.decodeCausal(record), maxBytes).stream()
-                .map(RecordCodec::encode)
+                .map(part -> changed(record, part))
                 .toList();
     }
 
@@ -192,7 +182,7 @@ public final class RecordVersioning implements RecordFormat {
                         .toList();
                 yield alive.size() == opened.siblings().size()
                         ? record
-                        : RecordCodec.encode(new CausalRecord(opened.timestamp(), opened.context(), alive));
+                        : changed(record, new CausalRecord(opened.timestamp(), opened.context(), alive));
             }
             case LAST_WRITE_WINS -> {
                 if (RecordCodec.isAcceptorState(record)) {
@@ -206,9 +196,55 @@ public final class RecordVersioning implements RecordFormat {
         };
     }
 
+    /** {@inheritDoc} Time bounds do not count, because one owner seals a tombstone, and a linked region may get records without them. */
     @Override
     public long digest(byte[] record) {
-        return Bytes.digest(record);
+        return Bytes.digest(withoutBounds(record));
+    }
+
+    @Override
+    public byte[] withEarliest(byte[] record, Dot value, long millis) {
+        return withBounds(record, TimeBounds.ofValue(value, millis));
+    }
+
+    @Override
+    public long earliestMillis(byte[] record, Versioned value) {
+        return TimeBounds.of(record).earliest().getOrDefault(value.dot(), HybridClock.millisOf(value.timestamp()));
+    }
+
+    @Override
+    public byte[] unsealed(byte[] record) {
+        return withBounds(record, TimeBounds.ofSeal(TimeBounds.Seal.MISSING));
+    }
+
+    @Override
+    public byte[] sealed(byte[] tombstone, long nowMillis) {
+        long millis = Math.max(nowMillis, TimeBounds.of(tombstone).seal().millis() + 1);
+        return withBounds(tombstone, TimeBounds.ofSeal(new TimeBounds.Seal(millis, digest(tombstone))));
+    }
+
+    @Override
+    public OptionalLong latestMillis(byte[] tombstone) {
+        TimeBounds.Seal seal = TimeBounds.of(tombstone).seal();
+        return seal.equals(TimeBounds.Seal.NONE) || seal.digest() == digest(tombstone)
+                ? OptionalLong.of(Math.max(
+                        seal.millis(), HybridClock.millisOf(head(tombstone).timestamp())))
+                : OptionalLong.empty();
+    }
+
+    @Override
+    public byte[] withoutBounds(byte[] record) {
+        return TimeBounds.areIn(record) && Bytes.isSealed(record) ? TimeBounds.removeFrom(record) : record;
+    }
+
+    private static byte[] withBounds(byte[] record, TimeBounds more) {
+        RecordCodec.kindOf(record);
+        return TimeBounds.of(record).join(more).addTo(TimeBounds.removeFrom(record));
+    }
+
+    /** Encodes the next state of a record, with the time bounds that still apply. */
+    private static byte[] changed(byte[] record, CausalRecord next) {
+        return TimeBounds.of(record).addTo(RecordCodec.encode(next));
     }
 
     /** {@inheritDoc} Of a causal record, the whole context that clients get. */
@@ -279,24 +315,27 @@ public final class RecordVersioning implements RecordFormat {
     @Override
     public byte[] marked(byte[] record, long nowMillis) {
         CausalRecord opened = openCausal(record);
-        return RecordCodec.encode(
+        return changed(
+                record,
                 new CausalRecord(opened.timestamp(), ContextMarks.marked(opened, nowMillis), opened.siblings()));
     }
 
     @Override
     public byte[] retired(byte[] record) {
         CausalRecord opened = openCausal(record);
-        return RecordCodec.encode(new CausalRecord(
-                opened.timestamp(),
-                ContextMarks.visible(opened.context())
-                        .join(CausalContext.of(
-                                Tallies.onlyUnsettled(opened.context().vector()), List.of())),
-                opened.siblings()));
+        return changed(
+                record,
+                new CausalRecord(
+                        opened.timestamp(),
+                        ContextMarks.visible(opened.context())
+                                .join(CausalContext.of(
+                                        Tallies.onlyUnsettled(opened.context().vector()), List.of())),
+                        opened.siblings()));
     }
 
     @Override
     public byte[] without(byte[] record, Collection<Dot> siblings) {
-        return RecordCodec.encode(RecordCodec.decodeCausal(record).without(siblings));
+        return changed(record, RecordCodec.decodeCausal(record).without(siblings));
     }
 
     @Override
@@ -356,7 +395,7 @@ public final class RecordVersioning implements RecordFormat {
         CausalRecord opened = openCausal(record);
         CausalContext context = CausalContext.of(
                 change.apply(opened.context().vector()), opened.context().cloud());
-        return RecordCodec.encode(new CausalRecord(opened.timestamp(), context, opened.siblings()));
+        return changed(record, new CausalRecord(opened.timestamp(), context, opened.siblings()));
     }
 
     private static Cell emptied(Cell cell) {
@@ -372,28 +411,6 @@ public final class RecordVersioning implements RecordFormat {
     public AcceptorState decode(byte[] record) {
         RecordCodec.kindOf(record);
         return AcceptorCodec.decode(record);
-    }
-
-    private static byte[] joinCausal(byte[] left, byte[] right) {
-        if (Arrays.equals(left, right)) {
-            return left;
-        }
-        CausalRecord mine = RecordCodec.decodeCausal(left);
-        CausalRecord theirs = RecordCodec.decodeCausal(right);
-        CausalRecord joined = mine.join(theirs);
-        if (joined.sameContentAs(mine)) {
-            return left;
-        }
-        return joined.sameContentAs(theirs) ? right : RecordCodec.encode(joined);
-    }
-
-    private static byte[] joinRegisters(byte[] left, byte[] right) {
-        int order = RecordCodec.decodeRegister(left).compareTo(RecordCodec.decodeRegister(right));
-        if (order == 0) {
-            // One dot and two contents would be a dot issued twice; the choice is at least the same everywhere.
-            order = Arrays.compareUnsigned(left, right);
-        }
-        return order >= 0 ? left : right;
     }
 
     private static CausalContext clientContext(byte[] context, Dot fresh) {
@@ -417,14 +434,9 @@ public final class RecordVersioning implements RecordFormat {
     private static CausalRecord openCausal(byte[] record) {
         RecordKind kind = RecordCodec.kindOf(record);
         if (kind != RecordKind.CAUSAL) {
-            throw mixed(kind, RecordKind.CAUSAL);
+            throw RecordJoins.mixed(kind, RecordKind.CAUSAL);
         }
         return RecordCodec.decodeCausal(record);
-    }
-
-    private static CorruptRecordException mixed(RecordKind left, RecordKind right) {
-        return new CorruptRecordException("Cannot merge a " + left + " record with a " + right
-                + " record of the same key. Check whether the keyspace's mode was changed.");
     }
 
     private static Cell cell(Stamp stamp, byte[] value) {

@@ -28,6 +28,12 @@
  *   .  the values, in order of the siblings
  *   .  u32 CRC32C of all before
  *
+ * either record in format 2, from feature level 4: the same, with time bounds before the checksum
+ *   .  B * (i64 origin, i64 sequence, i64 earliest wall milliseconds of that value)
+ *   .  i64 time of the seal: 0 if none is needed, 1 if it is missing
+ *   .  i64 digest of the sealed tombstone
+ *   .  i32 B
+ *
  * context of a client (none at all for a blind put)
  *   0  u8  format, 1
  *   1  i32 V     5  i32 C     9  V * (i64, i64), C * (i64, i64)     .  u32 CRC32C of all before

@@ -306,11 +306,11 @@ class RecordVersioningTest {
     @Test
     void unknownFormatIsRefusedWithBothNumbers() {
         byte[] record = versioning.register(stamp(1, 1), value("a"));
-        record[0] = 2;
+        record[0] = 3;
 
         String message = assertThrows(CorruptRecordException.class, () -> versioning.view(Bytes.seal(record)))
                 .getMessage();
 
-        assertTrue(message.contains("format 2") && message.contains("format 1"), message);
+        assertTrue(message.contains("format 3") && message.contains("formats 1 and 2"), message);
     }
 }

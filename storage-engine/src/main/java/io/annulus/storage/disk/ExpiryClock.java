@@ -5,10 +5,7 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.HybridClock;
 import java.util.function.LongSupplier;
 
-/**
- * What merges let values expire by. What they drop, others drop too; so a wall clock that was set wrong must not tell them: they go by the node's clock, which the
- * loop publishes, and let nothing expire while that is not trusted. Any thread reads.
- */
+/** The time up to which compaction drops expired values. The event loop publishes it from the node's confirmed time, and any thread reads it. */
 final class ExpiryClock implements LongSupplier {
 
     private static final long PAUSE_NANOS = 1_000_000_000;
@@ -52,7 +49,7 @@ final class ExpiryClock implements LongSupplier {
 
     private void publish(HybridClock clock) {
         if (!ended) {
-            millis = clock.isTrusted() ? clock.millis() : 0;
+            millis = clock.confirmed().dropMillis();
             timer = loop.schedule(PAUSE_NANOS, () -> publish(clock));
         }
     }

@@ -1,5 +1,6 @@
 package io.annulus.storage.testkit;
 
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.simulator.DiskSettings;
@@ -25,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import net.jpountz.lz4.LZ4Factory;
 
@@ -52,6 +54,7 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     private final long flushAgeNanos;
     private DiskSettings settings = DiskSettings.FAST;
     private Optional<LsmLife> life = Optional.empty();
+    private LongSupplier dropMillis = () -> 0;
     private final SimulatedInodes inodes = new SimulatedInodes();
 
     /** An empty disk; faults and losses are drawn from the source. */
@@ -85,6 +88,7 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
 
     @Override
     public StorageEngine open(SimulatedNode node) {
+        dropMillis = node.time()::wallMillis;
         files.powerOn();
         try {
             CommitLog log = SimulatedSegments.log(root);
@@ -94,12 +98,24 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
             LsmThreads threads = new LsmThreads(node, random, () -> settings);
             LsmEvents events = new LsmEvents();
             EngineParts parts = new EngineParts(
-                    root, log, codec, node.loop(), threads.engineThreads(), config(), events, node.time()::wallMillis);
+                    root,
+                    log,
+                    codec,
+                    node.loop(),
+                    threads.engineThreads(),
+                    config(),
+                    events,
+                    () -> dropMillis.getAsLong());
             life = Optional.of(new LsmLife(directory, directory.open(parts), threads, events));
             return life.get().engine();
         } catch (IOException e) {
             throw new StorageOpenException("simulated disk of " + node + " cannot be opened: " + e, e);
         }
+    }
+
+    @Override
+    public void expireBy(HybridClock clock) {
+        dropMillis = clock.confirmed()::dropMillis;
     }
 
     /** What the threads have to do goes on for some changes at times, since a crash does not wait for the end of a task. */

@@ -105,6 +105,7 @@ public final class SimulatedAnnulus {
         Configuration keys = files.configuration();
         NodeRuntime runtime =
                 seams.runtime(self, HybridClockRuntime.of(self, RuntimeConfig.of(keys.values(NodeKeys.FILE))));
+        self.store().expireBy(runtime.clock());
         Messenger messenger = seams.messenger(self, self.messenger());
         StorageEngine storage = seams.storage(self, self.storage());
         GossipMembership membership = GossipMembership.start(

@@ -197,6 +197,12 @@ public final class Channel {
         return welcome.filter(Welcome::isSecondRelease).isPresent();
     }
 
+    /** Whether all nodes of the other region can read records with time bounds. */
+    public boolean takesTimeBounds() {
+        return welcome.filter(known -> known.featureLevel() >= FeatureLevel.FOURTH)
+                .isPresent();
+    }
+
     public long sentBytes() {
         return sentBytes;
     }

@@ -29,7 +29,7 @@ public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership mem
     }
 
     public long wallMillis() {
-        return runtime.clock().millis();
+        return runtime.clock().confirmed().estimateMillis();
     }
 
     /** The ring, unless it is unusable. */

@@ -43,7 +43,9 @@ final class OldValues {
         this.versioning = versioning;
         this.keyspace = keyspace;
         this.check = new StaleCheck(
-                versioning, local.wallMillis(), horizonMillis == 0 ? StaleCheck.NO_HORIZON : horizonMillis);
+                versioning,
+                local.runtime().clock().confirmed().millis(),
+                horizonMillis == 0 ? StaleCheck.NO_HORIZON : horizonMillis);
     }
 
     void start(List<Entry> entries, Completion<Result> completion) {

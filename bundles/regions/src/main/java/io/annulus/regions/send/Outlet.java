@@ -3,7 +3,6 @@ package io.annulus.regions.send;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
-import io.annulus.api.version.Versioning;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
@@ -11,6 +10,7 @@ import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.RecordHash;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.peer.Peers;
 import java.util.ArrayDeque;
@@ -21,9 +21,9 @@ import java.util.Optional;
 import java.util.function.Consumer;
 
 /** The way out for the records of one link, which the backlog, the full sync and waiting writes share. Owned by the event loop. */
-public record Outlet(Peers peers, RegionHost host, Versioning versioning, Channel channel, Credit credit) {
+public record Outlet(Peers peers, RegionHost host, RecordFormat versioning, Channel channel, Credit credit) {
 
-    public Outlet(Peers peers, RegionHost host, Versioning versioning, Channel channel) {
+    public Outlet(Peers peers, RegionHost host, RecordFormat versioning, Channel channel) {
         this(peers, host, versioning, channel, new Credit(peers, host));
     }
 
@@ -169,13 +169,22 @@ public record Outlet(Peers peers, RegionHost host, Versioning versioning, Channe
             shipInOrder(requests);
         }
 
+        private List<Entry> readable(List<Entry> entries) {
+            return channel.takesTimeBounds()
+                    ? entries
+                    : entries.stream()
+                            .map(entry ->
+                                    new Entry(entry.token(), entry.key(), versioning.withoutBounds(entry.record())))
+                            .toList();
+        }
+
         private void shipInOrder(Deque<List<Entry>> requests) {
             if (requests.isEmpty()) {
                 ended.accept(Optional.empty());
                 return;
             }
-            Request.Ship ship =
-                    new Request.Ship(keyspace.settings().name(), ticket, isBacklog, requests.remove(), isForAllOwners);
+            Request.Ship ship = new Request.Ship(
+                    keyspace.settings().name(), ticket, isBacklog, readable(requests.remove()), isForAllOwners);
             credit.charge(ship.bytes());
             channel.ask(ship, reply -> {
                 if (reply instanceof Reply.PartlyStored || reply instanceof Reply.Minority) {

@@ -10,6 +10,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.operation.Merging;
 import io.annulus.replication.read.ReadResults;
@@ -50,12 +51,21 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
             Caller caller, Cursor cursor, ReadOptions options, BiConsumer<PageScan, Cursor> start) {
         return caller.run(Operation.GET, ScanHandler.PAGE_BYTES, options.timeoutMillis(), (keyspace, left, done) -> {
             Completion<Chunk<PageScan.Scanned>> timed = Completion.of(
-                    page -> done.onResult(
-                            new Page(page.items(), page.next(), node.clock().millis())),
+                    page -> TimeWait.then(
+                            node,
+                            page.items().stream().anyMatch(this::expires),
+                            left,
+                            done,
+                            () -> done.onResult(new Page(
+                                    page.items(), page.next(), node.time().millis()))),
                     done::onFailure);
             DecidedScan decided = new DecidedScan(node, consensus, versioning, keyspace, cursor, left, timed);
             start.accept(
                     new PageScan(node, reads, versioning, keyspace, options.withTimeoutMillis(left), decided), cursor);
         });
+    }
+
+    private boolean expires(PageScan.Scanned scanned) {
+        return versioning.expiryMillis(scanned.record()) != RecordFormat.NO_EXPIRY;
     }
 }

@@ -104,7 +104,7 @@ public final class Consensus {
         }
         if (command.writes()
                 && command.writeId()
-                        .filter(id -> retention.isExpired(id, node.clock().millis()))
+                        .filter(id -> retention.isExpired(id, node.time().estimateMillis()))
                         .isPresent()) {
             throw new OutcomeUnknownException(
                     "Write id " + command.writeId().orElseThrow()

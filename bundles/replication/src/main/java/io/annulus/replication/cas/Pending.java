@@ -49,7 +49,7 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
 
     /** The key with this command's value and expiry, but its old version. A value whose expiry has passed is a delete. */
     KeyValue changed(KeyValue before, Optional<byte[]> value) {
-        long nowMillis = node.clock().millis();
+        long nowMillis = node.time().millis();
         OptionalLong current =
                 before.value().isPresent() ? OptionalLong.of(before.expiryMillis()) : OptionalLong.empty();
         long expiryMillis = value.isEmpty() ? 0 : command.lifetime().expiryMillis(current, () -> nowMillis);

@@ -9,6 +9,7 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.AcceptorState;
@@ -165,7 +166,7 @@ final class Proposer extends Underway {
                     "A linearizable keyspace needs a majority of the key's owners, and too few are reachable. Start the others, or fix the network.");
         } else if (!node.clock().isTrusted() && !node.clock().isUndecided()) {
             refuseUnproposed(
-                    "This node's clock differs from the other nodes', so it would expire values at the wrong time. Correct the clock, or use another node.");
+                    "This node's clock differs from the other nodes', so its ballots and versions would be wrong. Correct the clock, or use another node.");
         }
         if (pace.failures() > 0 && !Claims.isLeaseKey(key)) {
             overload.get().ifPresent(this::refuseReads);
@@ -208,7 +209,7 @@ final class Proposer extends Underway {
 
     private void onStates(List<AcceptorState> states) {
         AcceptorState first = states.get(0);
-        boolean isDecided = AcceptorState.showOneValue(states, node.clock().millis())
+        boolean isDecided = AcceptorState.showOneValue(states, node.time().millis())
                 && states.stream().allMatch(each -> each.promised().equals(each.accepted()));
         if (isDecided) {
             batch.applyTo(first.value(), KeyBallot.NONE);
@@ -258,7 +259,7 @@ final class Proposer extends Underway {
             AcceptorState latest = states.stream().reduce(AcceptorState::join).orElseThrow();
             KeyValue value = latest.accepted().equals(KeyBallot.NONE)
                     ? KeyValue.absent(node.clock().next())
-                    : latest.value().at(node.clock().millis());
+                    : latest.value().at(node.time().millis());
             this.ballot = ballot;
             this.accepted = latest.accepted();
             // Only this node asks about its writes without a write id. Dropping those that have ended keeps the other
@@ -311,7 +312,7 @@ final class Proposer extends Underway {
         /** The only open round is this one, which builds on the same value and has proposed nothing. So a function may read its own key. */
         private void onRead(List<Pending> reads, List<AcceptorState> states) {
             isReading = false;
-            if (AcceptorState.showOneValue(states, node.clock().millis())
+            if (AcceptorState.showOneValue(states, node.time().millis())
                     && states.get(0).accepted().equals(accepted)
                     && states.get(0).value().value().isPresent()
                             == stored.value().isPresent()
@@ -347,10 +348,27 @@ final class Proposer extends Underway {
             ballots.saw(ended.highestRefusal());
             Optional<List<AcceptorState>> states =
                     ended.isGranted() && node.ring().epoch() == placement.epoch() ? statesOf(ended) : Optional.empty();
-            states.ifPresentOrElse(granted, failed);
+            // A proposal was built with a confirmed time if it needed one.
+            states.filter(found -> state == State.PROPOSING || hasTimeFor(found))
+                    .ifPresentOrElse(granted, failed);
         });
         phase = Optional.of(next);
         next.start(keyspace.wireName(), key, record, timeoutMillis);
+    }
+
+    /** Without a confirmed time, no round may set or judge an expiry. Commands wait a moment for one, and are then refused. */
+    private boolean hasTimeFor(List<AcceptorState> states) {
+        if (node.time().isConfirmed()
+                || states.stream().allMatch(each -> each.value().at(Long.MAX_VALUE) == each.value())
+                        && waiting.stream()
+                                .noneMatch(pending -> pending.command.lifetime().setsExpiry())) {
+            return true;
+        }
+        List.copyOf(waiting).stream()
+                .filter(pending -> pending.deadline.waitedMillis(node.now())
+                        >= Math.min(TimeWait.MOST_MILLIS, pending.deadline.timeoutMillis() / 2))
+                .forEach(pending -> pending.giveUp(TimeWait.REASON, Receipt.none(0)));
+        return false;
     }
 
     /** Empty if one arrived corrupt. */

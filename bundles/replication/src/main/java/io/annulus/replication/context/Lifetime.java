@@ -21,6 +21,11 @@ public record Lifetime(long ttlMillis, Optional<Expiry> expiry) {
         return expiry.isPresent() && expiry.get().equals(Expiry.keep());
     }
 
+    /** Whether a value for a new key gets an expiry. */
+    public boolean setsExpiry() {
+        return expiryMillis(OptionalLong.empty(), () -> 0) != 0;
+    }
+
     /**
      * The time at which the value expires, 0 for never.
      *

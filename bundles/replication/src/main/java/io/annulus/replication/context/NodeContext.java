@@ -22,6 +22,7 @@ import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.load.RequestAges;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.region.OtherRegions;
+import io.annulus.spi.time.ConfirmedTime;
 import io.annulus.support.peer.Calls;
 import io.annulus.support.peer.Majority;
 import io.annulus.support.peer.Peers;
@@ -93,6 +94,11 @@ public final class NodeContext implements Peers {
 
     public HybridClock clock() {
         return runtime.clock();
+    }
+
+    /** The time that decides about data. */
+    public ConfirmedTime time() {
+        return runtime.clock().confirmed();
     }
 
     /** Runs a task at a monotonic time, or at the loop's next turn if that time has passed. */

@@ -55,7 +55,7 @@ public final class AgreedRetention {
             agreed = RetentionSchedule.of(read);
         }
         RetentionSchedule schedule = agreed.orElseGet(this::unagreed);
-        retention.set(schedule.at(node.clock().millis()), schedule.to());
+        retention.set(schedule.at(node.time().estimateMillis()), schedule.to());
         if (!schedule.to().equals(target) || !problems.isEmpty()) {
             target = schedule.to();
             problems = isEdited() ? List.of(problem()) : List.of();

@@ -147,7 +147,8 @@ record DefinitionChanges(NodeContext node, RingService rings) {
 
     /** Begins an empty generation of a keyspace with the ring that follows. */
     AgreedValues reused(Ring ring, AgreedValues values, String keyspace) {
-        return new Generation(ring.epoch() + 1, node.clock().millis(), Generation.Cause.REUSED).addTo(values, keyspace);
+        return new Generation(ring.epoch() + 1, node.time().estimateMillis(), Generation.Cause.REUSED)
+                .addTo(values, keyspace);
     }
 
     static IllegalStateException refusal(String keyspace, String why) {

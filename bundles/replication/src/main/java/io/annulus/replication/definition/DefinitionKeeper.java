@@ -262,7 +262,7 @@ public final class DefinitionKeeper {
                                 throw new IllegalStateException(
                                         answers.missing() + " did not answer. Run kv:doctor on those nodes.");
                             }
-                            return Adoption.of(ring, answers, node.clock().millis());
+                            return Adoption.of(ring, answers, node.time().estimateMillis());
                         },
                         ended::onResult,
                         ended));

@@ -47,7 +47,7 @@ record FileEdits(
                             file.getValue().text()));
             Runnable keyspaces = () -> followEach(common.entrySet().iterator(), ended);
             if (retention.isEdited()
-                    && node.clock().isTrusted()
+                    && node.time().isConfirmed()
                     && isCommon(answers, Definitions.RETENTION, RetentionSchedule.text(retention.configured()))) {
                 changes.vote(this::withRetention, ring -> keyspaces.run(), then(keyspaces));
             } else {
@@ -67,8 +67,8 @@ record FileEdits(
         RetentionSchedule now = RetentionSchedule.of(ring.agreed())
                 .filter(schedule -> !schedule.to().equals(retention.configured()))
                 .orElseThrow(() -> new IllegalStateException("Another node has changed tombstone.hours."));
-        return Amendment.of(
-                now.towards(retention.configured(), node.clock().millis()).addTo(ring.agreed()));
+        return Amendment.of(now.towards(retention.configured(), node.time().estimateMillis())
+                .addTo(ring.agreed()));
     }
 
     /** One keyspace at a time. One that cannot follow does not hold up the others. */

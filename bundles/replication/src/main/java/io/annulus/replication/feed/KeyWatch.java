@@ -160,7 +160,7 @@ public final class KeyWatch extends Listening {
                 .map(outline -> ReadResults.of(
                                 versioning.view(outline),
                                 Receipt.none(0),
-                                node.clock().millis())
+                                node.time().millis())
                         .tag())
                 .orElse(0L);
     }

@@ -126,7 +126,7 @@ public final class OutlineHandler {
         }
 
         private void onRecord(Answer stored) {
-            long nowMillis = node.clock().millis();
+            long nowMillis = node.time().millis();
             Optional<byte[]> outline;
             try {
                 outline = stored.record()

@@ -146,7 +146,7 @@ public final class WriteIds {
     public void read(HybridClock clock, long ringEpoch) {
         reading = new Reading(
                 clock.isTrusted() ? clock.next() : 0,
-                clock.millis() + clock.offsetMillis() << COUNTER_BITS,
+                clock.confirmed().estimateMillis() << COUNTER_BITS,
                 time.nanos(),
                 ringEpoch);
     }

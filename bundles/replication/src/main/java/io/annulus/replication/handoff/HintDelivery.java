@@ -13,7 +13,6 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -22,7 +21,7 @@ import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.hint.HintLimit;
 import io.annulus.replication.hint.HintStore;
 import io.annulus.replication.hint.HintTransport;
-import io.annulus.replication.hint.HintsAhead;
+import io.annulus.replication.hint.InheritedHints;
 import io.annulus.replication.hint.RecordDelivery;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
@@ -32,6 +31,7 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.peer.Gather;
 import java.util.Arrays;
 import java.util.Iterator;
@@ -60,9 +60,9 @@ final class HintDelivery implements HintTransport {
     private final NodeContext node;
     private final HintStore hints;
     private final PurgeHorizon horizon;
-    private final HintsAhead ahead;
+    private final InheritedHints inherited;
     private final OldRecords old;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final LocalReplica local;
     private final DirectoryAge age;
     private final Reads reads;
@@ -72,7 +72,7 @@ final class HintDelivery implements HintTransport {
     HintDelivery(
             NodeContext node,
             HintedHandoff.Stores stores,
-            Versioning versioning,
+            RecordFormat versioning,
             LocalReplica local,
             DirectoryAge age,
             Reads reads,
@@ -81,7 +81,7 @@ final class HintDelivery implements HintTransport {
         this.node = node;
         this.hints = stores.hints();
         this.horizon = stores.horizon();
-        this.ahead = stores.ahead();
+        this.inherited = stores.inherited();
         this.old = new OldRecords(node, versioning, stores.held());
         this.versioning = versioning;
         this.local = local;
@@ -163,22 +163,13 @@ final class HintDelivery implements HintTransport {
 
     private void checkAge(
             NodeId owner, String keyspace, byte[] key, byte[] record, boolean knowsPurges, Consumer<Boolean> receiver) {
-        if (ahead.canBeCorrected()
-                && !node.clock().isUndecided()
-                && node.clock().isTrusted()
-                && age.isCurrent()) {
-            // With one peer, even a wrong clock is trusted, so the earlier of the two times counts.
-            long nowMillis = node.clock().millis() + Math.min(0, node.clock().offsetMillis());
-            ahead.startedAt(nowMillis - (node.now() - startNanos) / 1_000_000);
-        }
+
         if (!knowsPurges || node.clock().isUndecided()) {
             // As after a suspension, when the hint may be older than it seems.
             receiver.accept(false);
-        } else if (versioning
-                .view(versioning.withoutExpired(record, node.clock().millis()))
-                .siblings()
-                .stream()
-                .noneMatch(value -> horizon.mayHavePassed(ahead.earliestMillis(value.timestamp())))) {
+        } else if (versioning.view(versioning.withoutExpired(record, node.time().millis())).siblings().stream()
+                .noneMatch(value ->
+                        horizon.mayHavePassed(inherited.earliestMillis(versioning.earliestMillis(record, value))))) {
             judge(owner, keyspace, key, record, StaleCheck.NO_HORIZON, receiver);
         } else {
             horizon.confirmed(announced -> announced.ifPresentOrElse(
@@ -197,11 +188,11 @@ final class HintDelivery implements HintTransport {
             byte[] record,
             long announcedMillis,
             Consumer<Boolean> receiver) {
-        if (node.isClosed() || ahead.widen(age.check()).hasSuspects(record) && !knowsItsPlace()) {
+        if (node.isClosed() || inherited.widen(age.check()).hasSuspects(record) && !knowsItsPlace()) {
             receiver.accept(false);
             return;
         }
-        StaleCheck check = ahead.widen(age.checkOfHints(announcedMillis));
+        StaleCheck check = inherited.widen(age.checkOfHints(announcedMillis));
         Optional<KeyspaceState> state = node.keyspaces().findOnWire(keyspace);
         if (!check.hasSuspects(record)) {
             replay(owner, keyspace, key, record, receiver);

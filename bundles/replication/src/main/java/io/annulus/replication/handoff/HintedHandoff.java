@@ -11,7 +11,7 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.hint.HintReplayer;
 import io.annulus.replication.hint.HintStore;
-import io.annulus.replication.hint.HintsAhead;
+import io.annulus.replication.hint.InheritedHints;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.LocalReplica;
@@ -22,7 +22,7 @@ import io.annulus.spi.version.RecordFormat;
 public final class HintedHandoff {
 
     /** Where hints wait, where they are held back, and what decides between the two. */
-    public record Stores(HintStore hints, HintStore held, PurgeHorizon horizon, HintsAhead ahead) {}
+    public record Stores(HintStore hints, HintStore held, PurgeHorizon horizon, InheritedHints inherited) {}
 
     private final NodeContext node;
     private final HintDelivery delivery;

@@ -9,7 +9,6 @@ import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.RecordView;
-import io.annulus.api.version.Versioned;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.replica.DirectoryAge;
@@ -144,8 +143,10 @@ public final class Leftovers implements StaleRecords {
             return false;
         }
         RecordView view = versioning.view(record);
-        long oldest = view.siblings().stream().mapToLong(Versioned::timestamp).reduce(view.timestamp(), Math::min);
-        return HybridClock.millisOf(oldest)
+        long oldestMillis = view.siblings().stream()
+                .mapToLong(value -> versioning.earliestMillis(record, value))
+                .reduce(HybridClock.millisOf(view.timestamp()), Math::min);
+        return oldestMillis
                 <= check.horizonMillis() + Math.max(0, check.nowMillis() - check.horizonMillis()) / MARGIN_PARTS;
     }
 

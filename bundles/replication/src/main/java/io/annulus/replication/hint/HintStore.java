@@ -21,7 +21,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 
 /** The hints that this node keeps, on disk and bounded in bytes. Owned by the event loop. */
@@ -51,12 +50,6 @@ public final class HintStore {
     /** Appends of one hint that are on their way to the log, the first of them since then. */
     private record InFlight(int appends, long sinceNanos) {}
 
-    /** What must happen before a hint is appended. The hint already counts as stored while it waits. */
-    public interface Gate {
-        /** Calls one of the two, at once or later. */
-        void pass(byte[] record, Runnable append, Consumer<Throwable> refuse);
-    }
-
     private final Table table;
     private final HintGrowth growth;
     private final long maxBytes;
@@ -69,7 +62,6 @@ public final class HintStore {
     private final Map<HintKey, InFlight> appending = new HashMap<>();
     private final Map<NodeId, Set<HintKey>> appendedDuringReplay = new HashMap<>();
     private IntPredicate diskTakes = bytes -> true;
-    private Gate gate = (record, append, refuse) -> append.run();
 
     /** An estimate until the first census ends, and never too low afterwards. */
     private HintCounts counts;
@@ -182,12 +174,7 @@ public final class HintStore {
                     completion.onFailure(cause);
                 });
         Completion<Durability> ended = Completions.after(() -> appended(hint, bytes), counted);
-        gate.pass(record, () -> growth.append(hint, record, limit, ended), ended::onFailure);
-    }
-
-    /** From now on, every hint passes this gate. */
-    public void guardBy(Gate first) {
-        gate = first;
+        growth.append(hint, record, limit, ended);
     }
 
     /** Whether all hints and some more bytes stay within a limit. If not, a census may find that hints have joined. */

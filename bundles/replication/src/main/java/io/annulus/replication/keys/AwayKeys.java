@@ -10,6 +10,7 @@ import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.spi.consensus.AcceptorState;
@@ -48,10 +49,15 @@ public record AwayKeys(NodeContext node, Reads reads, RecordFormat versioning) {
                             .map(versioning::decode)
                             .orElse(AcceptorState.NONE)
                             .value();
-                    done.onResult(new KeyOutcome(
-                            OptionalLong.empty(),
-                            value.at(node.clock().millis()),
-                            outcome.receipt().promisingNothing()));
+                    TimeWait.then(
+                            node,
+                            value.expiryMillis() != 0,
+                            left,
+                            done,
+                            () -> done.onResult(new KeyOutcome(
+                                    OptionalLong.empty(),
+                                    value.at(node.time().millis()),
+                                    outcome.receipt().promisingNothing())));
                 }));
         String home = homeOf(keyspace).orElseThrow();
         if (command.hasSession()

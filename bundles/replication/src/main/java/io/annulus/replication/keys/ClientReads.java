@@ -15,6 +15,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.load.RecentReads;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
@@ -202,9 +203,12 @@ public final class ClientReads {
             }
             RecordView view = versioning.view(outcome.record().get());
             node.clock().observe(view.timestamp());
-            long nowMillis = node.clock().millis();
-            completion.onResult(
-                    ReadResults.timed(ReadResults.of(view, receipt, nowMillis), view.siblings(), nowMillis));
+            boolean expires = versioning.expiryMillis(outcome.record().get()) != Versioning.NO_EXPIRY;
+            TimeWait.then(node, expires, leftMillis(), completion, () -> {
+                long nowMillis = node.time().millis();
+                completion.onResult(
+                        ReadResults.timed(ReadResults.of(view, receipt, nowMillis), view.siblings(), nowMillis));
+            });
         }
 
         /** Whether the read is bounded by time. */

@@ -23,6 +23,7 @@ import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.ReadOutcome;
@@ -125,7 +126,6 @@ public final class ClientWrites {
             this.session = SessionKey.of(level.session(), node, keyspace.name(), request.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
             this.lifetime = lifetime;
-            this.expiryMillis = lifetime.expiryMillis(OptionalLong.empty(), node.clock()::millis);
             this.floor = session.isPresent() ? session.get().floor() : Floor.NONE;
         }
 
@@ -133,6 +133,11 @@ public final class ClientWrites {
             if (keyspace.rules().isBounded()) {
                 node.ring().requireSecondLevel("A keyspace with maxVersionsBehind");
             }
+            TimeWait.then(node, lifetime.setsExpiry(), leftMillis(), completion, this::begin);
+        }
+
+        private void begin() {
+            expiryMillis = lifetime.expiryMillis(OptionalLong.empty(), node.time()::millis);
             if (lifetime.keeps()) {
                 readExpiry();
             } else if (request.intent() == WriteIntent.OVERWRITE) {
@@ -158,7 +163,12 @@ public final class ClientWrites {
         private void keepExpiry(Optional<byte[]> outline) {
             List<Versioned> versions =
                     outline.map(record -> versioning.view(record).siblings()).orElse(List.of());
-            long nowMillis = node.clock().millis();
+            boolean expires = versions.stream().anyMatch(version -> version.expiryMillis() != 0);
+            TimeWait.then(node, expires, leftMillis(), completion, () -> keepExpiry(outline, versions));
+        }
+
+        private void keepExpiry(Optional<byte[]> outline, List<Versioned> versions) {
+            long nowMillis = node.time().millis();
             expiryMillis = earlierAttempt(versions)
                     .map(Versioned::expiryMillis)
                     .orElseGet(() ->

@@ -281,7 +281,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
                 readResult(outcome),
                 Map.of(new Dot(0, seen.version()), Instant.ofEpochMilli(seen.expiryMillis())),
                 Optional.of(Duration.ofMillis(
-                        Math.max(1, seen.expiryMillis() - node.clock().millis()))));
+                        Math.max(1, seen.expiryMillis() - node.time().millis()))));
     }
 
     private static WriteResult writeResult(long version, Optional<byte[]> value, Receipt receipt) {

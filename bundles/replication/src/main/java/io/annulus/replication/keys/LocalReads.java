@@ -46,7 +46,7 @@ public final class LocalReads {
      * @param ring the lease is void under any other ring state
      * @param nanos monotonic time of the grant
      * @param wallMillis wall time of the grant, which reveals a suspended machine
-     * @param clockOffsetMillis how far the hybrid clock was ahead of the wall clock
+     * @param clockOffsetMillis how far the confirmed time was ahead of the wall clock
      */
     private record Lease(
             KeyspaceState keyspace,
@@ -101,6 +101,7 @@ public final class LocalReads {
             return;
         }
         if (ring.standing() == Standing.OWNER
+                && node.time().isConfirmed()
                 && !local.isChecking()
                 && !local.isOutdated()
                 && !maintenance.isCatchingUp(node.self())
@@ -118,7 +119,7 @@ public final class LocalReads {
                             ring,
                             time.nanos(),
                             wall,
-                            node.clock().millis() - wall));
+                            node.time().millis() - wall));
         } else {
             leases.remove(keyspace.name());
         }

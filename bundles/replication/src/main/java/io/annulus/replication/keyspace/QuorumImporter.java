@@ -6,6 +6,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
@@ -60,13 +61,15 @@ final class QuorumImporter extends Importer {
         NodeContext node = caller.node();
         return caller.run(Operation.PUT, record.length, 0, (keyspace, leftMillis, done) -> {
             Failures.requireMode(keyspace, RecordKinds.fits(keyspace.settings().kind(), versioning, record));
-            checkAge(asOfMillis, node.clock().millis());
+            checkAge(asOfMillis, node.time().estimateMillis());
             Token token = Token.of(key);
             PutCommand command = keyspace.rules().isBounded()
                     ? PutCommand.toAllOwners(token, key, leftMillis)
                     : PutCommand.ofRecord(token, key, leftMillis);
             node.clock().observe(versioning.floor(record).timestamp());
-            if (!writes.replicate(keyspace, node.ring().place(keyspace, token), command, record, done)) {
+            byte[] readable =
+                    node.ring().featureLevel() < FeatureLevel.FOURTH ? versioning.withoutBounds(record) : record;
+            if (!writes.replicate(keyspace, node.ring().place(keyspace, token), command, readable, done)) {
                 throw new UnavailableException(
                         "Too few owners of the key are reachable. The record was not applied. Start them, and retry.",
                         Receipt.none(0));

@@ -67,7 +67,7 @@ public final class Outcomes implements Intake.Resolver {
      * @throws AnnulusException if there is no usable ring
      */
     public void resolve(KeyspaceState keyspace, GetCommand command, WriteId id, Completion<WriteFate> completion) {
-        if (retention.isExpired(id, node.clock().millis())) {
+        if (retention.isExpired(id, node.time().estimateMillis())) {
             completion.onResult(WriteFate.UNKNOWN);
         } else {
             start(

@@ -69,7 +69,7 @@ final class HoldingsQuery extends Underway {
             holdings[replica] = holding(replica, State.ABSENT, List.of(), micros, answer);
         } else {
             RecordView view = versioning.view(answer.record().get());
-            List<Sibling> siblings = ReadResults.siblings(view, node.clock().millis());
+            List<Sibling> siblings = ReadResults.siblings(view, node.time().millis());
             State state = siblings.isEmpty() ? State.TOMBSTONE : State.VALUE;
             holdings[replica] = holding(replica, state, siblings, micros, answer);
         }

@@ -15,7 +15,6 @@ import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -23,7 +22,7 @@ import java.util.function.Consumer;
  * Owned by the event loop, except for {@link #problems} and {@link #wasOutdated}.
  *
  * <p>Value {@code alive} of the system store, big endian: i64 wall time at which the node was last in touch with its ring, i64 the idle
- * period, and from format 9 i64 {@link #ringMillis}.
+ * period, and from format 9 i64 the confirmed time or its lower bound.
  */
 public final class DirectoryAge {
     private static final String ALIVE = "alive";
@@ -38,9 +37,6 @@ public final class DirectoryAge {
 
     /** After a partition or a suspension, gossip gets this long to replace what the node knew about the rings of others. */
     private static final long GOSSIP_MILLIS = 2_000;
-
-    /** A node that has been in touch for this long has compared its clock with others. */
-    private static final long COMPARED_MILLIS = 5_000;
 
     /** {@code alive} is written at least this often in the idle period. */
     private static final int LOOKS = 20;
@@ -57,10 +53,8 @@ public final class DirectoryAge {
     /** By the wall clock, because the monotonic one may stand still while the machine is suspended. */
     private long aliveMillis;
 
-    /** The last wall time that the ring confirmed, and the monotonic time of that or of this node's start. */
-    private long confirmedMillis;
+    private boolean wasTimeConfirmed;
 
-    private long confirmedNanos;
     private boolean isAliveWritten;
     private long lookedMillis;
 
@@ -92,24 +86,21 @@ public final class DirectoryAge {
         this.system = system;
         this.versioning = versioning;
         this.retention = retention;
+        system.read(ALIVE)
+                .map(ByteBuffer::wrap)
+                .map(value -> value.getLong(value.limit() < 3 * Long.BYTES ? 0 : 2 * Long.BYTES))
+                .ifPresent(node.time()::recall);
         this.lookedMillis = nowMillis();
         this.aliveMillis = system.read(ALIVE)
                 .map(value -> ByteBuffer.wrap(value).getLong())
                 .orElse(lookedMillis);
         this.memberSinceMillis = aliveMillis;
-        this.confirmedMillis = system.read(ALIVE)
-                .filter(value -> value.length >= 3 * Long.BYTES)
-                .map(value -> ByteBuffer.wrap(value).getLong(2 * Long.BYTES))
-                .orElse(aliveMillis);
-        this.confirmedNanos = node.now();
     }
 
     public void start() {
         look();
-        if (backMillis <= lookedMillis - COMPARED_MILLIS && !node.clock().isUndecided()) {
-            confirmedMillis = lookedMillis + node.clock().offsetMillis();
-            confirmedNanos = node.now();
-        }
+        isAliveWritten &= wasTimeConfirmed || !node.time().isConfirmed();
+        wasTimeConfirmed = node.time().isConfirmed();
         node.lookAtVoters();
         if (memberSinceMillis == NEVER && backMillis != NEVER) {
             learnPurges(isKnown -> noteMissedPurges());
@@ -164,15 +155,11 @@ public final class DirectoryAge {
                 Math.max(announcedMillis, missedMillis));
     }
 
-    /** A wall time that the ring has reached, even if this node started with a wrong clock. Downtime counts only once the node is in touch again. */
-    public long ringMillis() {
-        return confirmedMillis + TimeUnit.NANOSECONDS.toMillis(node.now() - confirmedNanos);
-    }
-
     /** Whether a whole record is older than tombstones are kept. */
     public boolean isOld(byte[] record) {
         return retention.keepMillis() > 0
-                && HybridClock.millisOf(versioning.view(record).timestamp()) < nowMillis() - retention.keepMillis();
+                && HybridClock.millisOf(versioning.view(record).timestamp())
+                        < node.time().millis() - retention.keepMillis();
     }
 
     /** Whether the node was out of touch for the idle period and has not confirmed its ring since. It may have been removed meanwhile. */
@@ -215,11 +202,8 @@ public final class DirectoryAge {
     /** A tombstone is purged no sooner than the keep and quiet periods after it was written, whatever the idle period is. */
     private StaleCheck checkSince(long sinceMillis, long announcedMillis) {
         long safeMillis = Math.min(retention.idleMillis(), retention.keepMillis() + retention.quietMillis() / 2);
-        // Other nodes purge by their clocks, whatever this one says.
-        long horizon = retention.keepMillis() == 0
-                ? StaleCheck.NO_HORIZON
-                : sinceMillis + node.clock().offsetMillis() - safeMillis;
-        return new StaleCheck(versioning, nowMillis(), Math.max(horizon, announcedMillis));
+        long horizon = retention.keepMillis() == 0 ? StaleCheck.NO_HORIZON : sinceMillis - safeMillis;
+        return new StaleCheck(versioning, node.time().millis(), Math.max(horizon, announcedMillis));
     }
 
     private void noteMissedPurges() {
@@ -262,7 +246,7 @@ public final class DirectoryAge {
         byte[] value = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(aliveMillis)
                 .putLong(retention.idleMillis())
-                .putLong(ringMillis())
+                .putLong(node.time().millis())
                 .array();
         system.write(ALIVE, value, Completion.of(done -> {}, failure -> isAliveWritten = false));
     }
@@ -293,6 +277,6 @@ public final class DirectoryAge {
     }
 
     private long nowMillis() {
-        return node.clock().millis();
+        return node.time().estimateMillis();
     }
 }

@@ -33,9 +33,6 @@ public final class PurgeHorizon {
     private static final String NAME = "purge-horizon";
     private static final int TIMEOUT_MILLIS = 1_000;
 
-    /** The allowance for clock differences, as a part of the time that a tombstone is kept. */
-    private static final int MARGIN_PARTS = 20;
-
     /** The least {@code tombstone.hours}, with which other nodes may have purged whatever this node's setting is. */
     private static final long LEAST_KEEP_MILLIS = TimeUnit.HOURS.toMillis(48);
 
@@ -83,9 +80,10 @@ public final class PurgeHorizon {
     public boolean mayHavePassed(long writtenMillis) {
         long keepMillis =
                 retention.keepMillis() == 0 ? LEAST_KEEP_MILLIS : Math.min(LEAST_KEEP_MILLIS, retention.keepMillis());
-        long youngMillis = Math.max(known, node.clock().millis() - keepMillis + 3 * keepMillis / MARGIN_PARTS);
+        long youngMillis =
+                Math.max(known, node.time().millis() - keepMillis + 3 * PurgedTime.allowanceMillis(keepMillis));
         return node.ring().featureLevel() >= FeatureLevel.SECOND
-                && (writtenMillis <= youngMillis || !node.clock().isTrusted());
+                && (writtenMillis <= youngMillis || !node.time().isConfirmed());
     }
 
     /** Gives the horizon that a majority confirmed a moment ago, or nothing if no majority replies. */

@@ -67,7 +67,7 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
         Token token = Token.of(key);
         BiConsumer<byte[], Runnable> toAllOwners = (record, next) -> {
             boolean isStarted = isSettled.getAsBoolean()
-                    && node.clock().isTrusted()
+                    && node.time().isConfirmed()
                     && writes.replicate(
                             keyspace,
                             node.ring().place(keyspace, token),
@@ -114,8 +114,7 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
                 record,
                 () -> toRegions.accept(isSpread -> {
                     if (isSpread && node.now() - readNanos < MOST_SPREAD_NANOS) {
-                        toAllOwners.accept(
-                                versioning.marked(record, node.clock().millis()), next);
+                        toAllOwners.accept(versioning.marked(record, node.time().millis()), next);
                     } else {
                         next.run();
                     }

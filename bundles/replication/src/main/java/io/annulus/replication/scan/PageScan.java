@@ -342,7 +342,7 @@ public final class PageScan extends Underway {
             states.values()
                     .removeIf(all -> !isMoving
                             && all.size() == pages.size()
-                            && AcceptorState.showOneValue(all, node.clock().millis()));
+                            && AcceptorState.showOneValue(all, node.time().millis()));
             return states.keySet();
         }
     }

@@ -131,7 +131,7 @@ record ForgetHandler(
     private boolean isHeld(Optional<byte[]> record, Tombstone tombstone) {
         try {
             OptionalLong digest =
-                    Tombstones.digest(versioning, record, node.clock().millis());
+                    Tombstones.digest(versioning, record, node.time().millis());
             return digest.isPresent() && digest.getAsLong() == tombstone.digest();
         } catch (CorruptRecordException e) {
             return false;

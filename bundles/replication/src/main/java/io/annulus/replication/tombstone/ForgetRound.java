@@ -7,7 +7,6 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
@@ -15,6 +14,7 @@ import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.journal.LoggedKey;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.ring.SettledArcs;
+import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -83,7 +83,7 @@ final class ForgetRound implements PurgeScan.Round {
     /** What outlasts the rounds. */
     record Means(
             NodeContext node,
-            Versioning versioning,
+            RecordFormat versioning,
             Retention retention,
             ForgetHandler handler,
             KeyLog log,

@@ -179,7 +179,7 @@ public final class Forgetter {
         if (incompleteSinceNanos.isEmpty()) {
             incompleteSinceNanos = OptionalLong.of(node.now());
         }
-        if (isLogOpen && means.log().isWritten() && !node.clock().isUndecided()) {
+        if (isLogOpen && means.log().isWritten() && node.time().isConfirmed()) {
             round = Optional.of(new ForgetRound(means, clearances.get(), new Progress()));
             round.get().start();
         } else {

@@ -45,7 +45,7 @@ public record GuestPurge(NodeContext node, Retention retention, PurgeHorizon hor
     /** See {@link io.annulus.spi.region.RegionHost#bypassHints}. */
     public void bypassHints(Runnable ended) {
         long oldMillis = PurgeScan.oldMillis(node, retention);
-        if (node.clock().isUndecided() || clearance.bypassedNanos(oldMillis).isPresent()) {
+        if (!node.time().isConfirmed() || clearance.bypassedNanos(oldMillis).isPresent()) {
             ended.run();
             return;
         }

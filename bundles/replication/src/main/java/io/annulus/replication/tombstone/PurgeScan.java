@@ -5,13 +5,13 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.CorruptRecordException;
-import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
+import io.annulus.replication.fence.Intake;
+import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -55,8 +55,9 @@ final class PurgeScan {
     private record Stretch(KeyspaceState keyspace, Token first, Token last) {}
 
     private final NodeContext node;
-    private final Versioning versioning;
+    private final RecordFormat versioning;
     private final LiveKeys live;
+    private final Intake intake;
     private final OwnerPoll owners;
     private final LinkedPurge regions;
     private final Round round;
@@ -77,15 +78,16 @@ final class PurgeScan {
         this.node = means.node();
         this.versioning = means.versioning();
         this.live = means.live();
+        this.intake = means.handler().intake();
         this.owners = owners;
         this.positions = means.positions();
         this.round = round;
         this.oldMillis = oldMillis(node, means.retention());
     }
 
-    /** The time of the youngest tombstone that may be purged now. A clock that is ahead must not purge those that stale holders still rely on. */
+    /** The time of the youngest tombstone that may be purged now. */
     static long oldMillis(NodeContext node, Retention retention) {
-        return node.clock().millis() + Math.min(0, node.clock().offsetMillis()) - retention.keepMillis();
+        return node.time().millis() - retention.keepMillis();
     }
 
     void start() {
@@ -157,6 +159,7 @@ final class PurgeScan {
         List<Tombstone> old = new ArrayList<>();
         List<Tombstone> grown = new ArrayList<>();
         for (Entry entry : entries) {
+            sealIfDue(stretch.keyspace(), entry);
             oldTombstone(entry)
                     .ifPresentOrElse(old::add, () -> dueLiveKey(stretch, entry).ifPresent(grown::add));
         }
@@ -224,23 +227,47 @@ final class PurgeScan {
     private long youngestTombstoneMillis(List<Entry> entries) {
         return entries.stream()
                 .filter(entry -> oldTombstone(entry).isPresent())
-                .mapToLong(entry -> timestampMillis(entry.record()))
+                .mapToLong(entry -> deletedMillis(entry.record()))
                 .max()
                 .orElse(0);
     }
 
     private Optional<Tombstone> oldTombstone(Entry entry) {
-        if (timestampMillis(entry.record()) > oldMillis) {
+        if (deletedMillis(entry.record()) > oldMillis) {
             return Optional.empty();
         }
         OptionalLong digest = Tombstones.digest(versioning, Optional.of(entry.record()), oldMillis);
         return digest.isPresent() ? Optional.of(new Tombstone(entry.key(), digest.getAsLong())) : Optional.empty();
     }
 
+    /** The age of a tombstone that was written without a confirmed time counts from now. */
+    private void sealIfDue(KeyspaceState keyspace, Entry entry) {
+        if (versioning.withoutBounds(entry.record()) == entry.record()
+                || !node.time().isConfirmed()) {
+            return;
+        }
+        byte[] rest = versioning.withoutExpired(entry.record(), oldMillis);
+        if (versioning.isTombstone(rest) && versioning.latestMillis(rest).isEmpty()) {
+            intake.append(
+                    keyspace.table(),
+                    entry.token(),
+                    entry.key(),
+                    versioning.sealed(rest, node.time().millis()),
+                    Completion.of(stored -> {}, cause -> {
+                        if (!closed) {
+                            round.hindered("a tombstone of keyspace '" + keyspace.name() + "' cannot be dated: "
+                                    + cause.getMessage());
+                        }
+                    }));
+        }
+    }
+
     /** A corrupt record is never old; the scrub finds it. */
-    private long timestampMillis(byte[] record) {
+    private long deletedMillis(byte[] record) {
         try {
-            return HybridClock.millisOf(versioning.view(record).timestamp());
+            return versioning
+                    .latestMillis(versioning.withoutExpired(record, oldMillis))
+                    .orElse(Long.MAX_VALUE);
         } catch (CorruptRecordException e) {
             return Long.MAX_VALUE;
         }

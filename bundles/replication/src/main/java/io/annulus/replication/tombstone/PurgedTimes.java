@@ -179,7 +179,7 @@ public final class PurgedTimes implements PastPurges.Times {
             long keepMillis = retention.keepMillis() == 0
                     ? LEAST_KEEP_MILLIS
                     : Math.min(LEAST_KEEP_MILLIS, retention.keepMillis());
-            long millis = PurgedTime.covering(node.clock().millis() - keepMillis, keepMillis);
+            long millis = PurgedTime.covering(node.time().estimateMillis() - keepMillis, keepMillis);
             for (KeyspaceState keyspace : node.keyspaces().all()) {
                 times.put(ASSUMED, millis);
                 times.put(ASSUMED + keyspace.wireName(), millis);

@@ -93,7 +93,7 @@ public final class GenerationChange extends Underway {
                 ring.movement().isPresent(),
                 "is being moved by a topology change",
                 "Wait until kv:jobs shows its end.");
-        return new Generation(ring.epoch() + 1, node.clock().millis(), cause).addTo(ring.agreed(), keyspace);
+        return new Generation(ring.epoch() + 1, node.time().estimateMillis(), cause).addTo(ring.agreed(), keyspace);
     }
 
     private void refuseIf(boolean isRefused, String why, String advice) {

@@ -19,7 +19,6 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Fence;
-import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.spi.version.RecordFormat;
 import java.util.Optional;
 import java.util.function.Function;
@@ -73,16 +72,15 @@ public final class RecordComposer {
     private final DotSupply dots;
     private final Retention retention;
     private final OwnershipPeriods periods;
-    private final CausalTimes times;
+    private final WriteAges ages;
 
-    public RecordComposer(
-            NodeContext node, RecordFormat versioning, DotSupply dots, Retention retention, DirectoryAge age) {
+    public RecordComposer(NodeContext node, RecordFormat versioning, DotSupply dots, Retention retention) {
         this.node = node;
         this.versioning = versioning;
         this.dots = dots;
         this.retention = retention;
         this.periods = new OwnershipPeriods(node.self());
-        this.times = new CausalTimes(node, versioning, retention, age);
+        this.ages = new WriteAges(node, versioning, retention);
     }
 
     /** Follows a change of the ring. */
@@ -134,8 +132,9 @@ public final class RecordComposer {
         long originBits =
                 period * OWNER_SINCE ^ keyspace.generation().epoch() * GENERATION ^ (inDoubt ? DOUBT_ORIGIN : 0);
         if (command.isDelta()) {
-            return DeltaWrites.compose(
-                    versioning, keyspace, command, stamp(command, derived(command, dot, originBits)), latest);
+            Stamp stamp = stamp(keyspace, command, derived(command, dot, originBits));
+            Composed delta = DeltaWrites.compose(versioning, keyspace, command, stamp, latest);
+            return delta.with(ages.ofValue(delta.record(), stamp));
         }
         return compose(
                 keyspace,
@@ -177,7 +176,7 @@ public final class RecordComposer {
     /** Whether the command has a write id whose write may have been deleted and purged. */
     boolean hasExpiredId(PutCommand command) {
         return command.writeId().isPresent()
-                && retention.isExpired(command.writeId().get(), node.clock().millis());
+                && retention.isExpired(command.writeId().get(), node.time().estimateMillis());
     }
 
     /** Switches to a new origin, because a version of the current one may exist only on other nodes. */
@@ -192,20 +191,23 @@ public final class RecordComposer {
             Optional<byte[]> latest,
             Function<Stamp, byte[]> encoder) {
         boolean isCausal = keyspace.settings().kind() == KeyspaceKind.CAUSAL;
-        Stamp stamp = stamp(command, dot);
+        Stamp stamp = stamp(keyspace, command, dot);
         byte[] record;
         try {
             record = encoder.apply(stamp);
         } catch (IllegalArgumentException | CorruptRecordException e) {
             throw Failures.notApplied(e, Acks.nobodyAsked(command.acks()));
         }
-        if (isCausal && (command.value().isEmpty() || command.expiryMillis() != 0)) {
-            record = times.notBehind(record);
+        if (command.value().isPresent()) {
+            record = ages.ofValue(record, stamp);
+        }
+        if (command.value().isEmpty() || command.expiryMillis() != 0) {
+            record = ages.ofTombstone(record, isCausal);
         }
         RecordFormat.Head head = versioning.head(record);
         if (isFull(keyspace, head, record) && head.siblings() > siblingsOf(latest)) {
             // Expired values can stay in a record for a long time and must not count toward the limit.
-            record = versioning.withoutExpired(record, node.clock().millis());
+            record = versioning.withoutExpired(record, node.time().dropMillis());
             head = versioning.head(record);
             if (isFull(keyspace, head, record)) {
                 throw tooMany(keyspace, command, head.siblings(), record.length);
@@ -219,19 +221,20 @@ public final class RecordComposer {
         return command.writeId().isPresent() ? dot : new Dot(dot.origin() ^ originBits, dot.sequence());
     }
 
-    private Stamp stamp(PutCommand command, Dot dot) {
+    private Stamp stamp(KeyspaceState keyspace, PutCommand command, Dot dot) {
         if (command.writeId().isPresent()) {
             WriteId id = command.writeId().get();
             node.clock().observe(id.timestamp());
-            long timestamp = id.timestamp() == 0 ? timestamp(command) : id.timestamp();
+            long timestamp = id.timestamp() == 0 ? timestamp(keyspace, command) : id.timestamp();
             return new Stamp(dot, timestamp, command.expiryMillis());
         }
-        return new Stamp(dot, timestamp(command), command.expiryMillis());
+        return new Stamp(dot, timestamp(keyspace, command), command.expiryMillis());
     }
 
     /** Later than the session's floor, even if that came from a clock too far ahead for this node's to follow. */
-    private long timestamp(PutCommand command) {
-        long next = node.clock().next();
+    private long timestamp(KeyspaceState keyspace, PutCommand command) {
+        long own = node.clock().next();
+        long next = keyspace.settings().kind() == KeyspaceKind.CAUSAL ? ages.causalTimestamp(own) : own;
         long seen = command.floor().timestamp();
         return Long.compareUnsigned(next, seen) > 0 ? next : seen + 1;
     }

@@ -4,11 +4,13 @@ import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.RecordView;
 import io.annulus.api.version.Stamp;
+import io.annulus.api.version.Versioned;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.version.RecordFormat;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 
 /** Versioning that passes everything on; who listens in, or plants a bug, overrides a method. */
 public abstract class ForwardingVersioning implements RecordFormat {
@@ -154,6 +156,36 @@ public abstract class ForwardingVersioning implements RecordFormat {
     @Override
     public final byte[] undated(byte[] record) {
         return real.undated(record);
+    }
+
+    @Override
+    public byte[] withEarliest(byte[] record, Dot value, long millis) {
+        return real.withEarliest(record, value, millis);
+    }
+
+    @Override
+    public long earliestMillis(byte[] record, Versioned value) {
+        return real.earliestMillis(record, value);
+    }
+
+    @Override
+    public byte[] unsealed(byte[] record) {
+        return real.unsealed(record);
+    }
+
+    @Override
+    public byte[] sealed(byte[] tombstone, long nowMillis) {
+        return real.sealed(tombstone, nowMillis);
+    }
+
+    @Override
+    public OptionalLong latestMillis(byte[] tombstone) {
+        return real.latestMillis(tombstone);
+    }
+
+    @Override
+    public byte[] withoutBounds(byte[] record) {
+        return real.withoutBounds(record);
     }
 
     @Override

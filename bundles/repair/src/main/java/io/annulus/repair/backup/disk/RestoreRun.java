@@ -71,8 +71,8 @@ final class RestoreRun {
     private void admit(Manifest.Part part, Optional<RestoreMark> earlier) throws InterruptedException {
         String name = part.keyspace();
         long generation = node.generation(name).epoch();
-        long nowMillis =
-                node.onLoop(done -> done.onResult(node.parts().runtime().clock().millis()));
+        long nowMillis = node.onLoop(
+                done -> done.onResult(node.parts().runtime().clock().confirmed().estimateMillis()));
         RestoreTarget target = new RestoreTarget(
                 part, node.keyspace(name, threads.part(0)), node.parts().versioning(), threads.part(0));
         Map<String, String> differing = target.checkSettings();

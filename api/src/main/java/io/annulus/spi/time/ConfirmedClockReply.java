@@ -1,0 +1,19 @@
+package io.annulus.spi.time;
+
+import io.annulus.api.message.ExtensionMessage;
+import io.annulus.api.message.Verb;
+
+/**
+ * Replaces a {@link io.annulus.api.message.ClockReply} from feature level 4, if the sender has a confirmed time.
+ *
+ * @param millis the sender's own clock
+ * @param trusted whether the sender trusts its own clock
+ */
+public record ConfirmedClockReply(long requestId, long millis, boolean trusted, long confirmedMillis)
+        implements ExtensionMessage {
+
+    @Override
+    public Verb verb() {
+        return Verb.CONFIRMED_CLOCK_REPLY;
+    }
+}

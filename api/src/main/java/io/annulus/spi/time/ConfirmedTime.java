@@ -1,0 +1,40 @@
+package io.annulus.spi.time;
+
+import io.annulus.api.runtime.HybridClock;
+import org.osgi.annotation.versioning.ProviderType;
+
+/**
+ * The only time by which a node expires, purges or ages data. It is <em>confirmed</em> once the ring has agreed on it in this incarnation, and
+ * the monotonic clock carries it from then on. All times are milliseconds since 1970. Owned by the event loop.
+ */
+@ProviderType
+public interface ConfirmedTime {
+
+    boolean isConfirmed();
+
+    /** The confirmed time. Without one it is a lower bound: the last confirmed time plus the uptime since, or 0 if none is known. */
+    long millis();
+
+    /** The confirmed time, or else the best guess. It may make a node more careful, but must not destroy or hide anything. */
+    long estimateMillis();
+
+    /** The time up to which compaction drops expired values. That cannot be undone, so this machine's clock must have passed it too. */
+    long dropMillis();
+
+    /** How far two times may differ and still agree. */
+    long toleranceMillis();
+
+    /** The ring has agreed that this is the time now. */
+    void confirm(long millis);
+
+    /** Whether this node is the only voter of its ring, so that its own clock is the ring's time. */
+    void setSoleVoter(boolean isSole);
+
+    /** An earlier incarnation has stored this confirmed time. */
+    void recall(long millis);
+
+    /** For a clock that is not compared with a ring: its time counts as confirmed while it trusts itself. */
+    static ConfirmedTime following(HybridClock clock) {
+        return new TrustedTime(clock);
+    }
+}

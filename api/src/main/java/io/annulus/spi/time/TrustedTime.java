@@ -1,0 +1,43 @@
+package io.annulus.spi.time;
+
+import io.annulus.api.runtime.HybridClock;
+
+/** The time of a clock that was implemented without {@link HybridClock#confirmed}. It has no state, so the ring cannot change it. */
+record TrustedTime(HybridClock clock) implements ConfirmedTime {
+
+    private static final long TOLERANCE_MILLIS = 500;
+
+    @Override
+    public boolean isConfirmed() {
+        return clock.isTrusted();
+    }
+
+    @Override
+    public long millis() {
+        return isConfirmed() ? estimateMillis() : 0;
+    }
+
+    @Override
+    public long estimateMillis() {
+        return clock.millis() + clock.offsetMillis();
+    }
+
+    @Override
+    public long dropMillis() {
+        return Math.min(millis(), clock.millis());
+    }
+
+    @Override
+    public long toleranceMillis() {
+        return TOLERANCE_MILLIS;
+    }
+
+    @Override
+    public void confirm(long millis) {}
+
+    @Override
+    public void setSoleVoter(boolean isSole) {}
+
+    @Override
+    public void recall(long millis) {}
+}

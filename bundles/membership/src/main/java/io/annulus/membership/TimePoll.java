@@ -1,0 +1,224 @@
+package io.annulus.membership;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.ClockReply;
+import io.annulus.api.message.ClockRequest;
+import io.annulus.api.message.Message;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Messenger;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.membership.TimeVote.Reading;
+import io.annulus.membership.TimeVote.Time;
+import io.annulus.spi.loop.Ticks;
+import io.annulus.spi.time.ConfirmedClockReply;
+import io.annulus.spi.time.ConfirmedTime;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * Has the node's time confirmed by a {@link TimeVote}. It asks the voters only while it has no confirmed time, or while its own clock or one that
+ * {@link ClockWatch} has sampled disagrees. Owned by the event loop.
+ */
+final class TimePoll {
+
+    /** A reply that took longer says too little. */
+    static final long MOST_ROUND_TRIP_MILLIS = 2_000;
+
+    private static final long INTERVAL_MILLIS = 500;
+
+    /** How long silent voters have to object before the clocks of the others decide. */
+    private static final long PATIENCE_MILLIS = 450;
+
+    private static final long VALID_MILLIS = 2_500;
+    private static final long REPORT_MILLIS = 15_000;
+
+    /** A reply, which was written at most {@code errorMillis} before or after {@code uptimeMillis}. */
+    private record Heard(long clockMillis, OptionalLong confirmedMillis, long uptimeMillis, long errorMillis) {}
+
+    private final NodeRuntime runtime;
+    private final Messenger messenger;
+    private final NodeId self;
+    private final Function<NodeId, Optional<MemberView>> members;
+    private final ConfirmedTime time;
+
+    /** The voters, and the few other nodes that were sampled within {@link #VALID_MILLIS}. */
+    private final Map<NodeId, Heard> heard = new TreeMap<>();
+
+    /** A request's id is this number plus the uptime, so a reply shows its own round trip. */
+    private final long firstId;
+
+    private List<RingMember> voters = List.of();
+    private boolean sharesTime;
+    private OptionalLong askingSinceMillis = OptionalLong.empty();
+    private long lastConfirmedMillis;
+    private long wallAtStartMillis;
+    private Cancellable timer = () -> {};
+
+    TimePoll(NodeRuntime runtime, Messenger messenger, NodeId self, Function<NodeId, Optional<MemberView>> members) {
+        this.runtime = runtime;
+        this.messenger = messenger;
+        this.self = self;
+        this.members = members;
+        this.time = runtime.clock().confirmed();
+        this.firstId = runtime.random().nextLong();
+    }
+
+    void onRing(Ring ring) {
+        if (voters.isEmpty()) {
+            lastConfirmedMillis = uptimeMillis();
+        }
+        voters = ring.voters();
+        sharesTime = ring.featureLevel() >= FeatureLevel.FOURTH;
+        time.setSoleVoter(voters.size() == 1 && isVoter(self));
+        look();
+    }
+
+    /** A voter that has just appeared may complete the majority. */
+    void onUp(NodeId node) {
+        if (!time.isConfirmed() && isVoter(node)) {
+            look();
+        }
+    }
+
+    void close() {
+        timer.cancel();
+    }
+
+    /** Adds the confirmed time to a reply, if there is one and all nodes can read it. */
+    Message completed(ClockReply reply) {
+        return sharesTime && time.isConfirmed()
+                ? new ConfirmedClockReply(reply.requestId(), reply.millis(), reply.trusted(), time.millis())
+                : reply;
+    }
+
+    /** The round trip of one of this poll's requests. For any other id it is out of range. */
+    long roundTripMillis(long requestId) {
+        return firstId + uptimeMillis() - requestId;
+    }
+
+    void onReply(NodeId from, long clockMillis, OptionalLong confirmedMillis, long roundTripMillis) {
+        if (roundTripMillis < 0 || roundTripMillis > MOST_ROUND_TRIP_MILLIS || from.equals(self) || voters.isEmpty()) {
+            return;
+        }
+        dropOutdated();
+        long errorMillis = roundTripMillis / 2;
+        heard.put(from, new Heard(clockMillis, confirmedMillis, uptimeMillis() - errorMillis, errorMillis));
+        if (askingSinceMillis.isPresent()) {
+            decide();
+        }
+    }
+
+    Optional<String> problem() {
+        if (voters.isEmpty() || time.isConfirmed() || uptimeMillis() - lastConfirmedMillis < REPORT_MILLIS) {
+            return Optional.empty();
+        }
+        return Optional.of(
+                "this node has no confirmed time, so it refuses to read or write values that expire, and purges nothing; start or"
+                        + " reconnect most of the voters "
+                        + voters.stream().map(RingMember::node).sorted().toList()
+                        + ", and synchronize their time");
+    }
+
+    private void look() {
+        timer.cancel();
+        timer = runtime.loop()
+                .schedule(Ticks.untilNext(runtime.time(), TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS)), this::look);
+        dropOutdated();
+        if (time.isConfirmed()) {
+            lastConfirmedMillis = uptimeMillis();
+        }
+        if (!isInDoubt()) {
+            askingSinceMillis = OptionalLong.empty();
+            return;
+        }
+        askingSinceMillis = OptionalLong.of(askingSinceMillis.orElse(uptimeMillis()));
+        decide();
+        ClockRequest request = new ClockRequest(firstId + uptimeMillis());
+        voters.stream()
+                .filter(voter -> !voter.node().equals(self))
+                .map(voter -> members.apply(voter.node())
+                        .map(view -> view.member().endpoint())
+                        .orElse(voter.endpoint()))
+                .forEach(endpoint -> messenger.send(endpoint, request));
+    }
+
+    /** The agreement of most voters ends a poll, so one wrong clock in a large ring does not make all nodes ask for ever. */
+    private boolean isInDoubt() {
+        Reading own = ownReading();
+        if (own.confirmed().isEmpty()
+                || !vote().agree(own.clock(), own.confirmed().get())) {
+            return true;
+        }
+        long agreeing = own.isVoter() ? 1 : 0;
+        boolean isContradicted = false;
+        for (Reading other : readings()) {
+            boolean agrees = vote().agree(
+                            other.confirmed().orElse(other.clock()),
+                            own.confirmed().get());
+            agreeing += agrees && other.isVoter() ? 1 : 0;
+            isContradicted |= !agrees;
+        }
+        return isContradicted && 2 * agreeing <= voters.size();
+    }
+
+    private void decide() {
+        boolean isComplete = uptimeMillis() - askingSinceMillis.orElseThrow() >= PATIENCE_MILLIS
+                || voters.stream().map(RingMember::node).allMatch(node -> node.equals(self) || heard.containsKey(node));
+        vote().decide(ownReading(), readings(), isComplete).ifPresent(time::confirm);
+    }
+
+    /** After a step of the wall clock all replies are outdated, because the machine may have been suspended since. */
+    private void dropOutdated() {
+        long wall = runtime.time().wallMillis() - uptimeMillis();
+        if (Math.abs(wall - wallAtStartMillis) > Math.max(INTERVAL_MILLIS, time.toleranceMillis())) {
+            wallAtStartMillis = wall;
+            askingSinceMillis = OptionalLong.empty();
+            heard.clear();
+        }
+        heard.values().removeIf(reply -> uptimeMillis() - reply.uptimeMillis > VALID_MILLIS);
+    }
+
+    private Reading ownReading() {
+        return new Reading(
+                isVoter(self),
+                new Time(runtime.time().wallMillis(), 0),
+                time.isConfirmed() ? Optional.of(new Time(time.millis(), 0)) : Optional.empty());
+    }
+
+    private List<Reading> readings() {
+        return heard.entrySet().stream()
+                .map(entry -> readingOf(entry.getKey(), entry.getValue()))
+                .toList();
+    }
+
+    private Reading readingOf(NodeId node, Heard reply) {
+        long age = uptimeMillis() - reply.uptimeMillis;
+        return new Reading(
+                isVoter(node),
+                new Time(reply.clockMillis + age, reply.errorMillis),
+                reply.confirmedMillis.isPresent()
+                        ? Optional.of(new Time(reply.confirmedMillis.getAsLong() + age, reply.errorMillis))
+                        : Optional.empty());
+    }
+
+    private TimeVote vote() {
+        return new TimeVote(voters.size(), time.toleranceMillis());
+    }
+
+    private boolean isVoter(NodeId node) {
+        return voters.stream().anyMatch(voter -> voter.node().equals(node));
+    }
+
+    private long uptimeMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(runtime.time().nanos());
+    }
+}

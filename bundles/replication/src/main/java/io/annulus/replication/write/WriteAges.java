@@ -1,0 +1,58 @@
+package io.annulus.replication.write;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.api.version.Stamp;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.Retention;
+import io.annulus.spi.region.PurgedTime;
+import io.annulus.spi.time.ConfirmedTime;
+import io.annulus.spi.version.RecordFormat;
+import java.util.List;
+
+/**
+ * Ties each write to the confirmed time, so that no value looks younger than it is and no tombstone older. A purge then covers every value that
+ * its tombstone has replaced, also one that no owner has seen. Owned by the event loop.
+ */
+record WriteAges(NodeContext node, RecordFormat versioning, Retention retention) {
+
+    private static final int COUNTER_BITS = 16;
+
+    /**
+     * A causal timestamp orders no writes, so a clock that is known to be wrong need not give it. Below feature level 4 a record cannot hold
+     * its age apart from its timestamp, so that must stay within what a purge allows for.
+     */
+    long causalTimestamp(long own) {
+        ConfirmedTime time = node.time();
+        long millis = time.estimateMillis();
+        if (!time.isConfirmed() && !hasBounds() && time.millis() != 0 && retention.keepMillis() != 0) {
+            millis = Math.min(millis, time.millis() + PurgedTime.allowanceMillis(retention.leastKeepMillis()));
+        }
+        return Math.abs(HybridClock.millisOf(own) - millis) <= time.toleranceMillis() ? own : millis << COUNTER_BITS;
+    }
+
+    /** Records the confirmed time beside a value whose timestamp is later. */
+    byte[] ofValue(byte[] record, Stamp stamp) {
+        ConfirmedTime time = node.time();
+        long millis = time.millis();
+        return HybridClock.millisOf(stamp.timestamp()) > millis + time.toleranceMillis() && hasBounds()
+                ? versioning.withEarliest(record, stamp.dot(), millis)
+                : record;
+    }
+
+    /** For a record that is a tombstone, or will expire into one. Its timestamp may be that of an old write id. */
+    byte[] ofTombstone(byte[] record, boolean isCausal) {
+        ConfirmedTime time = node.time();
+        if (!time.isConfirmed() && hasBounds()) {
+            return versioning.unsealed(record);
+        }
+        long millis = time.estimateMillis();
+        return isCausal && HybridClock.millisOf(versioning.head(record).timestamp()) < millis - time.toleranceMillis()
+                ? versioning.join(record, versioning.witness(List.of(), millis << COUNTER_BITS))
+                : record;
+    }
+
+    private boolean hasBounds() {
+        return node.ring().featureLevel() >= FeatureLevel.FOURTH;
+    }
+}
