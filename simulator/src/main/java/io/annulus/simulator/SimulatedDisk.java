@@ -4,6 +4,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.spi.identity.Lineage;
+import io.annulus.spi.identity.SnapshotRestore;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -51,7 +52,8 @@ public final class SimulatedDisk implements SimulatedStore {
             NavigableMap<String, byte[]> blobs,
             Lineage lineage,
             long generation,
-            boolean closedCleanly) {}
+            boolean closedCleanly,
+            boolean isSnapshot) {}
 
     private final SimulatedRandom random;
     private final NavigableMap<String, NavigableMap<Slot, byte[]>> tables = new TreeMap<>();
@@ -158,7 +160,8 @@ public final class SimulatedDisk implements SimulatedStore {
 
     @Override
     public void backUp() {
-        backup = Optional.of(new Backup(copyOf(tables), new TreeMap<>(blobs), lineage, generation, closedCleanly));
+        backup = Optional.of(new Backup(
+                copyOf(tables), new TreeMap<>(blobs), lineage, generation, closedCleanly, engine.isPresent()));
     }
 
     @Override
@@ -174,6 +177,9 @@ public final class SimulatedDisk implements SimulatedStore {
         }
         rollBack();
         lineage = lineage.copied(closedCleanly, random::nextLong);
+        if (backup.get().isSnapshot()) {
+            blobs.put(SnapshotRestore.NAME, SnapshotRestore.encode(lineage.storeId()));
+        }
         return true;
     }
 

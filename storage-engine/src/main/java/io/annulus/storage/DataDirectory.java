@@ -140,6 +140,9 @@ public final class DataDirectory {
         requireRoom(parts);
         Identity mine = next.get();
         identity = new IdentityFile(parts, mine);
+        if (snapshot.isPresent()) {
+            Restored.record(root, mine.store().origin());
+        }
         LsmEngine engine = LsmEngine.prepare(parts, identity, mine.logId(), content.manifest());
         try {
             Recovered recovered = content.log().await();

@@ -26,7 +26,6 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.definition.AgreedRetention;
 import io.annulus.replication.definition.UsedDefinitions;
 import io.annulus.replication.feed.FeedHandler;
-import io.annulus.replication.feed.FeedOffsets;
 import io.annulus.replication.feed.Notifications;
 import io.annulus.replication.feed.OutlineHandler;
 import io.annulus.replication.fence.Intake;
@@ -303,8 +302,7 @@ final class RequestPath {
         consensus.register(routes);
         new ScanHandler(node, local, environment.versioning()).register(routes);
         new OutlineHandler(node, local, environment.versioning()).register(routes);
-        new FeedHandler(node, local, environment.versioning(), changes, new FeedOffsets(node, environment.storage()))
-                .register(routes);
+        new FeedHandler(node, local, environment.versioning(), changes).register(routes);
         handoff.register(routes);
         catchUp.register(routes);
         forgetter.register(routes);

@@ -184,6 +184,12 @@ class StoredDataTest {
             ReadOptions inSession = ReadOptions.one().withSession(keptSession()).withTimeoutMillis(500);
             assertFails(AnnulusException.class, cluster.keyspace(1, CAUSAL).get(bytes("session"), inSession));
             writeOnTop(cluster, "flushed-");
+            if (sample.format() >= 7) {
+                FeedCursor undone = FeedCursor.parse(sample.kept("feed-cursor"));
+                Changes changes =
+                        await(cluster.keyspace(3, SampleCluster.BOUNDED).changes(undone));
+                assertTrue(changes.gap().orElse("").contains("restored from a snapshot"), changes::toString);
+            }
         }
         try (SampleCluster cluster = start()) {
             assertHoldsExpected(cluster);
@@ -334,6 +340,7 @@ class StoredDataTest {
     private void useKeptCursorsAndExport(SampleCluster cluster) throws IOException {
         Keyspace keyspace = cluster.keyspace(3, SampleCluster.BOUNDED);
         Changes changes = await(keyspace.changes(FeedCursor.parse(sample.kept("feed-cursor"))));
+        assertEquals(Optional.empty(), changes.gap());
         assertEquals(
                 List.of("third"),
                 changes.items().stream()

@@ -55,6 +55,7 @@ final class OwnFiles implements Directory {
             "purged-times",
             "ring",
             "settings",
+            "snapshot-restore",
             "swept",
             "used-definitions",
             "verify-position",

@@ -1,5 +1,6 @@
 package io.annulus.storage.snapshot;
 
+import io.annulus.spi.identity.SnapshotRestore;
 import io.annulus.storage.StorageOpenException;
 import io.annulus.storage.file.CheckedFile;
 import io.annulus.storage.file.Directory;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
 public final class Restored {
 
     private static final Set<String> NO_PART = Set.of("lock", SnapshotList.FILE, Identity.LATEST, SyncMark.FILE);
+
+    private static final String RECORD = SnapshotFolders.SYSTEM + "/" + SnapshotRestore.NAME;
 
     private Restored() {}
 
@@ -44,11 +47,20 @@ public final class Restored {
             }
         }
         found.keySet().removeAll(expected.keySet());
+        // An interrupted opening may have recorded the restore.
+        found.keySet().removeAll(Set.of(RECORD, RECORD + CheckedFile.TEMPORARY));
         if (!found.isEmpty()) {
             throw new StorageOpenException(copy + ", but it contains '" + found.firstKey()
                     + "', which is not part of the snapshot; copy the snapshot into an empty directory");
         }
         return Optional.of(list.get().name());
+    }
+
+    /** Records the restore in the system store, before that is read and before {@link #settle}. */
+    public static void record(Directory root, long id) throws IOException {
+        Directory system = root.sub(SnapshotFolders.SYSTEM);
+        system.make();
+        CheckedFile.replace(system, SnapshotRestore.NAME, SnapshotRestore.encode(id));
     }
 
     /** Takes the mark away: the directory is a store of its own now. */

@@ -14,8 +14,8 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.junit.jupiter.api.Assertions;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** A restore rewinds the change logs, and without a linearizable keyspace it leaves the ring's epoch as it was. */
@@ -25,14 +25,14 @@ class RewoundFeedTest {
             new Cluster(new SimulatedWorld(Long.getLong("annulus.seed", 1)), "n", 3, 0, Seams.NONE, List.of());
     private final SimulatedAnnulus at = cluster.members.get(0);
 
-    @BeforeEach
-    void createKeyspace() {
+    private void createKeyspace() {
         cluster.await(at.annulus().orElseThrow().createKeyspace("fed", Map.of("mode", "causal", "feed", "true")));
         cluster.seconds(2);
     }
 
     @Test
     void aCursorGetsAGapAfterEachRestoreEvenIfTheLogHasGrownPastIt() {
+        createKeyspace();
         cluster.backUp();
         put("a");
         FeedCursor cursor = changes(FeedCursor.now()).next();
@@ -49,6 +49,7 @@ class RewoundFeedTest {
 
     @Test
     void aLaterCursorOutlastsARestart() {
+        createKeyspace();
         cluster.backUp();
         cluster.restore(cluster.members, true);
         FeedCursor cursor = changes(FeedCursor.now()).next();
@@ -62,18 +63,23 @@ class RewoundFeedTest {
     }
 
     @Test
-    void theStoredValueOfFormat9IsRead() {
+    void aCursorWithTheStoredBaseOfFormat9KeepsItsPlace() {
         byte[] frozen = HexFormat.of().parseHex("0123456789abcdef" + "0000018bcfe58c89");
         at.node().run(() -> at.node()
                 .storage()
                 .system()
                 .write("feed-base", frozen, Completion.of(name -> {}, Assertions::fail)));
         cluster.seconds(1);
-        cluster.backUp();
+        createKeyspace();
+        FeedCursor now = changes(FeedCursor.now()).next();
+        put("a");
+        Map<String, FeedCursor.Position> old = new TreeMap<>(changes(now).next().positions());
+        old.put("n1", new FeedCursor.Position(old.get("n1").storeId(), 0x0123456789abcdefL));
 
-        assertEquals(
-                0x0123456789abcdefL,
-                changes(FeedCursor.now()).next().positions().get("n1").offset());
+        Changes changes = changes(now.at(now.ringEpoch(), old));
+
+        assertEquals(Optional.empty(), changes.gap());
+        assertEquals(1, changes.items().size());
     }
 
     private void put(String key) {

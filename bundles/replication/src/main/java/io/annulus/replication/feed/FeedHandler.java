@@ -11,6 +11,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.journal.ChangeLog;
+import io.annulus.replication.journal.FeedOffsets;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.LocalReplica;
@@ -53,7 +54,6 @@ public final class FeedHandler {
     private final LocalReplica local;
     private final RecordFormat versioning;
     private final ChangeLog log;
-    private final FeedOffsets offsets;
 
     /** The probes that wait for the log to grow. */
     private final Set<Reply> parked = new LinkedHashSet<>();
@@ -64,13 +64,11 @@ public final class FeedHandler {
     /** The reads of the log in flight. Waiting probes pause while there are {@link #MOST_READING}. */
     private int scanning;
 
-    public FeedHandler(
-            NodeContext node, LocalReplica local, RecordFormat versioning, ChangeLog log, FeedOffsets offsets) {
+    public FeedHandler(NodeContext node, LocalReplica local, RecordFormat versioning, ChangeLog log) {
         this.node = node;
         this.local = local;
         this.versioning = versioning;
         this.log = log;
-        this.offsets = offsets;
     }
 
     public void register(Routes routes) {
@@ -143,7 +141,7 @@ public final class FeedHandler {
             this.mayWait = mostKeys == 0 && request.waitMillis() > 0 && waiting < MOST_WAITING;
             this.endNanos =
                     node.now() + TimeUnit.MILLISECONDS.toNanos(Math.min(request.waitMillis(), FeedWaits.MOST_MILLIS));
-            this.position = request.from() < 0 ? log.end() : offsets.positionOf(request.from());
+            this.position = request.from() < 0 ? log.end() : log.positionOf(request.from());
         }
 
         void start() {
@@ -231,7 +229,7 @@ public final class FeedHandler {
         private void send(boolean more) {
             count(-1);
             long storeId = node.membership().self().storeId();
-            long next = offsets.offsetOf(position);
+            long next = position == FeedOffsets.LOST ? request.from() : log.offsetOf(position);
             node.send(
                     to.endpoint(),
                     verb == Verb.FEED_SLICE_REQUEST && entries.isEmpty() && !hasGap

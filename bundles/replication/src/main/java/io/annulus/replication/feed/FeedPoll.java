@@ -16,8 +16,8 @@ import io.annulus.api.version.Versioning;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
+import io.annulus.replication.journal.FeedOffsets;
 import io.annulus.spi.consensus.LeaseKeys;
-import io.annulus.spi.ring.EpochFloor;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.support.loop.Steps;
 import java.nio.ByteBuffer;
@@ -141,8 +141,9 @@ final class FeedPoll extends Underway {
     private void poll(int leftMillis) {
         if (epoch < cursor.ringEpoch()) {
             gaps.add("The cursor is from a later ring than any that the running nodes have, as after a restore.");
-        } else if (!isNow() && epoch - cursor.ringEpoch() >= EPOCHS_OF_A_MEMBER && hasMovedOrBeenRestored()) {
-            gaps.add("The ring changed " + (epoch - cursor.ringEpoch()) + " times since the cursor was made.");
+        } else if (!isNow() && epoch - cursor.ringEpoch() >= EPOCHS_OF_A_MEMBER && hasMovedData()) {
+            gaps.add("The ring changed from epoch " + cursor.ringEpoch() + " to " + epoch
+                    + " and moved data since the cursor was made.");
         }
         node.ring()
                 .current()
@@ -181,11 +182,10 @@ final class FeedPoll extends Underway {
         return cursor.ringEpoch() == 0;
     }
 
-    /** Other votes, such as those about leases, leave every change log where it is. */
-    private boolean hasMovedOrBeenRestored() {
+    /** Other votes leave every change log where it is, even if they skip epochs. A log that was rewound reports that itself. */
+    private boolean hasMovedData() {
         Ring ring = node.ring().current().orElseThrow();
-        return ring.movement().isPresent()
-                || Math.max(ring.settledEpoch(), EpochFloor.of(ring.agreed())) > cursor.ringEpoch();
+        return Math.max(ring.settledEpoch(), ring.movementEpoch()) > cursor.ringEpoch();
     }
 
     /** Finds a node's address, and returns whether it can be asked. */
@@ -262,6 +262,10 @@ final class FeedPoll extends Underway {
         long storeId = positions.get(name).storeId();
         if (storeId != UNKNOWN.storeId() && storeId != page.storeId()) {
             gaps.add(name + " has lost its data directory.");
+        } else if (storeId != UNKNOWN.storeId()
+                && positions.get(name).offset() == 0
+                && FeedOffsets.isAfterReset(page.next())) {
+            gaps.add(name + " was restored from a snapshot.");
         } else if (page.gap()) {
             gaps.add(
                     name

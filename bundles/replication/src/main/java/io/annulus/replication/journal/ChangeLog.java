@@ -6,6 +6,7 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.spi.identity.SnapshotRestore;
 import io.annulus.spi.region.Backlog;
 import io.annulus.support.loop.Completions;
 import java.nio.charset.StandardCharsets;
@@ -53,6 +54,9 @@ public final class ChangeLog {
     private long recordBytes;
     private boolean isOpen;
     private long checkpointed;
+    private FeedOffsets offsets;
+    private boolean isRunStored;
+    private boolean hasCheckpointFailed;
 
     public ChangeLog(EventLoop loop, StorageEngine storage, long maxBytes) {
         this.loop = loop;
@@ -76,7 +80,7 @@ public final class ChangeLog {
             } else if (hasFeed) {
                 store(keyspace, true, ready);
             } else {
-                log.addNow(new LoggedKey(keyspace, new byte[0], 0))
+                add(new LoggedKey(keyspace, new byte[0], 0))
                         .ifPresentOrElse(
                                 ready::onFailure, () -> onceWritten(log.next(), () -> store(keyspace, false, ready)));
             }
@@ -86,7 +90,7 @@ public final class ChangeLog {
     /** Tells the readers of a keyspace's feed, if it has one, that keys have changed without entries. */
     public void markGap(String keyspace, Completion<String> done) {
         if (names.contains(keyspace)) {
-            whenOpen(() -> log.addNow(new LoggedKey(keyspace, new byte[0], 0))
+            whenOpen(() -> add(new LoggedKey(keyspace, new byte[0], 0))
                     .ifPresentOrElse(done::onFailure, () -> onceWritten(log.next(), () -> done.onResult(keyspace))));
         } else {
             done.onResult(keyspace);
@@ -113,7 +117,7 @@ public final class ChangeLog {
             return;
         }
         long position = log.next();
-        Optional<Throwable> refusal = log.addNow(new LoggedKey(keyspace.name(), key, isRelayed ? RELAYED : 0));
+        Optional<Throwable> refusal = add(new LoggedKey(keyspace.name(), key, isRelayed ? RELAYED : 0));
         if (refusal.isPresent()) {
             done.onFailure(refusal.get());
             return;
@@ -123,8 +127,34 @@ public final class ChangeLog {
         append.accept(Completions.after(() -> ended(position), done));
         if (log.end() - checkpointed > Math.min(CHECKPOINT_BYTES, maxBytes / 4)) {
             checkpointed = log.end();
-            log.checkpoint(log.end() - maxBytes, new byte[0]);
+            checkpoint(log.end() - maxBytes);
         }
+    }
+
+    /** The record of this run precedes its entries, so that a restart does not count them to the previous run. */
+    private Optional<Throwable> add(LoggedKey entry) {
+        if (hasCheckpointFailed && !isRunStored) {
+            checkpoint(log.first());
+        }
+        return log.addNow(entry);
+    }
+
+    private void checkpoint(long firstNeeded) {
+        hasCheckpointFailed = false;
+        log.checkpoint(firstNeeded, offsets.encode(), isStored -> {
+            isRunStored |= isStored;
+            hasCheckpointFailed = !isStored;
+        });
+    }
+
+    /** The offset that stands for a position in a feed cursor. A keyspace with a feed must be served. */
+    public long offsetOf(long position) {
+        return offsets.offsetOf(position, isRunStored);
+    }
+
+    /** The reverse of {@link #offsetOf}, or {@link FeedOffsets#LOST}. */
+    public long positionOf(long offset) {
+        return offsets.positionOf(offset);
     }
 
     /** The position up to which entries can be read. A keyspace with a feed must be served. */
@@ -229,7 +259,11 @@ public final class ChangeLog {
         if (log == null) {
             log = new KeyLog(loop, storage, TABLE, Durability.SYNCED);
             log.onWritten(() -> grown.run());
-            log.open(cursors -> {
+            log.open(stored -> {
+                offsets = new FeedOffsets(
+                        stored, storage.system().read("feed-base"), SnapshotRestore.idIn(storage.system()));
+                offsets.beginRun(log.first(), log.end(), storage.identity().origin());
+                checkpoint(log.first());
                 isOpen = true;
                 waiting.forEach(Runnable::run);
                 waiting.clear();

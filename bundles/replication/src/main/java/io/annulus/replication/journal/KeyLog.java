@@ -169,6 +169,11 @@ public final class KeyLog {
 
     /** Lets compaction drop the entries before a position, and stores the reader's cursors. */
     public void checkpoint(long firstNeeded, byte[] cursors) {
+        checkpoint(firstNeeded, cursors, isStored -> {});
+    }
+
+    /** @param ended learns whether the checkpoint was stored */
+    void checkpoint(long firstNeeded, byte[] cursors, Consumer<Boolean> ended) {
         if (closed) {
             return;
         }
@@ -181,7 +186,8 @@ public final class KeyLog {
                 .put(cursors)
                 .array();
         // After a failure the previous checkpoint holds, and a restart reads some entries again.
-        table.append(CHECKPOINT, KEY, record, Completion.of(stored -> {}, failure -> {}));
+        table.append(
+                CHECKPOINT, KEY, record, Completion.of(stored -> ended.accept(true), failure -> ended.accept(false)));
     }
 
     /** Writes the current page, and nothing after it. */

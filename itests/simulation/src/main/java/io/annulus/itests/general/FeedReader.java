@@ -19,7 +19,7 @@ import java.util.Set;
 
 /**
  * Reads one keyspace's change feed on any node, whole or in slices, by pages or by subscriptions. The key of every acknowledged write must come in its
- * slice, unless a gap was reported since.
+ * slice, unless a gap was reported since. A gap must have a cause.
  */
 final class FeedReader implements Workload {
 
@@ -195,6 +195,10 @@ final class FeedReader implements Workload {
 
         private void noteGap(String reason) {
             stage.note("the feed has a gap: " + reason);
+            new FeedGaps(stage, region)
+                    .unexplained(reason)
+                    .forEach(part ->
+                            stage.violation("feed", "nothing explains a gap in the feed of " + region + ": " + part));
             completeSince = stage.tick();
         }
 

@@ -1,0 +1,56 @@
+package io.annulus.itests.general;
+
+import io.annulus.simulator.Fault;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Checks that each reason which a feed gives for a gap has a possible cause in the run. Restarts, network faults and moved directories are none. */
+record FeedGaps(Stage stage, Region region) {
+
+    /** The sentences of the reason that nothing explains. */
+    List<String> unexplained(String reason) {
+        Map<String, Boolean> causes = Map.of(
+                "no longer has part of its change log", mayHaveCutLog(),
+                "more than max.feed.bytes behind", mayHaveCutLog(),
+                "has lost its data directory", mayHaveLostData(),
+                "was restored from a snapshot", mayHaveLostData(),
+                "is from a later ring", mayHaveLostData(),
+                "has left the ring", mayHaveMovedData(),
+                "and moved data", mayHaveMovedData());
+        return Stream.of(reason.split("\\. "))
+                .filter(sentence -> causes.entrySet().stream()
+                        .noneMatch(cause -> cause.getValue() && sentence.contains(cause.getKey())))
+                .toList();
+    }
+
+    private boolean mayHaveCutLog() {
+        return region.settings.keys.get("max.feed.bytes").equals("1024")
+                || stage.struck.contains(Fault.FULL_DISK)
+                || stage.struck.contains(Fault.FAILED_SYNC)
+                || mayHaveLostData()
+                || hasAny(
+                        Ingredient.EDIT_SETTING,
+                        Ingredient.KEYSPACE_SET,
+                        Ingredient.TRUNCATE,
+                        Ingredient.DROP_AND_CREATE,
+                        Ingredient.FAIL_OVER);
+    }
+
+    private boolean mayHaveLostData() {
+        return region.losses > 0 || hasAny(Ingredient.DATA_LOSS, Ingredient.RESTORE_RING, Ingredient.RECOVER);
+    }
+
+    private boolean mayHaveMovedData() {
+        return hasAny(Ingredient.RESTORE_RING, Ingredient.RECOVER)
+                || region.nodes.stream()
+                        .flatMap(node ->
+                                node.annulus().flatMap(annulus -> annulus.ring().ring()).stream())
+                        .anyMatch(ring -> ring.settledEpoch() > 0 || ring.movementEpoch() > 0)
+                || hasAny(Ingredient.JOIN, Ingredient.AUTO_JOIN);
+    }
+
+    private boolean hasAny(Ingredient... ingredients) {
+        return Stream.of(ingredients).anyMatch(stage.plan::has);
+    }
+}
