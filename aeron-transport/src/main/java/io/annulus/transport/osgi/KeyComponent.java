@@ -35,8 +35,11 @@ public final class KeyComponent implements ClusterKeys {
                 .map(File::new)
                 .filter(File::isFile)
                 .map(File::toPath);
-        return new KeyFile(literal.or(() -> values.get(TransportKeys.KEY_FILE))
-                .orElse(Path.of(System.getProperty("karaf.etc", "."), "annulus.key")));
+        return new KeyFile(literal.or(() -> values.get(TransportKeys.KEY_FILE)).orElse(defaultPath()));
+    }
+
+    static Path defaultPath() {
+        return Path.of(System.getProperty("karaf.etc", "."), "annulus.key");
     }
 
     @Override

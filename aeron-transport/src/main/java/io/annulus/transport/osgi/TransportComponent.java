@@ -11,6 +11,7 @@ import io.annulus.spi.config.SettingsNotices;
 import io.annulus.support.config.History;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.NodeKeys;
 import io.annulus.support.config.keys.TransportKeys;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.osgi.NodePart;
@@ -65,8 +66,9 @@ public final class TransportComponent extends NodePart {
     @Override
     protected void open(Resources resources, Map<String, Object> properties) throws IOException {
         History history = NodeHistory.read(storage.system()::read);
-        Values values = KarafValues.checked(
-                history.keep(KarafValues.unchecked(TransportKeys.FILE, properties), TransportKeys.CLUSTER_NAME));
+        Values configured = KarafValues.unchecked(TransportKeys.FILE, properties);
+        ClusterVariables.check(configured, history, KeyComponent.defaultPath());
+        Values values = KarafValues.checked(history.keep(configured, TransportKeys.CLUSTER_NAME));
         NodeHistory.admit(values, storage.system()::read);
         KeyFile file = KeyComponent.fileOf(values);
         Optional<Keyring> keyring = keyring(file);
@@ -76,7 +78,16 @@ public final class TransportComponent extends NodePart {
             LOG.info("Node no longer receives on {}", messenger.local());
         });
         resources.onClose(runtime.problems().add(messenger::problems)::cancel);
-        NodeHistory.record(runtime.loop(), storage.system(), node.rack(), messenger.clusterName());
+        NodeHistory.record(
+                runtime.loop(),
+                storage.system(),
+                Map.of(
+                        NodeKeys.RACK.key(),
+                        node.rack(),
+                        TransportKeys.CLUSTER_NAME.key(),
+                        messenger.clusterName(),
+                        TransportKeys.KEY_FILE.key(),
+                        file.path().toString()));
         resources.offer(SettingsNotices.class, KarafValues.kept(values, history.notices()));
         keyring.ifPresent(
                 keys -> resources.add(new KeyWatch(file, keys, runtime)).start());

@@ -56,6 +56,7 @@ final class KeyspaceHistories {
      * @throws IllegalArgumentException if the values have errors, or have doubts and would create a keyspace
      */
     KeyspaceDefinition apply(String instance, Values written) {
+        requireNoKeyspaceLeftBehind(instance, written);
         String literalName = written.literal(KeyspaceKeys.NAME)
                 .filter(name -> !name.isEmpty())
                 .orElse(instance);
@@ -141,6 +142,19 @@ final class KeyspaceHistories {
     /** Whether a keyspace was last recorded from a file with another NAME. */
     boolean isOfAnotherFile(String keyspace, String instance) {
         return !instances.getOrDefault(keyspace, instance).equals(instance);
+    }
+
+    private void requireNoKeyspaceLeftBehind(String instance, Values values) {
+        Optional<String> former = values.shadowed(KeyspaceKeys.NAME)
+                .map(name -> name.isEmpty() ? instance : name)
+                .filter(name -> modes.apply(name).isPresent()
+                        && modes.apply(KeyspaceValues.name(instance, values)).isEmpty());
+        if (former.isPresent()) {
+            throw values.displacing(
+                    KeyspaceKeys.NAME,
+                    "this file's data is in the keyspace '" + former.get() + "'",
+                    "To create an empty keyspace instead, add the key name to the file.");
+        }
     }
 
     private History history(String keyspace) {

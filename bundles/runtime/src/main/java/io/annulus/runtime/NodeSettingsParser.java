@@ -97,11 +97,16 @@ public record NodeSettingsParser(Optional<Path> defaultDirectory, Optional<Path>
         Path directory = configured.dataDirectory();
         NodeId unnamed = stored.defaultName(directory, configured.node());
         NodeId wanted = values.isSet(NodeKeys.NAME) ? configured.node() : unnamed;
+        Optional<NodeId> other = stored.nodeOf(directory).filter(name -> !name.equals(wanted));
+        if (other.isPresent() && values.shadowed(NodeKeys.NAME).isPresent()) {
+            throw values.displacing(
+                    NodeKeys.NAME,
+                    directory + " belongs to the node '" + other.get().name() + "'",
+                    "A node with another name needs an empty data directory.");
+        }
         boolean wasIgnored = values.literal(NodeKeys.NAME).orElse("").isEmpty();
         boolean mayBeMisspelt = !values.isSet(NodeKeys.NAME) && !values.doubts().isEmpty();
-        Optional<NodeId> kept = stored.nodeOf(directory)
-                .filter(name -> !name.equals(wanted))
-                .filter(name -> wasIgnored && name.equals(unnamed) || mayBeMisspelt);
+        Optional<NodeId> kept = other.filter(name -> wasIgnored && name.equals(unnamed) || mayBeMisspelt);
         kept.ifPresent(name -> notices.add(History.notice(values, NodeKeys.NAME, name.name())));
         return kept.orElse(wanted);
     }
@@ -119,6 +124,7 @@ public record NodeSettingsParser(Optional<Path> defaultDirectory, Optional<Path>
                 .or(() -> defaultDirectory.map(Path::toString))
                 .flatMap(this::holdingANode);
         Path directory = checked(values, values.get(NodeKeys.DATA_DIRECTORY).or(() -> defaultDirectory));
+        requireNoNodeLeftBehind(values, directory);
         if (literal.isEmpty() || literal.get().equals(directory)) {
             return directory;
         }
@@ -128,6 +134,20 @@ public record NodeSettingsParser(Optional<Path> defaultDirectory, Optional<Path>
         notices.add(
                 History.notice(values, NodeKeys.DATA_DIRECTORY, literal.get().toString()));
         return literal.get();
+    }
+
+    private void requireNoNodeLeftBehind(Values values, Path directory) {
+        Optional<Path> former = values.shadowed(NodeKeys.DATA_DIRECTORY)
+                .flatMap(text -> text.isEmpty() ? defaultDirectory.map(Path::toString) : Optional.of(text))
+                .flatMap(this::holdingANode)
+                .filter(path -> !path.equals(directory));
+        if (former.isPresent()) {
+            throw values.displacing(
+                    NodeKeys.DATA_DIRECTORY,
+                    "this node has data in " + former.get(),
+                    "To use " + directory
+                            + ", move that data there, or add the key data.directory to the file to leave it behind.");
+        }
     }
 
     /** The first release ignored this spelling of the key, and used the default directory. */

@@ -10,8 +10,8 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.spi.storage.StoredNames;
 import io.annulus.support.config.ConfigFile;
+import io.annulus.support.config.Environment;
 import io.annulus.support.config.HistoryCodec;
-import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.NodeKeys;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -29,6 +29,7 @@ class NodeSettingsParserTest {
 
     private final Map<Path, NodeId> names = new HashMap<>();
     private final Map<Path, byte[]> files = new HashMap<>();
+    private final Map<String, String> variables = new HashMap<>();
 
     private final StoredNames stored = new StoredNames() {
         @Override
@@ -45,7 +46,8 @@ class NodeSettingsParserTest {
     private NodeSettingsParser.Result read(String text) {
         ConfigFile file = ConfigFile.parse("annulus.node.cfg", text.getBytes(UTF_8), name -> Optional.empty());
         return new NodeSettingsParser(Optional.of(Path.of(USUAL)), Optional.of(Path.of("/karaf/data")), stored)
-                .read(Values.of(NodeKeys.FILE, file, file.properties()));
+                .read(new Environment(name -> Optional.ofNullable(variables.get(name)))
+                        .apply(NodeKeys.FILE, file.pid(), file, file.properties()));
     }
 
     private String refusal(String text) {
@@ -60,6 +62,38 @@ class NodeSettingsParserTest {
     private void laterNode(String directory, String name, String rack) {
         nodeOfTheFirstRelease(directory, name);
         files.put(Path.of(directory, "settings"), HistoryCodec.encode(Map.of("rack", rack)));
+    }
+
+    @Test
+    void variablesApplyToAPartialFileAtEveryStart() {
+        variables.putAll(Map.of("env:ANNULUS_NODE_DATA_DIRECTORY", "/volume", "env:ANNULUS_NODE_NAME", "pod-0"));
+        NodeSettings first = read("callback.threads = 4").settings();
+        laterNode("/volume", "pod-0", "rack1");
+
+        assertEquals(Path.of("/volume"), first.dataDirectory());
+        assertEquals(new NodeId("pod-0"), first.node());
+        assertEquals(first, read("").settings());
+    }
+
+    @Test
+    void aVariableLeavesNoDataBehindUnlessTheFileHasItsKey() {
+        laterNode(USUAL, UNNAMED, "rack1");
+        variables.put("env:ANNULUS_NODE_DATA_DIRECTORY", "/volume");
+
+        assertTrue(refusal("").contains("has data in " + USUAL), refusal(""));
+        laterNode("/volume", UNNAMED, "rack1");
+        assertTrue(refusal("").contains("unset ANNULUS_NODE_DATA_DIRECTORY"), refusal(""));
+        assertEquals(Path.of("/volume"), read("data.directory =").settings().dataDirectory());
+        variables.put("env:ANNULUS_NODE_DATA_DIRECTORY", USUAL);
+        assertEquals(Path.of(USUAL), read("").settings().dataDirectory());
+    }
+
+    @Test
+    void aVariableDoesNotRenameANode() {
+        nodeOfTheFirstRelease(USUAL, UNNAMED);
+        variables.put("env:ANNULUS_NODE_NAME", "pod-0");
+
+        assertTrue(refusal("").contains("belongs to the node '" + UNNAMED + "'"), refusal(""));
     }
 
     @Test

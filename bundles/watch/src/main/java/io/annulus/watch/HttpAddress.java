@@ -1,14 +1,12 @@
 package io.annulus.watch;
 
 import io.annulus.support.config.Addresses;
-import io.annulus.support.config.ConfigFile;
-import io.annulus.support.config.Schema;
-import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.NodeKeys;
 import io.annulus.support.config.keys.TransportKeys;
+import io.annulus.support.config.system.KarafValues;
 import java.util.Map;
 
-/** Finds the local address that the node listens on, for the HTTP service. Pure. */
+/** Finds the local address that the node listens on, for the HTTP service. */
 public final class HttpAddress {
 
     private HttpAddress() {}
@@ -21,13 +19,10 @@ public final class HttpAddress {
      * @throws IllegalArgumentException if the deciding value is invalid
      */
     public static String of(Map<String, ?> properties) {
-        return values(TransportKeys.FILE, properties)
+        return KarafValues.delivered(TransportKeys.FILE, properties)
                 .get(TransportKeys.BIND_ADDRESS)
                 .map(text -> Addresses.endpoint(text, Addresses.DEFAULT_PORT).host())
-                .orElseGet(() -> values(NodeKeys.FILE, properties).get(NodeKeys.HOST));
-    }
-
-    private static Values values(Schema schema, Map<String, ?> properties) {
-        return Values.of(schema, ConfigFile.missing(schema.pid()), properties);
+                .orElseGet(
+                        () -> KarafValues.delivered(NodeKeys.FILE, properties).get(NodeKeys.HOST));
     }
 }

@@ -50,6 +50,11 @@ public final class History {
         return exists;
     }
 
+    /** The value with which it last ran, if that was recorded. */
+    public Optional<String> inUse(Setting<?> setting) {
+        return Optional.ofNullable(recorded.get(setting.key()));
+    }
+
     public boolean isOfFirstRelease() {
         return recorded.containsKey(LITERAL);
     }

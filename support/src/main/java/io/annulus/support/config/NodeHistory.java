@@ -40,8 +40,12 @@ public final class NodeHistory {
 
     /** Records the values in use. Call it from any thread before the ring starts, so that the record is written before the first ring. */
     public static void record(EventLoop loop, SystemStore store, String rack, String clusterName) {
-        Map<String, String> next = read(store::read)
-                .next(Map.of(NodeKeys.RACK.key(), rack, TransportKeys.CLUSTER_NAME.key(), clusterName));
+        record(loop, store, Map.of(NodeKeys.RACK.key(), rack, TransportKeys.CLUSTER_NAME.key(), clusterName));
+    }
+
+    /** The same for any values, by key. */
+    public static void record(EventLoop loop, SystemStore store, Map<String, String> inUse) {
+        Map<String, String> next = read(store::read).next(inUse);
         if (!next.equals(HistoryCodec.decode(store.read(NAME)))) {
             loop.execute(() -> store.write(
                     NAME,

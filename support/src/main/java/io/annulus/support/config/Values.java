@@ -1,6 +1,7 @@
 package io.annulus.support.config;
 
 import io.annulus.support.config.Doubts.Doubt;
+import io.annulus.support.config.Environment.Variable;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -37,7 +38,12 @@ public final class Values {
      * @param written the value as Karaf hands it over
      * @param bare the value that is parsed
      */
-    private record Given(Origin origin, String key, String written, String bare) {}
+    private record Given(Origin origin, String key, String written, String bare, Optional<Variable> variable) {
+
+        Given(Origin origin, String key, String written, String bare) {
+            this(origin, key, written, bare, Optional.empty());
+        }
+    }
 
     /** What was found when the values were read. */
     private record Findings(List<String> clashes, List<Doubt> doubts) {}
@@ -131,7 +137,7 @@ public final class Values {
         Given value = given.get(keyOf(setting));
         return value == null
                 ? setting.defaultValue()
-                : setting.parse(file.place(value.key()), Texts.decode(value.written()), value.bare());
+                : setting.parse(place(value), Texts.decode(value.written()), value.bare());
     }
 
     /** The value without quotes and comment, whether valid or not. */
@@ -191,6 +197,57 @@ public final class Values {
         return new Values(schema, file, properties, changed, new Findings(findings.clashes(), left));
     }
 
+    Values with(Setting<?> setting, Variable variable) {
+        Map<String, Given> changed = new LinkedHashMap<>(given);
+        String bare = Texts.bare(Texts.decode(variable.value()));
+        Given value = new Given(Origin.KARAF, variable.key(), variable.value(), bare, Optional.of(variable));
+        changed.put(keyOf(setting), value);
+        Map<String, Object> overridden = new TreeMap<>(properties);
+        overridden.put(variable.key(), variable.value());
+        List<Doubt> doubts = new ArrayList<>(findings.doubts());
+        doubts.removeIf(doubt -> doubt.key().equals(setting.key()));
+        doubts.addAll(
+                new Doubts(schema, ConfigFile.missing(place(value)), Map.of(variable.key(), variable.value())).all());
+        return new Values(schema, file, overridden, changed, new Findings(findings.clashes(), doubts));
+    }
+
+    /** The variable that sets a key, if one does. */
+    public Optional<Variable> variable(Setting<?> setting) {
+        return Optional.ofNullable(given.get(keyOf(setting))).flatMap(Given::variable);
+    }
+
+    public List<Variable> variables() {
+        return given.values().stream()
+                .flatMap(value -> value.variable().stream())
+                .toList();
+    }
+
+    /** The value that earlier releases used, if a variable sets a key that the file lacks. */
+    public Optional<String> shadowed(Setting<?> setting) {
+        return variable(setting).flatMap(Variable::shadowed);
+    }
+
+    /**
+     * The error for a variable that would take an existing node or keyspace away from its data.
+     *
+     * @param conflict what is in use instead, as a clause
+     * @param otherFix how to adopt the variable's value, as a sentence
+     */
+    public IllegalArgumentException displacing(Setting<?> setting, String conflict, String otherFix) {
+        return invalid(
+                setting,
+                "is refused, because " + conflict
+                        + ". Earlier releases ignored a variable whose key was not in the file."
+                        + " Nothing was changed. To go on as before, unset "
+                        + variable(setting).orElseThrow().name() + " or give it the value in use. " + otherFix);
+    }
+
+    private String place(Given value) {
+        return value.variable()
+                .map(variable -> file.name() + ", variable " + variable.name())
+                .orElseGet(() -> file.place(value.key()));
+    }
+
     /** These values on top of earlier ones, which supply the keys that are not set here and keep their doubts. */
     Values over(Values earlier) {
         Map<String, Given> all = new LinkedHashMap<>(given);
@@ -219,7 +276,7 @@ public final class Values {
         Given value = given.get(keyOf(setting));
         return value == null
                 ? file.name() + ": " + setting.key() + " (not set, default '" + setting.defaultText() + "')"
-                : file.place(value.key()) + ": " + setting.key() + " = '" + Texts.decode(value.written()) + "'";
+                : place(value) + ": " + setting.key() + " = '" + Texts.decode(value.written()) + "'";
     }
 
     public List<String> errors() {

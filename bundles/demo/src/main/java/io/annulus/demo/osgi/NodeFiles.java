@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.io.Reader;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.util.Base64;
 import java.util.List;
@@ -47,6 +48,12 @@ final class NodeFiles {
                 "memtable.bytes = 8388608",
                 "block.cache.bytes = 8388608",
                 "reserve.bytes = 67108864");
+        // Variables such as ANNULUS_NODE_DATA_DIRECTORY are meant for the node of this Karaf.
+        Files.writeString(
+                etc.resolve("system.properties"),
+                "\nannulus.environment.inherited = true\n",
+                StandardOpenOption.CREATE,
+                StandardOpenOption.APPEND);
         byte[] password = new byte[PASSWORD_BYTES];
         new SecureRandom().nextBytes(password);
         Path users = etc.resolve(USERS);

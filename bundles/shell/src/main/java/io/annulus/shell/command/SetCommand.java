@@ -10,6 +10,7 @@ import io.annulus.shell.setting.Change;
 import io.annulus.shell.setting.Rules;
 import io.annulus.shell.setting.Settings;
 import io.annulus.support.config.ConfigFile;
+import io.annulus.support.config.Environment;
 import io.annulus.support.config.Schema;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Texts;
@@ -21,6 +22,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -76,7 +78,12 @@ public final class SetCommand extends ListAction {
     protected void run(Node node, PrintStream out) throws Exception {
         Settings settings = node.now(Settings.class)
                 .orElseThrow(() -> new CommandException("settings cannot be changed yet; retry in a few seconds"));
-        if (name != null && settings.of(name).isEmpty()) {
+        boolean isOfVariables = name != null
+                && !revert
+                && value == null
+                && Schemas.of(name).filter(schema -> !schema.isFactory()).isPresent()
+                && !inEffect(node, Map.of()).isEmpty();
+        if (name != null && settings.of(name).isEmpty() && !isOfVariables) {
             throw new CommandException("there is no configuration '" + name + "'; the configurations are "
                     + String.join(", ", settings.names()));
         }
@@ -85,7 +92,7 @@ public final class SetCommand extends ListAction {
         } else if (name == null) {
             listChanges(settings, out);
         } else if (value == null) {
-            listValues(settings.of(name).orElseThrow(), out);
+            listValues(inEffect(node, settings.of(name).orElse(Map.of())), out);
         } else {
             change(node, settings, out);
         }
@@ -98,7 +105,14 @@ public final class SetCommand extends ListAction {
         Setting<?> setting = schema.find(key)
                 .orElseThrow(() ->
                         new CommandException(name + " has no key '" + key + "'; kv:set " + name + " lists the keys"));
-        Values values = Values.of(schema, ConfigFile.missing(name), before);
+        Values values = values(node, schema, before);
+        Optional<Environment.Variable> variable = values.variable(setting);
+        if (variable.isPresent()) {
+            throw new CommandException(
+                    key + " is set to '" + variable.get().value() + "' by the variable "
+                            + variable.get().name()
+                            + ", which overrides kv:set. Nothing was changed. Change or unset the variable, and restart Karaf.");
+        }
         String was = values.text(setting);
         String spelling = values.spelling(setting);
         if (keep && !Change.isOfFile(before)) {
@@ -109,7 +123,7 @@ public final class SetCommand extends ListAction {
         long until = settings.nowMillis() + Spans.millis("--for", time);
         Map<String, Object> after =
                 keep ? Change.kept(before, spelling, value) : Change.with(before, spelling, value, until);
-        String problem = settings.problem(name, after);
+        String problem = settings.problem(name, inEffect(node, after));
         if (!problem.isEmpty()) {
             throw new CommandException(problem + " Nothing was changed.");
         }
@@ -132,6 +146,22 @@ public final class SetCommand extends ListAction {
                 + (keep
                         ? ". The change is saved in etc/" + name + ".cfg"
                         : ". It reverts in " + Spans.duration(Spans.millis("--for", time))));
+    }
+
+    private Values values(Node node, Schema schema, Map<String, Object> properties) {
+        return new Environment(node.host()::variable).apply(schema, name, ConfigFile.missing(name), properties);
+    }
+
+    /** The properties with the values of the variables, which are never saved. */
+    private Map<String, Object> inEffect(Node node, Map<String, Object> properties) {
+        Map<String, Object> all = new TreeMap<>(properties);
+        Schemas.of(name)
+                .ifPresent(
+                        schema -> values(node, schema, properties).variables().forEach(variable -> {
+                            all.keySet().removeIf(each -> schema.find(each).equals(schema.find(variable.key())));
+                            all.put(variable.key(), variable.value());
+                        }));
+        return all;
     }
 
     private boolean isNamed(String spelling) {

@@ -1,14 +1,16 @@
 package io.annulus.shell.doctor;
 
 import io.annulus.support.config.ConfigFile;
+import io.annulus.support.config.Environment;
 import io.annulus.support.config.Schema;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.Schemas;
-import java.util.Locale;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A file of Karaf's configuration, read as the node reads it.
@@ -26,19 +28,30 @@ record ConfigurationFile(ConfigFile file, Optional<Values> values) {
         ConfigFile file = host.bytes(host.property("karaf.etc") + "/" + name)
                 .map(bytes -> ConfigFile.parse(name, bytes, host::variable))
                 .orElse(ConfigFile.missing(name));
-        return new ConfigurationFile(
-                file, Schemas.of(file.pid()).map(schema -> Values.of(schema, file, inEffect(host, schema, file))));
+        return new ConfigurationFile(file, Schemas.of(file.pid()).map(schema -> new Environment(host::variable)
+                .apply(schema, file.pid(), file, resolved(host, schema, file))));
     }
 
-    /** Karaf lets the environment and system properties override a key. A value that only Karaf can resolve counts as the default. */
-    private static Map<String, String> inEffect(Host host, Schema schema, ConfigFile file) {
+    /** The files in Karaf's etc, and the missing ones whose keys are set by variables. */
+    static List<ConfigurationFile> readAll(Host host) {
+        List<String> present = host.files(host.property("karaf.etc"));
+        Stream<String> singles =
+                Schemas.ALL.stream().filter(schema -> !schema.isFactory()).map(schema -> schema.pid() + SUFFIX);
+        return Stream.concat(present.stream().filter(name -> name.endsWith(SUFFIX)), singles)
+                .distinct()
+                .map(name -> read(host, name))
+                .filter(file ->
+                        present.contains(file.name()) || !file.variables().isEmpty())
+                .toList();
+    }
+
+    List<Environment.Variable> variables() {
+        return values.map(Values::variables).orElse(List.of());
+    }
+
+    /** A value that only Karaf can resolve counts as the default. */
+    private static Map<String, String> resolved(Host host, Schema schema, ConfigFile file) {
         Map<String, String> properties = file.properties();
-        properties.replaceAll((key, value) -> {
-            String name = file.pid() + "." + key;
-            return host.variable("env:" + name.toUpperCase(Locale.ROOT).replaceAll("[.~-]", "_"))
-                    .or(() -> host.variable(name.replace('-', '~')))
-                    .orElse(value);
-        });
         properties.replaceAll((key, value) -> value.contains("$[") && !lacksVariable(host, value)
                 ? schema.find(key).map(Setting::defaultText).orElse(value)
                 : value);
@@ -88,6 +101,11 @@ record ConfigurationFile(ConfigFile file, Optional<Values> values) {
 
     /** Where a key stands, for the operator who fixes it. */
     String place(String key) {
+        Optional<Environment.Variable> variable =
+                setting(key).flatMap(setting -> values.orElseThrow().variable(setting));
+        if (variable.isPresent()) {
+            return key + " in the variable " + variable.get().name();
+        }
         return setting(key)
                 .map(setting -> file.entries().get(values.orElseThrow().spelling(setting)))
                 .map(entry -> key + " in line " + entry.line() + " of etc/" + name())

@@ -1,7 +1,9 @@
 package io.annulus.shell.doctor;
 
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -14,20 +16,21 @@ public final class ConfigurationText {
 
     /** The text; empty when there are no files. */
     public static String of(Host host) {
-        String etc = host.property("karaf.etc");
-        return host.files(etc).stream()
-                .filter(name -> name.startsWith("annulus") && name.endsWith(ConfigurationFile.SUFFIX))
-                .flatMap(name -> lines(ConfigurationFile.read(host, name)))
+        return ConfigurationFile.readAll(host).stream()
+                .filter(file -> file.name().startsWith("annulus"))
+                .flatMap(ConfigurationText::lines)
                 .collect(Collectors.joining());
     }
 
     private static Stream<String> lines(ConfigurationFile file) {
+        Map<String, String> shown = new LinkedHashMap<>();
+        file.file().entries().forEach((key, entry) -> shown.put(key, entry.written()));
+        file.variables()
+                .forEach(variable -> shown.put(variable.key(), variable.value() + " # from " + variable.name()));
         return Stream.concat(
-                Stream.of("[" + file.name() + "]\n"),
-                file.file().entries().entrySet().stream().map(entry -> {
+                Stream.of("[" + file.name() + "]\n"), shown.entrySet().stream().map(entry -> {
                     boolean isSecret = SECRET.stream().anyMatch(entry.getKey().toLowerCase(Locale.ROOT)::contains);
-                    return entry.getKey() + " = "
-                            + (isSecret ? "(left out)" : entry.getValue().written()) + "\n";
+                    return entry.getKey() + " = " + (isSecret ? "(left out)" : entry.getValue()) + "\n";
                 }));
     }
 }

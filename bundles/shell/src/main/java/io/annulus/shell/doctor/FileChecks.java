@@ -18,6 +18,7 @@ final class FileChecks {
             new Check("invalid-values", FileChecks::invalidValues),
             new Check("unknown-keys", FileChecks::doubts),
             new Check("kept-values", FileChecks::keptValues),
+            new Check("unused-variables", FileChecks::unusedVariables),
             new Check("unknown-files", FileChecks::unknownFiles),
             new Check("keyspace-files", FileChecks::keyspaceFiles),
             new Check("keyspace-refused", FileChecks::keyspaceRefused));
@@ -35,7 +36,7 @@ final class FileChecks {
                 .flatMap(error -> Fault.error(
                         fragment(error),
                         "the part of the node that this file configures does not start",
-                        "correct the file; Karaf applies it when it is saved"));
+                        "correct the file; Karaf applies it when it is saved. A corrected variable needs a restart"));
     }
 
     private static Stream<Fault> doubts(Patient patient) {
@@ -59,6 +60,22 @@ final class FileChecks {
                                 fragment(kept),
                                 "a new node would read this file differently from this one",
                                 "write the value in use into the file; if it has quotes or a # in it, put it in single quotes"));
+    }
+
+    /** A keyspace from {@code kv:keyspace-create} has no configuration that a variable could override. */
+    private static Stream<Fault> unusedVariables(Patient patient) {
+        List<String> present = patient.host().files(patient.etc());
+        return patient.annulus().stream()
+                .flatMap(annulus -> annulus.keyspaceSources().entrySet().stream())
+                .filter(source -> patient.host().settingsNotices().stream()
+                        .noneMatch(notices -> notices.source().equals(source.getValue())))
+                .map(source -> patient.file(KeyspaceKeys.FILE.name(source.getKey())))
+                .filter(file -> !present.contains(file.name()))
+                .flatMap(file -> file.variables().stream()
+                        .flatMap(variable -> Fault.warning(
+                                "the variable " + variable.name() + " is not applied",
+                                "its keyspace has no file on this node, and takes its settings from the cluster",
+                                "use kv:keyspace-set, or create etc/" + file.name())));
     }
 
     private static Stream<ConfigurationFile> unread(Patient patient) {

@@ -33,10 +33,7 @@ public record Patient(
 
     /** Files of our configuration. */
     List<ConfigurationFile> files() {
-        return host.files(etc()).stream()
-                .filter(name -> name.endsWith(ConfigurationFile.SUFFIX))
-                .map(name -> ConfigurationFile.read(host, name))
-                .toList();
+        return ConfigurationFile.readAll(host);
     }
 
     /** A file of our configuration; one without keys when there is none. */

@@ -323,6 +323,23 @@ class DoctorTest {
     }
 
     @Test
+    void aVariableIsCheckedAndShownWithoutItsFile() {
+        plant("invalid-values", () -> host.properties.put("env:ANNULUS_RING_READMIT_SECONDS", "8d"));
+
+        assertFound();
+        assertTrue(examine().get(0).evidence().contains("variable ANNULUS_RING_READMIT_SECONDS"));
+        assertTrue(ConfigurationText.of(host).contains("readmit.seconds = 8d # from ANNULUS_RING_READMIT_SECONDS"));
+    }
+
+    @Test
+    void aVariableForAKeyspaceWithoutAFileIsReported() {
+        host.texts.remove("/karaf/etc/annulus.keyspace-default.cfg");
+        plant("unused-variables", () -> host.properties.put("env:ANNULUS_KEYSPACE_DEFAULT_TUNING", "2"));
+
+        assertFound();
+    }
+
+    @Test
     void valuesAreReadAsTheNodeReadsThem() {
         host.texts.put(NODE, "\uFEFFNAME = n1\nhost = \"127.0.0.1\" # here\nport = ${env:PORT}\nweight = heavy\n");
         host.properties.put("env:PORT", "7_800");

@@ -9,10 +9,7 @@ import java.nio.file.Path;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/**
- * Writes the {@code .cfg} files that the features install. Each lists every key, because Karaf lets an environment variable override
- * only a key that is in the file.
- */
+/** Writes the {@code .cfg} files that the features install. Each lists every key. */
 public final class ShippedFiles {
 
     private static final Pattern EMPTY_CONFIG = Pattern.compile("<config name=\"(annulus\\.[^\"]+)\" ?/>");

@@ -3,6 +3,7 @@ package io.annulus.support.config.system;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.spi.config.SettingsNotices;
 import io.annulus.support.config.ConfigFile;
+import io.annulus.support.config.Environment;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Schema;
 import io.annulus.support.config.Setting;
@@ -19,13 +20,15 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Turns the properties of a Declarative Services component into {@link Values}. The properties decide, because the environment and
- * {@code kv:set} can override the file. The file is read as well, for what Karaf drops: see {@link ConfigFile}.
+ * Turns the properties of a Declarative Services component into {@link Values}. The {@link Environment} overrides the properties, and those override
+ * the file, because {@code kv:set} may have changed them. The file is read as well, for what Karaf drops: see {@link ConfigFile}.
  */
 public final class KarafValues {
 
     private static final Logger LOG = LoggerFactory.getLogger(KarafValues.class);
     private static final String FILE = "felix.fileinstall.filename";
+
+    private static final Environment ENVIRONMENT = new Environment(DiskFiles::variable);
 
     private KarafValues() {}
 
@@ -75,17 +78,32 @@ public final class KarafValues {
                 .filter(Files::isReadable)
                 .map(DiskFiles::read)
                 .orElse(ConfigFile.missing(schema.isFactory() ? source : schema.pid()));
-        return Values.of(schema, file, properties);
+        return inEffect(schema, file, properties);
+    }
+
+    private static Values inEffect(Schema schema, ConfigFile file, Map<String, ?> properties) {
+        return ENVIRONMENT.apply(schema, String.valueOf(properties.get("service.pid")), file, properties);
+    }
+
+    /** Like {@link #unchecked}, but does not read the file. */
+    public static Values delivered(Schema schema, Map<String, ?> properties) {
+        return inEffect(schema, ConfigFile.missing(schema.pid()), properties);
     }
 
     /** Whether the properties agree with the file as it is now. They do not while Karaf has yet to notice an edit. */
     public static boolean isCurrent(Schema schema, Map<String, ?> properties) {
+        Values values = delivered(schema, properties);
         return path(schema, properties)
                 .filter(Files::isReadable)
                 .map(DiskFiles::read)
-                .filter(file -> file.properties().entrySet().stream().allMatch(entry -> entry.getValue()
-                        .trim()
-                        .equals(String.valueOf(properties.get(entry.getKey())).trim())))
+                .filter(file -> file.properties().entrySet().stream()
+                        .filter(entry -> schema.find(entry.getKey())
+                                .flatMap(values::variable)
+                                .isEmpty())
+                        .allMatch(entry -> entry.getValue()
+                                .trim()
+                                .equals(String.valueOf(properties.get(entry.getKey()))
+                                        .trim())))
                 .isPresent();
     }
 
@@ -95,7 +113,7 @@ public final class KarafValues {
     }
 
     private static List<Object> meaning(Schema schema, Map<String, ?> properties) {
-        Values values = Values.of(schema, ConfigFile.missing(schema.pid()), properties);
+        Values values = delivered(schema, properties);
         List<Object> meaning = new ArrayList<>(List.of(values.errors(), values.doubts()));
         if (values.errors().isEmpty()) {
             for (Setting<?> setting : schema.settings()) {

@@ -36,9 +36,27 @@ final class ConfigurationPage {
             | Durations | In the unit that the key names, or with a suffix: `250ms`, `30s`, `5m`, `2h`, `10d`. |
             | Switches | `true`, `yes` or `on`; `false`, `no` or `off`. |
             | Lists | Separated by commas, semicolons or spaces. To continue on the next line, end the line with a backslash. |
-            | Variables | `${karaf.base}`, `${env:NAME}`, or with a default, `${env:NAME:-value}`. In Karaf, an environment variable such as `ANNULUS_NODE_HOST` overrides a key that is in the file. |
+            | Variables | `${karaf.base}`, `${env:NAME}`, or with a default, `${env:NAME:-value}`. |
 
             Command options accept the same numbers, sizes and durations.
+
+            ## Environment variables
+
+            In Karaf, a variable overrides a key, whether the file has that key, lacks it, is empty or is missing. Its name is that of the file and the key,
+            in capitals and with underscores: `ANNULUS_NODE_HOST`, `ANNULUS_KEYSPACE_ORDERS_TIMEOUT_MILLIS`. A system property such as `annulus.node.host`
+            works too, and ranks below the variable. `kv:set NAME` shows the values in effect, and refuses to change one that a variable sets. A variable
+            creates no keyspace or client limit; those need a file, which may be empty.
+
+            Earlier releases ignored a variable whose key was not in the file. If such a variable would take an existing node away from its data, the node
+            or keyspace does not start, and the log and `kv:doctor` give the value in use. Unset the variable, give it that value, or adopt it:
+
+            | Key | Refused if | To adopt the variable |
+            |---|---|---|
+            | `data.directory` | The default directory holds a node. | Move the data, or add the key to the file. |
+            | `name` of the node | The directory belongs to another name. | Use an empty directory. |
+            | `cluster.name` | The node has run with the default name. | Add the key to the file on every node. |
+            | `key.file` | The node has run with a different key in `etc/annulus.key`. | Copy the key, or add `key.file` to the file. |
+            | `name` of a keyspace | The keyspace in the file's name exists, and the new one does not. | Add the key to the file. |
 
             ## Mistakes
 
