@@ -209,7 +209,9 @@ public final class SimulatedDisk implements SimulatedStore {
 
     @Override
     public void declareLatest() {
-        lineage = lineage.declaredLatest();
+        // An unopened copy of a running node stands for a snapshot.
+        boolean isSnapshot = lineage.provenance() == Lineage.Provenance.COPIED && !closedCleanly;
+        lineage = isSnapshot ? lineage.declaredRestored() : lineage.declaredLatest();
     }
 
     Lineage lineage() {

@@ -32,6 +32,7 @@ import io.annulus.replication.fence.Intake;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.handoff.HintedHandoff;
+import io.annulus.replication.handoff.LeaveReport;
 import io.annulus.replication.handoff.Leftovers;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintSpace;
@@ -130,6 +131,7 @@ final class RequestPath {
     final Forgetter forgetter;
     private final HintedHandoff handoff;
     private final CatchUp catchUp;
+    private final LeaveReport leaveReport;
     private Cancellable statusTick = () -> {};
 
     RequestPath(Environment environment) {
@@ -192,6 +194,7 @@ final class RequestPath {
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
         forgetter = new Forgetter(node, records, retention, age, mayHoldHints, horizon, annulus::askViews);
         handoff = newHandoff(held);
+        leaveReport = new LeaveReport(node, environment.rings(), storage.system(), mayHoldHints);
         annulus.connect(forgetter::status, hints, handoff.held(), reads);
         catchUp = newCatchUp(journal);
         regionHost = newRegionHost(retention, held);
@@ -382,6 +385,7 @@ final class RequestPath {
         agreedRetention.refresh();
         operations.readForIds();
         clients.measure();
+        leaveReport.tick();
         maintenance.refresh();
         handoff.held().refresh();
         if (HintStore.isEmpty(hints.status())) {
