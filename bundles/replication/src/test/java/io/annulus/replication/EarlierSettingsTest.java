@@ -1,7 +1,6 @@
 package io.annulus.replication;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
@@ -31,9 +30,8 @@ class EarlierSettingsTest {
                         name -> Optional.of("sales").filter(any -> name.equals("env:ANNULUS_KEYSPACE_ORDERS_NAME")))
                 .apply(KeyspaceKeys.FILE, pid, ConfigFile.missing(pid), Map.of());
 
-        String message = assertThrows(
-                        RuntimeException.class, () -> cluster.await(node.configureKeyspace("orders", renamed)))
-                .getMessage();
+        String message = cluster.await(
+                node.configureKeyspace("orders", renamed).handle((accepted, refusal) -> String.valueOf(refusal)));
 
         assertTrue(message.contains("data is in the keyspace 'orders'"), message);
     }
