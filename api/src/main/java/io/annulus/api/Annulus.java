@@ -207,7 +207,8 @@ public interface Annulus {
 
     /**
      * Creates a keyspace on every node, including nodes that start later, without a file. It needs a majority of the voters and feature
-     * level 3. Repeating the call with the same settings changes nothing. The name of a dropped keyspace can be used at once.
+     * level 3. Repeating the call changes nothing, and a setting that an operator has changed since keeps the operator's value.
+     * The name of a dropped keyspace can be used at once.
      *
      * @return the members that have not confirmed it yet; fails with an {@link IllegalStateException} if nothing was changed, as when
      *     the keyspace exists with other settings

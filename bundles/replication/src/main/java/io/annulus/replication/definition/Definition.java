@@ -1,6 +1,7 @@
 package io.annulus.replication.definition;
 
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.spi.ring.AgreedValues;
@@ -10,6 +11,7 @@ import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
@@ -21,17 +23,24 @@ import java.util.stream.Collectors;
  * What the ring has agreed on for one keyspace.
  *
  * <p>The agreed value has the first four components, separated by semicolons. The defaults are {@code key=value} with commas between, or
- * {@code -} if there are none. During a pause, a second line has its epoch and a third line the next definition.
+ * {@code -} if there are none. From feature level 4 a fifth part may list the tuned keys, with commas between. During a pause,
+ * a second line has its epoch and a third line the next definition.
  *
  * @param terms in force, except that a topology change overrides N, R and W
  * @param filed what the files said when they were last followed. Only a value that differs from it is an edit, so unchanged files do not
  *     undo a command.
  * @param boundedSince the version bound holds only for records with a later timestamp; 0 if it holds for all
  * @param defaults the other settings by key, for nodes without a file; empty if only nodes with a file serve the keyspace
+ * @param tuned the keys that have changed since a call created the keyspace, in order; empty if that was not recorded
  * @param pause present while no node may serve the keyspace, so that two definitions are never in use at once
  */
 public record Definition(
-        Terms terms, Terms filed, long boundedSince, Optional<Map<String, String>> defaults, Optional<Pause> pause) {
+        Terms terms,
+        Terms filed,
+        long boundedSince,
+        Optional<Map<String, String>> defaults,
+        Optional<List<String>> tuned,
+        Optional<Pause> pause) {
 
     /** @param epoch of the ring that began it */
     public record Pause(long epoch, Definition next) {}
@@ -40,7 +49,7 @@ public record Definition(
 
     /** The definition that a file gives. */
     public static Definition filedAs(Terms terms) {
-        return new Definition(terms, terms, 0, Optional.empty(), Optional.empty());
+        return new Definition(terms, terms, 0, Optional.empty(), Optional.empty(), Optional.empty());
     }
 
     /**
@@ -59,7 +68,7 @@ public record Definition(
                 defaults.put(setting.key(), values.get(setting).toString().toLowerCase(Locale.ROOT));
             }
         }
-        return new Definition(terms, terms, 0, Optional.of(defaults), Optional.empty());
+        return new Definition(terms, terms, 0, Optional.of(defaults), Optional.empty(), Optional.empty());
     }
 
     public static Optional<Definition> of(AgreedValues agreed, String keyspace) {
@@ -117,19 +126,44 @@ public record Definition(
     }
 
     Definition with(Terms nextTerms, Terms nextFiled) {
-        return new Definition(nextTerms, nextFiled, boundedSince, defaults, pause);
+        return new Definition(nextTerms, nextFiled, boundedSince, defaults, tuned, pause);
     }
 
     Definition withDefaults(Optional<Map<String, String>> other) {
-        return new Definition(terms, filed, boundedSince, other, pause);
+        return new Definition(terms, filed, boundedSince, other, tuned, pause);
     }
 
     Definition withBoundedSince(long timestamp) {
-        return new Definition(terms, filed, timestamp, defaults, pause);
+        return new Definition(terms, filed, timestamp, defaults, tuned, pause);
     }
 
     Definition withPause(Optional<Pause> other) {
-        return new Definition(terms, filed, boundedSince, defaults, other);
+        return new Definition(terms, filed, boundedSince, defaults, tuned, other);
+    }
+
+    /** Begins to record tuned keys, if all nodes keep that record. */
+    Definition untuned(Ring ring) {
+        return ring.featureLevel() < FeatureLevel.FOURTH
+                ? this
+                : new Definition(terms, filed, boundedSince, defaults, Optional.of(List.of()), pause);
+    }
+
+    /** Records the keys in which it differs from its predecessor. */
+    Definition tunedFrom(Definition before) {
+        Map<String, String> old = before.byKey();
+        Map<String, String> now = byKey();
+        Optional<List<String>> keys = tuned.map(known -> now.keySet().stream()
+                .filter(key -> known.contains(key) || !now.get(key).equals(old.get(key)))
+                .toList());
+        return new Definition(terms, filed, boundedSince, defaults, keys, pause);
+    }
+
+    /** All settings of a node without a file, in order of key. */
+    Map<String, String> byKey() {
+        Map<String, String> values = new TreeMap<>(defaults.orElse(Map.of()));
+        values.putAll(terms.byKey());
+        KeyspaceKeys.FILE.settings().forEach(setting -> values.putIfAbsent(setting.key(), setting.defaultText()));
+        return values;
     }
 
     private String text() {
@@ -139,6 +173,7 @@ public record Definition(
                                 .collect(Collectors.joining(",")))
                 .orElse(NO_DEFAULTS);
         return String.join(";", terms.text(), filed.text(), Long.toString(boundedSince), listed)
+                + tuned.map(keys -> ";" + String.join(",", keys)).orElse("")
                 + pause.map(it -> "\n" + it.epoch() + "\n" + it.next().text()).orElse("");
     }
 
@@ -156,6 +191,10 @@ public record Definition(
                 Terms.parse(parts[1]),
                 Long.parseLong(parts[2]),
                 defaults,
+                Arrays.stream(parts)
+                        .skip(4)
+                        .findFirst()
+                        .map(keys -> keys.isEmpty() ? List.of() : List.of(keys.split(","))),
                 lines.length == 1
                         ? Optional.empty()
                         : Optional.of(new Pause(Long.parseLong(lines[1]), parse(lines[2]))));

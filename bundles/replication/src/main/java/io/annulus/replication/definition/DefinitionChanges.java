@@ -133,7 +133,7 @@ record DefinitionChanges(NodeContext node, RingService rings) {
 
     /** Another mode begins a generation, so that no message of the old mode is accepted any more. */
     private AgreedValues switched(Ring ring, String keyspace, Definition paused, Poll.Answers answers) {
-        Definition next = paused.pause().orElseThrow().next();
+        Definition next = paused.pause().orElseThrow().next().tunedFrom(paused);
         int before = paused.terms().maxVersionsBehind();
         int after = next.terms().maxVersionsBehind();
         if (after == 0 || !answers.mayHoldRecords()) {

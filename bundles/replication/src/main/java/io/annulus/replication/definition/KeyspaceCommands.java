@@ -70,9 +70,11 @@ public final class KeyspaceCommands {
         requireAgreement(ring, "Creating a keyspace");
         Optional<Definition> existing = Definition.of(ring.agreed(), keyspace);
         if (existing.isPresent()) {
-            return Amendment.of(repeated(ring, keyspace, existing.get(), wanted).addTo(ring.agreed(), keyspace));
+            return Amendment.of(new RepeatedCreation(ring, keyspace, existing.get())
+                    .with(wanted)
+                    .addTo(ring.agreed(), keyspace));
         }
-        AgreedValues values = wanted.addTo(ring.agreed(), keyspace);
+        AgreedValues values = wanted.untuned(ring).addTo(ring.agreed(), keyspace);
         if (!Generation.of(values, keyspace).isDropped()) {
             KeyspaceQuorum quorum = wanted.terms().quorum(keyspace);
             return new Amendment(
@@ -84,26 +86,6 @@ public final class KeyspaceCommands {
                     "a dropped name cannot be reused during a topology change. Wait until kv:jobs shows its end");
         }
         return Amendment.of(changes.reused(ring, values, keyspace));
-    }
-
-    /** A keyspace that files have defined alike is served by every node from now on. */
-    private static Definition repeated(Ring ring, String keyspace, Definition existing, Definition wanted) {
-        Terms inForce = existing.inForce(ring, keyspace);
-        if (!wanted.terms().equals(inForce) && !wanted.terms().equals(existing.filed())) {
-            throw exists(keyspace, inForce.describe(inForce.differences(wanted.terms())));
-        }
-        if (existing.defaults().isPresent() && !existing.defaults().equals(wanted.defaults())) {
-            throw exists(keyspace, "other values for nodes without a file");
-        }
-        if (existing.pause().isPresent()) {
-            throw DefinitionChanges.refusal(keyspace, "another change of it is running. Retry");
-        }
-        return existing.withDefaults(wanted.defaults());
-    }
-
-    private static IllegalStateException exists(String keyspace, String difference) {
-        return new IllegalStateException("Keyspace '" + keyspace + "' already exists with " + difference
-                + ". Nothing was changed. Change it with kv:keyspace-alter or kv:keyspace-set, or use another name.");
     }
 
     /** @throws IllegalArgumentException if a key cannot be changed in this way, or a value is invalid */
