@@ -10,7 +10,7 @@ import java.util.Objects;
  * @param movement id of the change, as it was asked for
  * @param ringEpoch epoch of the ring that the node uses
  * @param complete the keyspaces that the node serves, as they are configured, and of which it has copied all that it is to copy
- * @param lacking the other keyspaces that it has ever served: something is still to be copied, or it does not serve them now
+ * @param lacking the other keyspaces that the ring defines or the node has served: something is still to be copied, or it does not serve them now
  * @param ranges how many ranges it has to copy, over all keyspaces
  * @param done how many of them it has copied
  * @param bytes how much it has taken

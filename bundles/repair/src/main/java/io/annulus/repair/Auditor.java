@@ -1,8 +1,8 @@
 package io.annulus.repair;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.repair.ServedKeyspaces.Served;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -111,8 +111,8 @@ final class Auditor {
     /** All arcs that this node shares, with each other owner. */
     private List<ArcPair> pairs(Ring ring) {
         List<ArcPair> pairs = new ArrayList<>();
-        for (Served keyspace : means.served().all()) {
-            shares.arcs(ring, keyspace.settings())
+        for (KeyspaceSettings keyspace : environment.allKeyspaces()) {
+            shares.arcs(ring, keyspace)
                     .forEach((arc, others) -> others.forEach(
                             other -> pairs.add(new ArcPair(keyspace.name(), ring.arcBits(), arc, other))));
         }

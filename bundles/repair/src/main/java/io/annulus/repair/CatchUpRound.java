@@ -27,7 +27,7 @@ final class CatchUpRound {
         this.missed = new MissedWrites(environment.storage().system());
         this.pairs = pairs;
         this.means = means;
-        // The keyspaces open first, because a round covers only those that are served.
+        // The keyspaces open first, because a round fails for those that are not served.
         this.notBeforeNanos = environment.now() + TimeUnit.SECONDS.toNanos(10);
     }
 

@@ -1,17 +1,21 @@
 package io.annulus.repair;
 
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.CleanupStatus;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.HandoverReply;
+import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.TableSpec;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.region.HandedOver;
 import io.annulus.support.loop.Backoff;
 import io.annulus.support.peer.Calls;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -35,11 +39,13 @@ final class Cleaner {
      *
      * @param inVain attempts in a row that dropped nothing
      */
-    private record Attempt(long epoch, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {}
+    private record Attempt(
+            long epoch, boolean wasServed, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {}
 
     private final RepairEnvironment environment;
     private final Calls<HandoverReply> requests;
     private final ServedKeyspaces served;
+    private final MissingKeyspaces missing;
     private final KnownShares shares;
 
     private final KnownKeyspaces widest;
@@ -48,10 +54,16 @@ final class Cleaner {
     private long dropped;
     private Cancellable timer = () -> {};
 
-    Cleaner(RepairEnvironment environment, Calls<HandoverReply> requests, ServedKeyspaces served, KnownShares shares) {
+    Cleaner(
+            RepairEnvironment environment,
+            Calls<HandoverReply> requests,
+            ServedKeyspaces served,
+            MissingKeyspaces missing,
+            KnownShares shares) {
         this.environment = environment;
         this.requests = requests;
         this.served = served;
+        this.missing = missing;
         this.shares = shares;
 
         this.widest = KnownKeyspaces.widest(environment.storage().system());
@@ -80,9 +92,13 @@ final class Cleaner {
                 dropped, pending.values().stream().mapToInt(Integer::intValue).sum(), problem);
     }
 
+    boolean hasLeftovers(String keyspace) {
+        return attempts.containsKey(keyspace) && attempts.get(keyspace).pending() > 0;
+    }
+
     private void look() {
         timer = environment.atNextTick(LOOK_NANOS, this::look);
-        widest.look(environment.keyspaces().get());
+        widest.look(environment.keyspaces().get(), environment.agreed());
         if (running.isPresent() && !running.get().isCurrent()) {
             running.get().close();
             running = Optional.empty();
@@ -90,11 +106,15 @@ final class Cleaner {
         // An interrupted job will reuse what it has streamed.
         Optional<Ring> ring = environment.handoverRing().filter(now -> !now.hasInterruptedJob());
         Collection<Served> keyspaces = served.all();
-        Set<String> names = keyspaces.stream().map(Served::name).collect(Collectors.toSet());
+        Collection<KeyspaceQuorum> unserved = served.missing();
+        Set<String> open = keyspaces.stream().map(Served::name).collect(Collectors.toSet());
+        Set<String> names = new HashSet<>(open);
+        unserved.forEach(keyspace -> names.add(keyspace.keyspace()));
         attempts.entrySet()
                 .removeIf(last -> ring.isEmpty()
                         || last.getValue().epoch() != ring.get().epoch()
-                        || !names.contains(last.getKey()));
+                        || !names.contains(last.getKey())
+                        || !last.getValue().wasServed() && open.contains(last.getKey()));
         if (running.isEmpty() && ring.isPresent()) {
             // Leftovers of the arcs that a job brings back are not searched for.
             if (!names.isEmpty()
@@ -103,12 +123,27 @@ final class Cleaner {
                     && attempts.values().stream().allMatch(Attempt::isFinal)) {
                 HandedOver.note(environment.storage().system(), ring.get());
             }
-            keyspaces.stream().filter(this::isDue).findFirst().ifPresent(keyspace -> begin(ring.get(), keyspace));
+            keyspaces.stream()
+                    .filter(keyspace -> isDue(keyspace.name()))
+                    .findFirst()
+                    .ifPresentOrElse(
+                            keyspace -> begin(ring.get(), keyspace.settings()), () -> searchOne(ring.get(), unserved));
         }
     }
 
-    private boolean isDue(Served keyspace) {
-        Attempt last = attempts.get(keyspace.name());
+    /** The leftovers of a keyspace that is not served cannot be handed over, but must be counted. */
+    private void searchOne(Ring ring, Collection<KeyspaceQuorum> unserved) {
+        unserved.stream()
+                .filter(keyspace -> isDue(keyspace.keyspace()) && missing.isOverdue(keyspace.keyspace()))
+                .findFirst()
+                .ifPresent(keyspace -> {
+                    environment.storage().openTable(new TableSpec(keyspace.keyspace(), environment.versioning()));
+                    begin(ring, KeyspaceSettings.of(keyspace.keyspace(), KeyspaceMode.CAUSAL, keyspace.copies()));
+                });
+    }
+
+    private boolean isDue(String keyspace) {
+        Attempt last = attempts.get(keyspace);
         return last == null || !last.isFinal() && environment.now() - last.nextNanos() >= 0;
     }
 
@@ -116,13 +151,19 @@ final class Cleaner {
      * Only the ring gives arcs away. A smaller N in the configuration does not, because other nodes may still read from this one, and
      * a typing error must not cost copies.
      */
-    private void begin(Ring ring, Served keyspace) {
-        KeyspaceSettings settings = keyspace.settings();
-        KeyspaceSettings kept = KeyspaceSettings.of(settings.name(), settings.mode(), widest.copiesOf(settings.name()));
+    private void begin(Ring ring, KeyspaceSettings settings) {
+        KeyspaceSettings kept = KeyspaceSettings.of(
+                settings.name(), settings.mode(), Math.max(settings.copies(), widest.copiesOf(settings.name())));
         List<KeyspaceRange> foreign = LeftoverSearch.foreign(settings.name(), shares.of(ring, kept));
         // Doubts about arcs that were given away; one that cannot be removed now only keeps being reported.
         environment.doubts().remove(foreign, Completion.of(removed -> {}, failure -> {}));
-        running = Optional.of(new Cleanup(environment, requests, ring, keyspace, this::ended));
+        running = Optional.of(new Cleanup(
+                environment,
+                requests,
+                ring,
+                settings,
+                served.named(settings.name()).isPresent(),
+                this::ended));
         running.get().start(foreign);
     }
 
@@ -141,6 +182,7 @@ final class Cleaner {
                 cleanup.keyspace(),
                 new Attempt(
                         cleanup.epoch(),
+                        cleanup.isServed(),
                         cleanup.pending(),
                         cleanup.problem(),
                         isClean || !environment.isAtSecondLevel(),

@@ -1,13 +1,14 @@
 package io.annulus.repair;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.HandoverReply;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
-import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.RangeDrop;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.peer.Calls;
@@ -51,7 +52,8 @@ final class Cleanup {
     private final RepairEnvironment environment;
     private final Calls<HandoverReply> requests;
     private final Ring ring;
-    private final Served keyspace;
+    private final KeyspaceSettings keyspace;
+    private final boolean isServed;
     private final Consumer<Cleanup> ended;
     private final Deque<KeyspaceRange> todo = new ArrayDeque<>();
     private final List<KeyspaceRange> confirmed = new ArrayList<>();
@@ -69,12 +71,14 @@ final class Cleanup {
             RepairEnvironment environment,
             Calls<HandoverReply> requests,
             Ring ring,
-            Served keyspace,
+            KeyspaceSettings keyspace,
+            boolean isServed,
             Consumer<Cleanup> ended) {
         this.environment = environment;
         this.requests = requests;
         this.ring = ring;
         this.keyspace = keyspace;
+        this.isServed = isServed;
         this.ended = ended;
         this.beganNanos = environment.now();
     }
@@ -94,6 +98,10 @@ final class Cleanup {
 
     String keyspace() {
         return keyspace.name();
+    }
+
+    boolean isServed() {
+        return isServed;
     }
 
     long epoch() {
@@ -127,7 +135,9 @@ final class Cleanup {
             return;
         }
         found = leftovers.size();
-        if (found > 0 && !environment.isAtSecondLevel()) {
+        if (found > 0 && !isServed) {
+            problem = "They are kept, because " + RingKeyspaces.notServed(keyspace.name()) + ".";
+        } else if (found > 0 && !environment.isAtSecondLevel()) {
             problem = "Dropping them needs feature level 2: upgrade every node, then run kv:upgrade --commit.";
         } else {
             leftovers.stream().filter(this::mayBeHandedOver).forEach(todo::add);
@@ -184,7 +194,7 @@ final class Cleanup {
     }
 
     private boolean mayBeHandedOver(KeyspaceRange arc) {
-        if (!new SettledArcs(ring).include(arc.first(), keyspace.settings())) {
+        if (!new SettledArcs(ring).include(arc.first(), keyspace)) {
             problem = "They are kept until the job that moves them has ended.";
             return false;
         }
@@ -195,13 +205,13 @@ final class Cleanup {
 
     private void waitFor(RingMember owner, String why) {
         if (failed.add(owner.node())) {
-            problem = "They are kept until every owner confirms that it has all their data, but " + owner.node() + " "
-                    + why + ".";
+            problem = "They are kept until every owner confirms that it has all their data of keyspace '"
+                    + keyspace.name() + "', but " + owner.node() + " " + why + ".";
         }
     }
 
     private List<RingMember> ownersOf(KeyspaceRange arc) {
-        return ring.replicas(arc.first(), keyspace.settings()).read().list().owners();
+        return ring.replicas(arc.first(), keyspace).read().list().owners();
     }
 
     private void fail(Throwable cause) {

@@ -176,6 +176,7 @@ final class Comparison {
             problem = pair.other().node() + " " + refusal.get();
             isUnserved = reply.filter(it -> it.status() == ReplicaStatus.UNKNOWN_KEYSPACE)
                     .isPresent();
+            problem += isUnserved ? " (keyspace '" + pair.keyspace() + "')" : "";
         } else {
             List<Long> theirs = reply.get().sums();
 

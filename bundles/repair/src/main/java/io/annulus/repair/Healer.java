@@ -1,6 +1,7 @@
 package io.annulus.repair;
 
 import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
@@ -12,6 +13,7 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
@@ -97,6 +99,12 @@ final class Healer {
                 .toList();
         underway.clear();
         underway.addAll(going);
+        served.missing().stream()
+                .map(KeyspaceQuorum::keyspace)
+                .filter(name -> damaged.stream().anyMatch(range -> range.table().equals(name)))
+                .findFirst()
+                .ifPresent(
+                        name -> alone = "Corrupt data is not repaired, because " + RingKeyspaces.notServed(name) + ".");
         for (Served keyspace : keyspaces) {
             damaged.stream()
                     .filter(range -> range.table().equals(keyspace.name()))

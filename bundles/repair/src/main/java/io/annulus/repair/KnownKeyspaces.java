@@ -5,6 +5,9 @@ import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.support.codec.SealedValue;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -14,7 +17,7 @@ import java.util.TreeMap;
 import java.util.function.BinaryOperator;
 
 /**
- * All keyspaces that this node has ever served: one whose configuration is missing still has its data
+ * All keyspaces that this node has served and not seen dropped: one whose configuration is missing still has its data
  * here. Kept in the system store; the layout stands in the package's documentation. Owned by the event loop.
  */
 final class KnownKeyspaces {
@@ -52,11 +55,13 @@ final class KnownKeyspaces {
         system.read(valueName).ifPresent(this::read);
     }
 
-    /** Notes what is served now. What could not be written is written when this is called again. */
-    void look(Collection<KeyspaceSettings> served) {
+    /** Notes what is served now, and forgets what is dropped. What could not be written is written when this is called again. */
+    void look(Collection<KeyspaceSettings> served, AgreedValues agreed) {
+        changed |= known.keySet().removeIf(name -> Generation.of(agreed, name).isDropped());
         for (KeyspaceSettings settings : served) {
             KeyspaceQuorum before = known.get(settings.name());
-            changed |= !known.merge(settings.name(), quorumOf(settings), choice).equals(before);
+            changed |= !known.merge(settings.name(), RingKeyspaces.quorumOf(settings), choice)
+                    .equals(before);
         }
         if (changed && !writing) {
             changed = false;
@@ -76,10 +81,6 @@ final class KnownKeyspaces {
     /** N of a keyspace; 0 for one that is not known. */
     int copiesOf(String keyspace) {
         return known.containsKey(keyspace) ? known.get(keyspace).copies() : 0;
-    }
-
-    private static KeyspaceQuorum quorumOf(KeyspaceSettings settings) {
-        return new KeyspaceQuorum(settings.name(), settings.copies(), settings.reads(), settings.writes());
     }
 
     private byte[] encode() {

@@ -46,7 +46,7 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
     /** Any thread. */
     List<Problem> problems() {
         LostArcs lost = new LostArcs(environment.agreed());
-        return environment.keyspaces().get().stream()
+        return environment.allKeyspaces().stream()
                 .filter(KeyspaceSettings::linearizable)
                 .map(KeyspaceSettings::name)
                 .filter(keyspace -> !lost.of(keyspace).isEmpty())
@@ -90,9 +90,9 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
                         .toList();
     }
 
-    /** A keyspace that this node does not serve may be linearizable on others. */
+    /** A keyspace that neither the ring nor this node knows may be linearizable on others. */
     private boolean mayBeLinearizable(String keyspace) {
-        return environment.keyspaces().get().stream()
+        return environment.allKeyspaces().stream()
                 .filter(settings -> settings.name().equals(keyspace))
                 .allMatch(KeyspaceSettings::linearizable);
     }

@@ -7,15 +7,18 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Copies what this node is to own while the ring's movement is in its copying phase, and says how far it is. Owned by the event loop. */
 final class NewOwner {
+
+    private static final int MOST_NAMED = 3;
 
     private final RepairEnvironment environment;
     private final Copier upkeep;
@@ -51,18 +54,22 @@ final class NewOwner {
         boolean isKnown = state.ring().isPresent() && epoch >= movement && state.standing() != Standing.CONFLICT;
         Optional<Intake> current = intake.filter(any -> any.movement() == movement);
         List<KeyspaceQuorum> complete = new ArrayList<>();
-        List<KeyspaceQuorum> lacking = new ArrayList<>();
+        List<KeyspaceQuorum> lacking = new ArrayList<>(served.missing());
+        String problem = Stream.concat(
+                        current.map(Intake::problem).filter(text -> !text.isEmpty()).stream(),
+                        lacking.stream()
+                                .limit(MOST_NAMED)
+                                .map(keyspace -> "Streaming waits, because "
+                                        + RingKeyspaces.notServed(keyspace.keyspace()) + "."))
+                .collect(Collectors.joining(" "));
         long ranges = 0;
         long done = 0;
         boolean isToCopy = copying(state).filter(any -> any.id() == movement).isPresent();
         Map<String, KeyspaceIntake> copying = current.map(Intake::keyspaces).orElse(Map.of());
-        Set<String> open = served.all().stream().map(Served::name).collect(Collectors.toSet());
-        for (KeyspaceQuorum keyspace : served.ever()) {
-            Optional<KeyspaceIntake> part = Optional.ofNullable(copying.get(keyspace.keyspace()));
-            boolean isComplete = isKnown
-                    && open.contains(keyspace.keyspace())
-                    && part.map(KeyspaceIntake::isComplete).orElse(!isToCopy);
-            (isComplete ? complete : lacking).add(keyspace);
+        for (Served keyspace : served.all()) {
+            Optional<KeyspaceIntake> part = Optional.ofNullable(copying.get(keyspace.name()));
+            boolean isComplete = isKnown && part.map(KeyspaceIntake::isComplete).orElse(!isToCopy);
+            (isComplete ? complete : lacking).add(RingKeyspaces.quorumOf(keyspace.settings()));
             ranges += part.map(KeyspaceIntake::ranges).orElse(0);
             done += part.map(KeyspaceIntake::done).orElse(0);
         }
@@ -75,7 +82,7 @@ final class NewOwner {
                 done,
                 current.map(Intake::bytes).orElse(0L),
                 storedBytes(),
-                current.map(Intake::problem).orElse(""));
+                problem);
     }
 
     /** Stops copying; what is kept of it stays. */

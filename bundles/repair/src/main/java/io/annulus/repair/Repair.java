@@ -34,6 +34,7 @@ public final class Repair implements Repairs {
 
     private final RepairEnvironment environment;
     private final ServedKeyspaces served;
+    private final MissingKeyspaces missing;
     private final Asking asking;
     private final DoubtDesk doubts;
     private final LossDesk losses;
@@ -56,6 +57,7 @@ public final class Repair implements Repairs {
     public Repair(RepairEnvironment environment) {
         this.environment = environment;
         this.served = new ServedKeyspaces(environment);
+        this.missing = new MissingKeyspaces(environment, served);
         this.source = new CopySource(environment, served);
         this.asking = new Asking(environment);
         KnownShares shares = new KnownShares(environment.self());
@@ -75,7 +77,7 @@ public final class Repair implements Repairs {
         this.doubts = new DoubtDesk(environment, asking.doubts(), served);
         this.losses = new LossDesk(environment, doubts);
         this.handovers = new HandoverHandler(copier, served);
-        this.cleaner = new Cleaner(environment, asking.handovers(), served, shares);
+        this.cleaner = new Cleaner(environment, asking.handovers(), served, missing, shares);
     }
 
     /**
@@ -97,10 +99,12 @@ public final class Repair implements Repairs {
                 Verb.HANDOVER_REQUEST,
                 Verb.HANDOVER_REPLY);
         registrations.add(environment.messenger().listen(verbs, this::onMessage));
+        registrations.add(environment.rings().listen(state -> served.remember()));
         registrations.add(environment.rings().listen(newOwner::onRing));
         registrations.add(environment.rings().listen(state -> handovers.dropOutdated()));
         registrations.add(environment.runtime().problems().add(this::problems));
         registrations.add(environment.runtime().problems().add(losses::problems));
+        registrations.add(environment.runtime().problems().add(missing::problems));
         newOwner.onRing(environment.rings().state());
         look();
         healer.start();
@@ -195,7 +199,7 @@ public final class Repair implements Repairs {
     /** A keyspace must be known even if its configuration is gone before anybody asks. */
     private void look() {
         timer = environment.atNextTick(LOOK_NANOS, this::look);
-        served.ever();
+        missing.look(cleaner::hasLeftovers);
         environment.ring().ifPresent(trees::follow);
     }
 

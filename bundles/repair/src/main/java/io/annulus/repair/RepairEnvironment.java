@@ -22,6 +22,7 @@ import io.annulus.spi.repair.Doubts;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.peer.Peers;
 import io.annulus.support.scan.PageReader;
@@ -70,6 +71,11 @@ public record RepairEnvironment(
     @Override
     public NodeId self() {
         return storage.identity().node();
+    }
+
+    /** Those of the ring and those that this node serves. Any thread. */
+    List<KeyspaceSettings> allKeyspaces() {
+        return RingKeyspaces.of(rings.state(), keyspaces.get());
     }
 
     AgreedValues agreed() {

@@ -4,6 +4,7 @@ import io.annulus.api.repair.RepairRound;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -116,10 +117,13 @@ final class Round {
     boolean isThorough(List<ArcPair> pairs) {
         Predicate<ArcPair> isDone = pair ->
                 unserved.contains(pair.id()) || pair.id().enclosingIn(finished).isPresent();
+        Predicate<ArcPair> isCovered = pair -> RingKeyspaces.defines(ring, pair.keyspace())
+                ? pair.id().enclosingIn(finished).isPresent()
+                : isDone.test(pair);
         Map<List<?>, List<ArcPair>> byArc =
                 pairs.stream().collect(Collectors.groupingBy(pair -> List.of(pair.keyspace(), pair.arc())));
         return failed.stream().allMatch(isDone)
-                && byArc.values().stream().allMatch(owners -> owners.stream().anyMatch(isDone));
+                && byArc.values().stream().allMatch(owners -> owners.stream().anyMatch(isCovered));
     }
 
     RepairRound progress() {
@@ -157,7 +161,11 @@ final class Round {
 
     private void begin(ArcPair pair) {
         Optional<Served> keyspace = means.served().named(pair.keyspace());
-        if (keyspace.isEmpty()
+        if (keyspace.isEmpty() && RingKeyspaces.defines(ring, pair.keyspace())) {
+            problem = RingKeyspaces.notServed(pair.keyspace());
+            failed.add(pair);
+            means.health().skipped(pair, problem);
+        } else if (keyspace.isEmpty()
                 || !means.trees().covers(ring, keyspace.get(), new TokenPrefix(pair.arcBits(), pair.arc()))) {
             // It is compared under the next ring, or never again.
             compared++;

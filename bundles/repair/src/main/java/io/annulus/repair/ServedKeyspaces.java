@@ -5,13 +5,14 @@ import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.storage.Table;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 
-/** The keyspaces that this node serves, with their tables. Owned by the event loop. */
+/** The keyspaces that this node serves, with their tables, and those that it does not. Owned by the event loop. */
 final class ServedKeyspaces {
 
     /**
@@ -68,12 +69,22 @@ final class ServedKeyspaces {
         return served.values();
     }
 
-    /** All that were ever served, as they were configured last, in order of name. */
-    Collection<KeyspaceQuorum> ever() {
-        ever.look(environment.keyspaces().get());
-        return ever.all().stream()
-                .filter(keyspace -> !isGone(keyspace.keyspace()))
-                .toList();
+    /** The keyspaces that exist but are not served here, in order of name: those of the ring, and any others that this node has served. */
+    Collection<KeyspaceQuorum> missing() {
+        all();
+        remember();
+        Map<String, KeyspaceQuorum> missing = new TreeMap<>();
+        ever.all().stream()
+                .filter(keyspace -> !served.containsKey(keyspace.keyspace()) && !isReleased(keyspace.keyspace()))
+                .forEach(keyspace -> missing.put(keyspace.keyspace(), keyspace));
+        environment.ring().ifPresent(ring -> RingKeyspaces.except(ring, served::containsKey)
+                .forEach(defined -> missing.put(defined.name(), RingKeyspaces.quorumOf(defined))));
+        return missing.values();
+    }
+
+    /** Below feature level 3, only the nodes' memory tells of a keyspace whose files are away. */
+    void remember() {
+        ever.look(environment.keyspaces().get(), environment.agreed());
     }
 
     Optional<Served> named(String name) {
@@ -88,12 +99,13 @@ final class ServedKeyspaces {
                 .findAny();
     }
 
-    /** A topology change does not wait for a dropped keyspace, nor for its released name. */
-    private boolean isGone(String name) {
-        Generation generation = Generation.of(environment.agreed(), name);
-        return generation.cause() != Generation.Cause.TRUNCATED
-                && environment.keyspaces().get().stream()
-                        .noneMatch(settings -> settings.name().equals(name));
+    /** Whether this node has missed the drop of a keyspace whose name is free now. */
+    private boolean isReleased(String name) {
+        return Generation.of(environment.agreed(), name).cause() == Generation.Cause.REUSED
+                && environment
+                        .ring()
+                        .filter(ring -> RingKeyspaces.rulesOut(ring, name))
+                        .isPresent();
     }
 
     private void open(KeyspaceSettings settings) {

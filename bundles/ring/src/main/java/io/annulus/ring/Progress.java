@@ -86,11 +86,13 @@ final class Progress {
             return Optional.of("waiting for a majority of the members to be up, so that all keyspaces are known");
         }
         try {
-            workOut(ring, Reports.keyspaces(replies, ring.value().layout()));
+            workOut(ring, Reports.keyspaces(replies, ring));
         } catch (IllegalStateException unlikeConfigurations) {
             return Optional.of(unlikeConfigurations.getMessage());
         }
-        return move.isSwitched() ? readersOfOldOwners(ring, move, replies, nowNanos) : lackingCopies(replies);
+        return move.isSwitched()
+                ? readersOfOldOwners(ring, move, replies, nowNanos)
+                : lackingCopies(ring.value().layout(), replies);
     }
 
     /** Whether somebody who was declared dead is to copy something, as far as {@link #obstacle} has worked that out. */
@@ -124,7 +126,7 @@ final class Progress {
     }
 
     /** A member that is down keeps it from going on, unless it has nothing to copy. */
-    private Optional<String> lackingCopies(Map<RingMember, MoveReply> replies) {
+    private Optional<String> lackingCopies(Layout layout, Map<RingMember, MoveReply> replies) {
         List<String> lacking = new ArrayList<>();
         copiers.forEach((keyspace, nodes) -> {
             for (NodeId node : nodes) {
@@ -135,9 +137,12 @@ final class Progress {
                 if (reply.isEmpty()) {
                     lacking.add(node + " must stream '" + keyspace
                             + "' but is down or has lost its data directory; start it, or cancel the job");
-                } else if (!names(reply.get().complete(), keyspace)) {
+                } else if (reply.get().complete().stream()
+                        .map(layout::quorumOf)
+                        .noneMatch(keyspaces.get(keyspace)::equals)) {
                     lacking.add(
                             names(reply.get().lacking(), keyspace)
+                                            || names(reply.get().complete(), keyspace)
                                     ? node + " is streaming '" + keyspace + "'" + problem(reply.get())
                                     : node + " does not serve '" + keyspace + "'; add annulus.keyspace-" + keyspace
                                             + ".cfg to that node");

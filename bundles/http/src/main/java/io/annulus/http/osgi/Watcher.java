@@ -8,6 +8,7 @@ import io.annulus.http.History;
 import io.annulus.http.Moves;
 import io.annulus.http.PageState;
 import io.annulus.http.Scene;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Executors;
@@ -129,7 +130,7 @@ public final class Watcher {
                 heard.get(),
                 annulus.ring()
                         .ring()
-                        .map(ring -> moves.of(ring, annulus.keyspaces()))
+                        .map(ring -> moves.of(ring, RingKeyspaces.of(annulus)))
                         .orElse(List.of()),
                 history.points(),
                 changes,

@@ -1,14 +1,18 @@
 package io.annulus.regions.send;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.RingMember;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Members;
 import io.annulus.regions.message.Reply.Progress;
 import io.annulus.regions.message.Request;
+import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** The members that share arcs with this node, computed once for each ring. Owned by the event loop. */
 public final class CoOwners {
@@ -33,9 +37,15 @@ public final class CoOwners {
                 .filter(ring -> ring.epoch() != knownEpoch || known.isEmpty())
                 .ifPresent(ring -> {
                     knownEpoch = ring.epoch();
-                    known = keyspaces.stream()
+                    Stream<KeyspaceSettings> served = keyspaces.stream()
                             .flatMap(name -> host.keyspace(name).stream())
-                            .flatMap(keyspace -> ring.sharesOf(local.self(), keyspace.settings()).stream())
+                            .map(LinkedKeyspace::settings);
+                    List<KeyspaceSettings> others = RingKeyspaces.except(
+                            ring,
+                            name -> !keyspaces.contains(name)
+                                    || host.keyspace(name).isPresent());
+                    known = Stream.concat(served, others.stream())
+                            .flatMap(keyspace -> ring.sharesOf(local.self(), keyspace).stream())
                             .flatMap(arc -> arc.sources().stream())
                             .distinct()
                             .toList();

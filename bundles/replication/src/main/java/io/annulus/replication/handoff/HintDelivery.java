@@ -31,6 +31,8 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.RingKeyspaces;
+import io.annulus.spi.ring.WireName;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.peer.Gather;
 import java.util.Arrays;
@@ -54,7 +56,7 @@ final class HintDelivery implements HintTransport {
     /** A larger hint is delivered in parts. Well below the limits of a message (20 MiB) and of a commit log entry (16 MiB). */
     private static final int MOST_WHOLE_BYTES = 2 * HintLimit.MOST_BYTES;
 
-    /** What is not served after this will not be. */
+    /** A keyspace that is neither served nor defined after this time does not exist. */
     private static final long OPENED_NANOS = 3_600_000_000_000L;
 
     private final NodeContext node;
@@ -205,7 +207,7 @@ final class HintDelivery implements HintTransport {
                             safe -> safe.ifPresentOrElse(
                                     part -> replay(owner, keyspace, key, part, receiver), () -> receiver.accept(true)),
                             cause -> receiver.accept(false)));
-        } else if (node.now() - startNanos > OPENED_NANOS) {
+        } else if (isGone(keyspace)) {
             old.hold(owner, keyspace, key, record, succeeded(receiver));
         } else {
             receiver.accept(false);
@@ -247,7 +249,7 @@ final class HintDelivery implements HintTransport {
             receiver.accept(false);
         } else if (placement.isPresent() && (placement.get().isMoving() || !owns || isOnAnotherDisk(owner))) {
             spread(state.get(), key, record, placement.get().writers(), receiver);
-        } else if (placement.isPresent() || !isMoving()) {
+        } else if (placement.isPresent() || !isMoving() && !isOnAnotherDisk(owner)) {
             node.membership()
                     .member(owner)
                     .ifPresentOrElse(
@@ -302,16 +304,21 @@ final class HintDelivery implements HintTransport {
                 .findFirst();
     }
 
-    /** What nobody serves any more would be offered for ever, and no delete be forgotten as long as there are hints. */
+    /** A hint of a keyspace that does not exist would be offered for ever, and block every purge. */
     private boolean isRetired(ReplicaStatus status, String keyspace, byte[] record) {
-        boolean isRetired = status == ReplicaStatus.UNKNOWN_KEYSPACE
-                && node.keyspaces().findOnWire(keyspace).isEmpty()
-                && node.now() - startNanos > OPENED_NANOS
-                && age.isOld(record);
+        boolean isRetired = status == ReplicaStatus.UNKNOWN_KEYSPACE && isGone(keyspace) && age.isOld(record);
         if (isRetired) {
             hints.noneKept();
         }
         return isRetired;
+    }
+
+    private boolean isGone(String keyspace) {
+        return node.now() - startNanos > OPENED_NANOS
+                && node.keyspaces().findOnWire(keyspace).isEmpty()
+                && WireName.parse(keyspace).stream()
+                        .allMatch(name ->
+                                RingKeyspaces.rulesOut(node.ring().current().orElseThrow(), name.keyspace()));
     }
 
     private boolean isOnAnotherDisk(NodeId owner) {

@@ -1,5 +1,6 @@
 package io.annulus.replication.lease;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Leases;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.NodeId;
@@ -17,6 +18,7 @@ import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -348,9 +350,11 @@ public final class NodeLeases {
     }
 
     private List<String> linearizable() {
-        return node.keyspaces().all().stream()
-                .filter(KeyspaceState::hasAcceptors)
-                .map(KeyspaceState::name)
+        List<KeyspaceSettings> served =
+                node.keyspaces().all().stream().map(KeyspaceState::settings).toList();
+        return RingKeyspaces.of(node.ring().state(), served).stream()
+                .filter(KeyspaceSettings::linearizable)
+                .map(KeyspaceSettings::name)
                 .toList();
     }
 

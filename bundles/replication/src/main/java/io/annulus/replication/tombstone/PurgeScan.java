@@ -1,7 +1,9 @@
 package io.annulus.replication.tombstone;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.ForgetRequest.Tombstone;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -11,6 +13,7 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Intake;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -93,6 +96,7 @@ final class PurgeScan {
     void start() {
         if (owners.isValid()) {
             node.keyspaces().all().forEach(this::plan);
+            reportUnserved();
         }
         next();
     }
@@ -105,6 +109,17 @@ final class PurgeScan {
     void close() {
         closed = true;
         timer.cancel();
+    }
+
+    private void reportUnserved() {
+        Ring ring = node.ring().current().orElseThrow();
+        for (KeyspaceSettings keyspace :
+                RingKeyspaces.except(ring, name -> node.keyspaces().find(name).isPresent())) {
+            if (!ring.sharesOf(node.self(), keyspace).isEmpty()) {
+                isWhole = false;
+                round.hindered(RingKeyspaces.notServed(keyspace.name()));
+            }
+        }
     }
 
     private void plan(KeyspaceState keyspace) {

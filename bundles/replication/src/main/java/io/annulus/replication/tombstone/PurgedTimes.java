@@ -1,5 +1,6 @@
 package io.annulus.replication.tombstone;
 
+import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Verb;
@@ -16,7 +17,9 @@ import io.annulus.replication.replica.PastPurges;
 import io.annulus.spi.region.PurgedReply;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;
+import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.support.peer.Gather;
 import io.annulus.support.peer.Majority;
 import java.nio.charset.StandardCharsets;
@@ -72,6 +75,9 @@ public final class PurgedTimes implements PastPurges.Times {
 
     private long knownEpoch;
     private boolean awaitsUpgrade;
+
+    /** What this node has assumed at the upgrade, until the ring has adopted the keyspaces to which that applies too. */
+    private OptionalLong assumedMillis = OptionalLong.empty();
 
     public PurgedTimes(NodeContext node, SystemStore system, Retention retention) {
         this.node = node;
@@ -169,7 +175,7 @@ public final class PurgedTimes implements PastPurges.Times {
         } else if (awaitsUpgrade) {
             awaitsUpgrade = false;
             exchange(neighbours(), replies -> assumePurged());
-        } else if (ring.movement().isPresent()) {
+        } else if (assumeForAdopted(ring) || ring.movement().isPresent()) {
             exchange(neighbours(), replies -> {});
         }
     }
@@ -184,8 +190,25 @@ public final class PurgedTimes implements PastPurges.Times {
                 times.put(ASSUMED, millis);
                 times.put(ASSUMED + keyspace.wireName(), millis);
             }
+            assumedMillis = OptionalLong.of(millis);
+            node.ring().current().ifPresent(this::assumeForAdopted);
             exchange(neighbours(), replies -> {});
         }
+    }
+
+    /** Covers the keyspaces that this node does not serve. Returns whether this was the moment for that. */
+    private boolean assumeForAdopted(Ring ring) {
+        if (assumedMillis.isEmpty() || !Definitions.areAgreed(ring)) {
+            return false;
+        }
+        for (KeyspaceSettings keyspace : RingKeyspaces.of(ring)) {
+            times.putIfAbsent(ASSUMED, assumedMillis.getAsLong());
+            times.putIfAbsent(
+                    ASSUMED + Generation.of(ring.agreed(), keyspace.name()).wireName(keyspace.name()),
+                    assumedMillis.getAsLong());
+        }
+        assumedMillis = OptionalLong.empty();
+        return true;
     }
 
     /** A node that cannot store the times does not reply. */

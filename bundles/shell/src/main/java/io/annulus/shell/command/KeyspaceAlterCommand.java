@@ -10,6 +10,7 @@ import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Levels;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.KeyspaceCompleter;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -52,7 +53,7 @@ public final class KeyspaceAlterCommand extends ChangeAction {
     List<RingChange> changes(Node node) throws CommandException, InterruptedException {
         Annulus annulus = node.annulus();
         String name = Names.one(keyspace);
-        KeyspaceSettings settings = annulus.keyspaces().stream()
+        KeyspaceSettings settings = RingKeyspaces.of(annulus).stream()
                 .filter(known -> known.name().equals(name))
                 .findFirst()
                 .orElseThrow(() -> Keyspaces.unknown(name, annulus));

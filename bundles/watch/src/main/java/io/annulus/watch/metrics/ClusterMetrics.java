@@ -10,6 +10,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.watch.quorum.Quorums;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ final class ClusterMetrics {
             gauge(
                     "annulus_keys_without_quorum_ratio",
                     "Fraction of keys whose default reads or writes fail because too few replicas are up.",
-                    of(annulus -> annulus.keyspaces().stream()
+                    of(annulus -> RingKeyspaces.of(annulus).stream()
                             .map(keyspace ->
                                     Sample.of(Quorums.missing(annulus, keyspace), "keyspace", keyspace.name())))),
             gauge(

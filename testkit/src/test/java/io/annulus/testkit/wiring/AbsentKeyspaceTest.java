@@ -1,0 +1,225 @@
+package io.annulus.testkit.wiring;
+
+import static io.annulus.testkit.wiring.ConfiguredNodes.NAME;
+import static io.annulus.testkit.wiring.ConfiguredNodes.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.repair.Repairs;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Topology;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.simulator.DiskSettings;
+import io.annulus.simulator.SimulatedNode;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Work on a keyspace that exists while nodes do not serve it. */
+@Tag("slow")
+class AbsentKeyspaceTest {
+
+    private static final String ONE = "copies=1";
+    private static final String THREE = "copies=3";
+
+    private ConfiguredNodes nodes;
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "3, true", "4, true", "4, false"})
+    void aJobWaitsForAKeyspaceWhoseFilesAreAway(int level, boolean wasDropped) {
+        nodes = new ConfiguredNodes(level, TombstoneConfig.defaults(), 1, ONE, ONE, ONE);
+        if (wasDropped) {
+            dropAndRelease();
+        }
+        nodes.putAll(1);
+        nodes.edit("", 1, 2, 3);
+
+        begin(new RingChange.Join(member(3)), new RingChange.Leave(member(2).node()));
+        nodes.seconds(70);
+
+        assertNamed(nodes.await(topology().jobs()).get(0).explanation());
+        assertNamed(problems(1, "job"));
+        nodes.edit(ONE, 1, 2, 3);
+        awaitEnd();
+        nodes.node(2).die();
+        nodes.assertAllPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJobWaitsForAKeyspaceThatReopensForANewDefinition(boolean wasDropped) {
+        nodes = new ConfiguredNodes(FeatureLevel.highest(), TombstoneConfig.defaults(), 1, "", "");
+        Map<String, String> settings = Map.of("copies", "1", "feed", "true");
+        nodes.await(nodes.annulus(1).createKeyspace(NAME, settings));
+        if (wasDropped) {
+            nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+            nodes.await(nodes.annulus(1).createKeyspace(NAME, settings));
+        }
+        nodes.putAll(1);
+        for (int i = 0; i < 200; i++) {
+            nodes.await(nodes.keyspace(1).put(bytes("large" + i), new byte[5_000]));
+        }
+
+        RingJob job = begin(new RingChange.Join(member(2)));
+        nodes.node(2).crash();
+        nodes.await(topology().throttle(job.id(), 1_024));
+        nodes.edit("", 2);
+        DiskSettings slow = new DiskSettings(100_000_000, 200_000_000, 100_000, 65_536);
+        nodes.node(1).store().set(slow);
+        nodes.node(2).store().set(slow);
+
+        for (int i = 0; i < 30; i++) {
+            nodes.await(nodes.annulus(1).changeKeyspace(NAME, Map.of("feed", Boolean.toString(i % 2 == 1))));
+            nodes.world.runFor(Duration.ofMillis(1_500 + 37 * i));
+            assertEquals(
+                    RingJob.State.COPYING, nodes.await(topology().jobs()).get(0).state());
+        }
+
+        nodes.await(topology().throttle(job.id(), 32 << 20));
+        awaitEnd();
+        nodes.assertAllPresent();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void aJobDoesNotWaitForAReleasedName(int level) {
+        nodes = new ConfiguredNodes(level, TombstoneConfig.defaults(), 1, ONE, ONE);
+        nodes.seconds(2);
+        nodes.edit("", 1, 2);
+        dropAndRelease();
+
+        nodes.commit(new RingChange.Join(member(2)));
+
+        assertEquals(2, nodes.ring(1).owningMembers());
+    }
+
+    @Test
+    void creatingTheKeyspaceLetsAJobGoOnWithoutFiles() {
+        nodes = new ConfiguredNodes(FeatureLevel.highest(), TombstoneConfig.defaults(), 1, ONE, "");
+        nodes.putAll(1);
+        nodes.edit("", 1);
+        begin(new RingChange.Join(member(2)));
+        nodes.seconds(15);
+        assertNamed(problems(2, "repair"));
+
+        nodes.await(nodes.annulus(1).createKeyspace(NAME, Map.of("copies", "1")));
+
+        awaitEnd();
+        nodes.assertAllPresent();
+    }
+
+    @Test
+    void aFormerOwnerCountsTheLeftoversThatItCannotHandOver() {
+        nodes = new ConfiguredNodes(ONE, ONE, ONE);
+        nodes.putAll(1);
+        begin(new RingChange.Leave(member(3).node()));
+        nodes.until(() -> nodes.ring(3).members().size() == 2);
+        nodes.edit("", 3);
+        nodes.seconds(15);
+
+        assertTrue(ask(3, Repairs::cleanup).pending() > 0);
+        assertNamed(ask(3, Repairs::cleanup).problem());
+        assertNamed(problems(3, "repair"));
+        nodes.edit(ONE, 3);
+        nodes.seconds(15);
+        nodes.edit("", 3);
+        nodes.seconds(15);
+        assertEquals(0, ask(3, Repairs::cleanup).pending());
+        assertEquals("", problems(3, "repair"));
+    }
+
+    @Test
+    void antiEntropyAndPurgeNameItUntilItIsDropped() {
+        TombstoneConfig periods = new TombstoneConfig(20_000, 8_000, 10_000);
+        nodes = new ConfiguredNodes(FeatureLevel.highest(), periods, 0, THREE, THREE, "");
+
+        ask(3, repairs -> repairs.compare(true));
+        nodes.seconds(15);
+
+        assertNamed(ask(3, Repairs::status).requested().orElseThrow().problem());
+        assertNamed(nodes.annulus(3).tombstones().problem());
+        assertNamed(problems(3, "repair"));
+        nodes.await(nodes.annulus(3).dropKeyspace(NAME));
+        nodes.seconds(5);
+        assertEquals("", nodes.annulus(3).tombstones().problem() + problems(3, "repair"));
+    }
+
+    @Test
+    void oldHintsOutlastTheAbsence() {
+        TombstoneConfig periods = new TombstoneConfig(600_000, 8_000, 300_000);
+        nodes = new ConfiguredNodes(FeatureLevel.highest(), periods, 0, ONE, ONE);
+        nodes.node(2).stop();
+        nodes.seconds(10);
+        for (int i = 0; i < ConfiguredNodes.KEYS; i++) {
+            nodes.await(nodes.keyspace(1)
+                    .put(bytes("k" + i), bytes("v" + i), WriteOptions.acks(1).withSloppy(true)));
+        }
+
+        nodes.seconds(2);
+        long hints = nodes.annulus(1).status().hints().records();
+
+        nodes.edit("", periods, 1, 2);
+        nodes.seconds(3_700);
+
+        assertTrue(hints > 0);
+        assertEquals(hints, nodes.annulus(1).status().hints().records());
+    }
+
+    private void dropAndRelease() {
+        nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+        nodes.await(nodes.annulus(1).reuseKeyspace(NAME));
+        nodes.seconds(5);
+    }
+
+    private RingJob begin(RingChange... changes) {
+        for (RingChange change : changes) {
+            nodes.await(topology().add(change));
+        }
+        return nodes.await(topology().commit(true));
+    }
+
+    private void awaitEnd() {
+        nodes.untilAll(number -> nodes.ring(number).movement().isEmpty());
+    }
+
+    private Topology topology() {
+        return nodes.at(1).topology().orElseThrow();
+    }
+
+    private RingMember member(int number) {
+        SimulatedNode node = nodes.node(number);
+        return new RingMember(
+                node.settings().node(),
+                node.settings().endpoint(),
+                node.storage().identity().storeId(),
+                node.settings().rack(),
+                100);
+    }
+
+    private <T> T ask(int number, Function<Repairs, T> question) {
+        return nodes.await(CompletableFuture.supplyAsync(
+                () -> question.apply(nodes.at(number).repairs().orElseThrow()),
+                nodes.node(number).loop()::execute));
+    }
+
+    private String problems(int number, String kind) {
+        return nodes.annulus(number).diagnose().stream()
+                .filter(problem -> problem.kind().equals(kind))
+                .map(problem -> problem.message())
+                .reduce("", String::concat);
+    }
+
+    private static void assertNamed(String text) {
+        assertTrue(text.contains("does not serve keyspace '" + NAME + "'"), text);
+    }
+}
