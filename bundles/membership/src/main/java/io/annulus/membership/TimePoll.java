@@ -59,7 +59,7 @@ final class TimePoll {
     private List<RingMember> voters = List.of();
     private boolean sharesTime;
     private OptionalLong askingSinceMillis = OptionalLong.empty();
-    private long lastConfirmedMillis;
+    private long lastAgreedMillis;
     private long wallAtStartMillis;
     private Cancellable timer = () -> {};
 
@@ -74,7 +74,7 @@ final class TimePoll {
 
     void onRing(Ring ring) {
         if (voters.isEmpty()) {
-            lastConfirmedMillis = uptimeMillis();
+            lastAgreedMillis = uptimeMillis();
         }
         voters = ring.voters();
         sharesTime = ring.featureLevel() >= FeatureLevel.FOURTH;
@@ -118,8 +118,14 @@ final class TimePoll {
     }
 
     Optional<String> problem() {
-        if (voters.isEmpty() || time.isConfirmed() || uptimeMillis() - lastConfirmedMillis < REPORT_MILLIS) {
+        if (voters.isEmpty() || isOwnClockConfirmed() || uptimeMillis() - lastAgreedMillis < REPORT_MILLIS) {
             return Optional.empty();
+        }
+        if (time.isConfirmed()) {
+            return Optional.of(
+                    "the clock of this machine differs by "
+                            + Math.abs(runtime.time().wallMillis() - time.millis())
+                            + " ms from the confirmed time, by which values expire; check the clocks of all voters, and correct the wrong ones");
         }
         return Optional.of(
                 "this node has no confirmed time, so it refuses to read or write values that expire, and purges nothing; start or"
@@ -133,8 +139,8 @@ final class TimePoll {
         timer = runtime.loop()
                 .schedule(Ticks.untilNext(runtime.time(), TimeUnit.MILLISECONDS.toNanos(INTERVAL_MILLIS)), this::look);
         dropOutdated();
-        if (time.isConfirmed()) {
-            lastConfirmedMillis = uptimeMillis();
+        if (isOwnClockConfirmed()) {
+            lastAgreedMillis = uptimeMillis();
         }
         if (!isInDoubt()) {
             askingSinceMillis = OptionalLong.empty();
@@ -153,21 +159,21 @@ final class TimePoll {
 
     /** The agreement of most voters ends a poll, so one wrong clock in a large ring does not make all nodes ask for ever. */
     private boolean isInDoubt() {
-        Reading own = ownReading();
-        if (own.confirmed().isEmpty()
-                || !vote().agree(own.clock(), own.confirmed().get())) {
+        if (!isOwnClockConfirmed()) {
             return true;
         }
-        long agreeing = own.isVoter() ? 1 : 0;
+        long agreeing = isVoter(self) ? 1 : 0;
         boolean isContradicted = false;
         for (Reading other : readings()) {
-            boolean agrees = vote().agree(
-                            other.confirmed().orElse(other.clock()),
-                            own.confirmed().get());
+            boolean agrees = vote().agree(other.confirmed().orElse(other.clock()), new Time(time.millis(), 0));
             agreeing += agrees && other.isVoter() ? 1 : 0;
             isContradicted |= !agrees;
         }
         return isContradicted && 2 * agreeing <= voters.size();
+    }
+
+    private boolean isOwnClockConfirmed() {
+        return time.isConfirmed() && Math.abs(runtime.time().wallMillis() - time.millis()) <= time.toleranceMillis();
     }
 
     private void decide() {

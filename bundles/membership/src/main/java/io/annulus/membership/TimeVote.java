@@ -48,9 +48,17 @@ record TimeVote(int voters, long toleranceMillis) {
                 .or(() -> ofMajority(votes.stream().flatMap(vote -> vote.confirmed.stream())))
                 .or(own::confirmed)
                 .or(() -> known.stream().skip(Math.max(0, known.size() - 1) / 2).findFirst())
-                .filter(time -> own.confirmed.filter(held -> agree(held, time)).isEmpty())
-                .map(time -> mostExact(time, known))
-                .map(time -> agree(own.clock, time) ? own.clock.millis : time.millis);
+                .flatMap(time -> adopted(own, time, mostExact(time, known)));
+    }
+
+    /** A node prefers its own clock, and then the time that it has, as long as they agree with the decision. */
+    private Optional<Long> adopted(Reading own, Time decided, Time exact) {
+        Optional<Time> held = own.confirmed.filter(time -> agree(time, decided));
+        if (agree(own.clock, exact)) {
+            return Optional.of(own.clock.millis)
+                    .filter(any -> held.filter(time -> agree(time, own.clock)).isEmpty());
+        }
+        return Optional.of(exact.millis).filter(any -> held.isEmpty());
     }
 
     boolean agree(Time one, Time other) {

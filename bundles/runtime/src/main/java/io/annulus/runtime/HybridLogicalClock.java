@@ -24,6 +24,9 @@ public final class HybridLogicalClock implements HybridClock {
     /** After a jump another clock is heard of within this time, if there is one. */
     private static final long APART_NANOS = 5_000 * NANOS_PER_MILLI;
 
+    /** Two readings of the same clocks can differ by this much. */
+    private static final long LEAST_TOLERANCE_MILLIS = 100;
+
     private final TimeSource time;
     private final long limitMillis;
     private final ConfirmedTime confirmed;
@@ -54,7 +57,7 @@ public final class HybridLogicalClock implements HybridClock {
                     "the clock drift limit must not be negative, but is " + limitMillis + " ms");
         }
         this.limitMillis = limitMillis;
-        this.confirmed = new CarriedTime(time, this::millis, limitMillis);
+        this.confirmed = new CarriedTime(time, this::millis, Math.max(LEAST_TOLERANCE_MILLIS, limitMillis));
         this.startNanos = time.nanos();
         follow();
     }

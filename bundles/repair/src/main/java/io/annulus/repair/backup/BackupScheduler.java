@@ -159,8 +159,7 @@ public final class BackupScheduler {
 
     private BackupStatus status(Optional<Series> series) {
         Optional<Claim> good = series.flatMap(Series::good);
-        long wallAge = series.map(known -> node.runtime().clock().millis() - known.sinceMillis())
-                .orElse(0L);
+        long wallAge = series.map(known -> nowMillis() - known.sinceMillis()).orElse(0L);
         long age = Math.max(wallAge, sameGood.millis(good));
         boolean isOld = node.rings()
                 .state()
@@ -200,7 +199,8 @@ public final class BackupScheduler {
         if (node.rings().votesOnlyOnRequest()) {
             return Optional.of("This node runs on a copied data directory. Declare that directory the latest.");
         }
-        if (!node.runtime().clock().isTrusted()) {
+        if (!node.runtime().clock().isTrusted()
+                || !node.runtime().clock().confirmed().isConfirmed()) {
             return Optional.of("The other nodes have not confirmed this node's clock. Correct it, or retry.");
         }
         return restoring(agreed()).map(BackupHealth::unfinished).or(() -> series.flatMap(Series::running)
@@ -224,8 +224,12 @@ public final class BackupScheduler {
 
     /** The monotonic clock keeps backups coming after the wall clock was set back. */
     private boolean isOutdated(Claim good) {
-        return schedule.periodOf(node.runtime().clock().millis()) > schedule.periodOf(good.startMillis())
+        return schedule.periodOf(nowMillis()) > schedule.periodOf(good.startMillis())
                 || sameGood.millis(Optional.of(good)) > schedule.everyMillis();
+    }
+
+    private long nowMillis() {
+        return node.runtime().clock().confirmed().estimateMillis();
     }
 
     private boolean canBegin() {
@@ -240,7 +244,7 @@ public final class BackupScheduler {
             done.onFailure(new IllegalStateException("This node is beginning or ending a backup. Retry."));
             return;
         }
-        long now = node.runtime().clock().millis();
+        long now = nowMillis();
         Series next = series.map(known -> known.claimed(self, now))
                 .orElseGet(() -> Series.first(node.runtime().random().nextLong(), self, now));
         vote(next, Completions.then(done, ring -> {

@@ -36,8 +36,7 @@ public final class InfoCommand extends ListAction {
     /** Whether others confirm this node's clock. */
     private enum Clock {
         TRUSTED("agrees with the clocks of most other nodes"),
-        UNDECIDED(
-                "not yet checked against other nodes; until then this node does not timestamp last-write-wins writes"),
+        UNDECIDED("not yet confirmed by other nodes; until then this node refuses values that expire"),
         DISTRUSTED("differs from the clocks of most other nodes; this node does not"
                 + " timestamp last-write-wins writes until its time is corrected"),
         UNKNOWN("unknown, because the event loop is not running");
@@ -49,7 +48,7 @@ public final class InfoCommand extends ListAction {
         }
 
         static Clock of(HybridClock clock) {
-            if (clock.isUndecided()) {
+            if (clock.isUndecided() || clock.isTrusted() && !clock.confirmed().isConfirmed()) {
                 return UNDECIDED;
             }
             return clock.isTrusted() ? TRUSTED : DISTRUSTED;

@@ -37,4 +37,21 @@ class ForgettingModelTest {
 
         assertFalse(way.isEmpty(), "nothing goes wrong without " + left);
     }
+
+    @Test
+    void noClockMakesADeletedValueLookYoung() {
+        AgeModel model = new AgeModel(EnumSet.allOf(AgeModel.Rule.class));
+
+        assertEquals(List.of(), new Explorer<>(model::next, model::isBad).explore(model.firsts()));
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void withoutOneOfTheRulesOfAgeSomeClockDoes(AgeModel.Rule left) {
+        AgeModel model = new AgeModel(EnumSet.complementOf(EnumSet.of(left)));
+
+        assertFalse(new Explorer<>(model::next, model::isBad)
+                .explore(model.firsts())
+                .isEmpty());
+    }
 }

@@ -7,7 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Context;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.ring.RingChange;
 import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
@@ -16,8 +18,10 @@ import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.stream.LongStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A value that only one node has is deleted by its context, and one of the two writes comes from a wrong clock. */
 class OneWrongClockTest {
@@ -62,6 +66,72 @@ class OneWrongClockTest {
         run(15);
 
         assertHeldBy(STAND_IN);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovedOwnerWhoseClockWasAheadBringsNothingBack(boolean bootsCutOff) {
+        run(6);
+        if (bootsCutOff) {
+            store.world.network().isolate(store.node(OWNER));
+        }
+        restartOwner(86_400);
+        store.world.network().isolate(store.node(OWNER));
+        run(8);
+        Context written = put(OWNER, ALONE);
+        store.node(OWNER).crash();
+        store.world.network().heal();
+        store.await(store.keyspace(0).delete(key, WriteOptions.replacing(written)));
+        store.change(new RingChange.Remove(store.node(OWNER).settings().node()));
+        awaitPurge();
+
+        store.node(OWNER).skewWall(Duration.ZERO);
+        store.node(OWNER).restart();
+        run(40);
+
+        assertHeldBy(OWNER);
+    }
+
+    /** The machine has no battery for its clock, which goes on where it stopped. */
+    @Test
+    void aDeleteAfterAnUnknownDowntimeCoversAHint() {
+        run(6);
+        store.node(OWNER).crash();
+        run(120);
+        store.world.network().isolate(store.node(STAND_IN));
+        run(8);
+        Context written = put(STAND_IN, ALONE);
+        store.node(STAND_IN).crash();
+        store.world.network().isolate(store.node(OWNER));
+        store.node(OWNER).skewWall(Duration.ofSeconds(-128));
+        store.node(OWNER).restart();
+        run(8);
+        store.await(store.keyspace(OWNER).delete(key, ALONE.withContext(written)));
+        store.world.network().heal();
+        awaitPurge();
+
+        store.node(STAND_IN).restart();
+        run(15);
+
+        assertHeldBy(STAND_IN);
+    }
+
+    @Test
+    void aCorrectClockThatRestartsOutOfTouchKeepsItsTimestamps() {
+        run(6);
+        store.node(OWNER).crash();
+        run(20);
+        store.world.network().isolate(store.node(OWNER));
+        store.node(OWNER).restart();
+        run(5);
+        long millis = store.node(0).time().wallMillis();
+        put(OWNER, ALONE);
+        store.world.network().heal();
+        run(15);
+
+        ReadResult.Found found =
+                (ReadResult.Found) store.await(store.keyspace(0).get(key));
+        assertEquals(millis, found.siblings().get(0).writtenMillis(), 100);
     }
 
     private void restartOwner(int aheadSeconds) {
