@@ -78,7 +78,8 @@ public record Artifact(Path location) {
                 .toList();
     }
 
-    private Map<String, byte[]> read(String folder, String pattern) {
+    /** The files below a folder whose relative paths match a regular expression. */
+    Map<String, byte[]> read(String folder, String pattern) {
         try (FileSystem jar = Files.isDirectory(location) ? null : FileSystems.newFileSystem(location)) {
             Path root = jar == null ? location.resolve(folder) : jar.getPath(folder);
             Map<String, byte[]> contents = new TreeMap<>();

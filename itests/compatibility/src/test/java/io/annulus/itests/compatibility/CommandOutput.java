@@ -63,6 +63,13 @@ final class CommandOutput {
             kv:export FOLDER/export
             kv:import FOLDER/export
             kv:import --existing merge FOLDER/export
+            kv:export-verify FOLDER/export
+            kv:export-verify FOLDER/absent
+            kv:backup --json status
+            kv:hints --json --held drop
+            kv:repair --json --doubts
+            kv:keyspace-create --mode unknown created
+            kv:keyspace-set unknown timeout.millis=1000
             kv:truncate --keyspace locks
             kv:keyspace-drop locks
             """.lines().toList();
@@ -109,6 +116,14 @@ final class CommandOutput {
             kv:regions --json
             kv:upgrade --json --no-format
             kv:watch --json --count 1
+            kv:backup --json --no-format status
+            kv:hot-keys --json
+            kv:backup --json list
+            kv:backup --json create
+            kv:backup --json verify
+            kv:backup --json restore
+            kv:backup --json abandon
+            kv:repair --json --holders-stopped
             """.lines().toList();
 
     private final Surface surface;

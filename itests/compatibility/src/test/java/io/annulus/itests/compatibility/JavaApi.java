@@ -160,11 +160,11 @@ final class JavaApi {
         return fact.replaceAll("\\bjava\\.lang\\.(?=[A-Z])", "").strip();
     }
 
-    /** The type and its supertypes outside the JDK. */
+    /** The type and its supertypes outside the JDK and Camel. */
     private static List<Class<?>> hierarchy(Class<?> type) {
         List<Class<?>> all = new ArrayList<>(List.of(type));
         Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-                .filter(parent -> !parent.getName().startsWith("java."))
+                .filter(parent -> !parent.getName().matches("(java|org\\.apache\\.camel)\\..*"))
                 .forEach(parent -> all.addAll(hierarchy(parent)));
         return all;
     }

@@ -8,6 +8,7 @@ import io.annulus.api.Client;
 import io.annulus.api.ClientFigures;
 import io.annulus.api.ClientLimits;
 import io.annulus.api.HintStatus;
+import io.annulus.api.HotKey;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Latencies;
 import io.annulus.api.LeaseHolder;
@@ -20,6 +21,10 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.admin.RecoveryPlan;
 import io.annulus.api.admin.UpgradeStatus;
+import io.annulus.api.backup.Backup;
+import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.BackupStatus;
+import io.annulus.api.backup.Backups;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
@@ -54,6 +59,7 @@ import io.annulus.api.watch.NodeWatch;
 import io.annulus.itests.compatibility.osgi.Overrides;
 import java.io.IOException;
 import java.lang.reflect.InvocationHandler;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -88,6 +94,7 @@ final class RareStates {
         unmergedSiblings();
         leasesAndFeed();
         regions();
+        backups();
         overrides.answer(Annulus.class, "diagnose", List.of(Problem.degraded(Problem.HINTS, "a problem")));
         overrides.answer(Annulus.class, "problems", List.of("a problem"));
         overrides.answer(NodeWatch.class, "events", List.of(new NodeEvent(1, "node/started", "started", Map.of())));
@@ -155,6 +162,8 @@ final class RareStates {
         Latencies one = new Latencies(List.of(1L), 1);
         List<OperationFigures> operations =
                 List.of(new OperationFigures("default", Operation.GET, one, one, Map.of("UnavailableException", 1L)));
+        overrides.answer(
+                Annulus.class, "hotKeys", completedFuture(List.of(new HotKey("default", "key".getBytes(UTF_8), 1, 1))));
         overrides.answer(Annulus.class, "operations", operations);
         overrides.answer(
                 Annulus.class,
@@ -230,6 +239,22 @@ final class RareStates {
         List<LinkStatus> links = List.of(new LinkStatus(link, LinkStatus.State.DOWN, 1, 1, 1, 1, "a problem"));
         overrides.answer(Regions.class, "links", links);
         overrides.answer(Regions.class, "survey", completedFuture(links));
+    }
+
+    private void backups() {
+        Path path = Path.of("backups");
+        Optional<BackupStatus.Attempt> attempt = Optional.of(new BackupStatus.Attempt("backup", "self", 1));
+        overrides.answer(
+                Backups.class,
+                "status",
+                new BackupStatus(
+                        Optional.of(path), attempt, attempt, Optional.of("a failure"), 1, true, Optional.of("backup")));
+        Backup backup = new Backup("series", 1, 1, "self", Map.of("default", 1L), 1);
+        BackupFolder good = new BackupFolder(path, Optional.of(backup), Optional.empty());
+        overrides.answer(
+                Backups.class, "list", List.of(good, new BackupFolder(path, Optional.empty(), Optional.of("a fault"))));
+        Stream.of("create", "verify", "restore", "abandonRestore")
+                .forEach(method -> overrides.answer(Backups.class, method, good));
     }
 
     private static MemberView view(NodeId node, MemberStatus status) {

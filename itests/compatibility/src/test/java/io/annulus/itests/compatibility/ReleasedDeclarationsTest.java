@@ -28,15 +28,19 @@ class ReleasedDeclarationsTest {
         "api, io.annulus.api.Annulus",
         "embedded, io.annulus.embedded.AnnulusNode",
         "testkit, io.annulus.testkit.TestCluster",
-        "pax-exam, io.annulus.exam.AnnulusOptions"
+        "pax-exam, io.annulus.exam.AnnulusOptions",
+        "resp, io.annulus.resp.RespServer",
+        "camel, io.annulus.camel.AnnulusClusterService",
+        "spring-boot-starter, io.annulus.spring.Keyspaces"
     })
     void javaApi(String module, String anyType) throws IOException, IllegalAccessException {
         Artifact artifact = Artifact.containing(Artifact.load(anyType));
         Surface surface = new Surface();
         String publicPackage = Artifact.load(anyType).getPackageName();
         for (Class<?> type : artifact.classes()) {
-            // The SPI and the bundles that are merged into the embedded jar are internal.
-            if (type.getName().startsWith(publicPackage + ".")) {
+            // The SPI, the Redis port's component and the bundles that are merged into the embedded jar are internal.
+            if (type.getName().startsWith(publicPackage + ".")
+                    && !type.getPackageName().equals("io.annulus.resp.osgi")) {
                 JavaApi.describe(type, surface);
             }
         }

@@ -3,24 +3,17 @@ package io.annulus.itests.compatibility;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Annulus;
-import io.annulus.api.KeyspaceMode;
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.watch.NodeWatch;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
-import io.annulus.embedded.NodeLimits;
 import io.annulus.itests.compatibility.osgi.Container;
 import io.annulus.itests.compatibility.osgi.Overrides;
-import io.annulus.shell.setting.Change;
-import io.annulus.shell.setting.Settings;
+import io.annulus.resp.RespServer;
 import java.lang.management.ManagementFactory;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -43,11 +36,11 @@ import org.junit.jupiter.api.io.TempDir;
 /** What a running node shows to scripts and monitoring still includes everything that the release showed. */
 class ReleasedOutputTest {
 
-    private static final int PATIENCE_MILLIS = 60_000;
     private static final Pattern LABEL = Pattern.compile("(\\w+)=\"");
 
     private static final Overrides OVERRIDES = new Overrides();
     private static AnnulusNode node;
+    private static RespServer redisPort;
     private static Container container;
 
     private final RareStates states = new RareStates(node.annulus(), OVERRIDES);
@@ -55,41 +48,11 @@ class ReleasedOutputTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        int port;
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        AnnulusConfig config = AnnulusConfig.in(directory)
-                .withName("self")
-                .withAddress("127.0.0.1", port)
-                .withKeyspaces(
-                        new KeyspaceSettings(
-                                "default",
-                                KeyspaceMode.CAUSAL,
-                                3,
-                                2,
-                                2,
-                                true,
-                                PATIENCE_MILLIS,
-                                1024,
-                                8,
-                                KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)
-                                        .storage()),
-                        KeyspaceSettings.ofLinearizable("locks", 3))
-                .withLimits(NodeLimits.defaults().withMemory(8 << 20, 8 << 20));
+        AnnulusConfig config = SingleNode.config(directory);
         node = Annulus.start(config);
         node.awaitServing(60);
-        container = new Container(node, OVERRIDES, config.node(), changedSettings());
-    }
-
-    /** In Karaf these come from ConfigurationAdmin. */
-    private static Settings changedSettings() {
-        return Overrides.proxy(Settings.class, (self, method, arguments) -> switch (method.getName()) {
-            case "names" -> List.of("annulus.node");
-            case "of" -> Optional.of(Change.with(Map.of("weight", "1"), "weight", "2", 1));
-            case "nowMillis" -> 0L;
-            default -> throw new UnsupportedOperationException(method.toString());
-        });
+        redisPort = RespServer.start(node.annulus(), Map.of());
+        container = new Container(node, OVERRIDES, config.node(), SingleNode.changedSettings());
     }
 
     @AfterAll
@@ -97,6 +60,7 @@ class ReleasedOutputTest {
         try {
             if (container != null) {
                 container.deactivate();
+                redisPort.close();
             }
         } finally {
             node.close();

@@ -24,6 +24,9 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.FrameworkEvent;
@@ -33,6 +36,7 @@ import org.osgi.framework.launch.Framework;
 class ConsumerResolutionTest {
     private static final Path FIRST = Path.of("baseline/bundles/626fc307/annulus-api.jar");
     private static final Path SECOND = Path.of("baseline/bundles/52352a38/annulus-api.jar");
+    private static final Path THIRD = Path.of("baseline/bundles/79e56a9a/annulus-api.jar");
     private static final Path TODAY = Artifact.containing(Keyspace.class).location();
     private static final String CALLER = """
         package app;
@@ -71,7 +75,7 @@ class ConsumerResolutionTest {
     @Test
     void aConsumerOfTodayResolvesOnNoRelease() throws Exception {
         Bundle consumer = install(build("today", CALLER, TODAY));
-        for (Path release : List.of(FIRST, SECOND)) {
+        for (Path release : List.of(FIRST, SECOND, THIRD)) {
             Bundle api = install(release);
             String message =
                     assertThrows(BundleException.class, consumer::start).getMessage();
@@ -82,12 +86,17 @@ class ConsumerResolutionTest {
         consumer.start();
     }
 
-    @Test
-    void consumersOfTheFirstReleaseRunToday() throws Exception {
+    static List<Arguments> providerRanges() {
+        return List.of(Arguments.of(FIRST, "[0.1,0.2)"), Arguments.of(THIRD, "[0.2,0.3)"));
+    }
+
+    @ParameterizedTest
+    @MethodSource("providerRanges")
+    void consumersOfAReleaseRunToday(Path release, String providerRange) throws Exception {
         Bundle api = install(TODAY);
-        Bundle caller = install(build("caller", CALLER, FIRST));
-        Bundle implementer = install(build("implementer", IMPLEMENTER, FIRST));
-        assertTrue(implementer.getHeaders().get("Import-Package").contains("[0.1,0.2)"));
+        Bundle caller = install(build("caller", CALLER, release));
+        Bundle implementer = install(build("implementer", IMPLEMENTER, release));
+        assertTrue(implementer.getHeaders().get("Import-Package").contains(providerRange));
 
         for (Bundle consumer : List.of(caller, implementer)) {
             consumer.start();
