@@ -96,7 +96,7 @@
     <!-- For modules whose tests compute for minutes: that compiler, with less inlining, which halves its work. -->
     <annulus.test.optimized>${annulus.test.memory} -XX:FreqInlineSize=50 -XX:InlineSmallCode=500 -XX:MaxInlineLevel=5</annulus.test.optimized>
     <!-- The commit of the last release: the rolling upgrade starts from it. -->
-    <annulus.release>52352a38</annulus.release>
+    <annulus.release>79e56a9a</annulus.release>
     <!-- The publisher gives these three; see docs/releasing.md. -->
     <annulus.url />
     <annulus.scm.url />

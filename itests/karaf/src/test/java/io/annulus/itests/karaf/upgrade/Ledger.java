@@ -16,11 +16,15 @@ final class Ledger {
     enum Kind {
         /** A put was acknowledged; the detail is its key, which is its value too. */
         PUT,
+        /** A put with a short TTL was acknowledged; the detail is its key. */
+        EXPIRING,
+        /** A quorum read no longer found such a value. */
+        EXPIRED,
         /** An increment of the shared counter was acknowledged. */
         INCREMENT,
         /** A quorum read returned a value that was acknowledged on some node. */
         READ,
-        /** A quorum read missed an acknowledged value. */
+        /** A quorum read missed an acknowledged value, or returned an expired one. */
         LOST,
         /** An operation failed. */
         FAILED,

@@ -21,7 +21,8 @@ import java.util.stream.IntStream;
 /**
  * A consumer on each node that uses only the released API. It writes new keys, increments one shared counter and reads keys that any
  * node has acknowledged, all at a strict quorum and without retries. Every fourth key goes to the keyspace {@value #LINEARIZABLE},
- * if the node has it. Files in the shared folder tell it to stop, and to read all back.
+ * if the node has it. Every third key has a TTL that outlasts the test, and every tenth step also writes a key that must have expired by the end.
+ * Files in the shared folder tell it to stop, and to read all back.
  */
 final class Load {
 
@@ -32,6 +33,12 @@ final class Load {
 
     private static final byte[] COUNTER = "counter".getBytes(UTF_8);
     private static final WriteOptions STRICT = WriteOptions.quorum().withSloppy(false);
+    private static final long LONG_TTL_MILLIS = TimeUnit.HOURS.toMillis(6);
+    private static final long SHORT_TTL_MILLIS = 1_000;
+
+    /** Expiry may be late by the uncertainty of the clocks, so younger keys are not checked. */
+    private static final long EXPIRED_AFTER_MILLIS = 60_000;
+
     private static final long ANSWER_SECONDS = 60;
     private static final int STEPS_BETWEEN_LOOKS = 100;
 
@@ -95,10 +102,18 @@ final class Load {
             Keyspace atomic = step % 4 == 0 ? linearizable.await(1) : null;
             String name = (atomic == null ? "" : LINEARIZABLE) + prefix + step;
             byte[] key = name.getBytes(UTF_8);
-            await(atomic == null ? keyspace.put(key, key, STRICT) : atomic.put(key, key));
+            Keyspace target = atomic == null ? keyspace : atomic;
+            WriteOptions options = atomic == null ? STRICT : WriteOptions.defaults();
+            await(target.put(key, key, step % 3 == 0 ? options.withTtlMillis(LONG_TTL_MILLIS) : options));
             ledger.add(Kind.PUT, name);
+            if (step % 10 == 0) {
+                String expiring = name + "-expiring";
+                await(target.put(expiring.getBytes(UTF_8), key, options.withTtlMillis(SHORT_TTL_MILLIS)));
+                ledger.add(Kind.EXPIRING, expiring);
+            }
             if (!acknowledged.isEmpty()) {
-                read(keyspace, acknowledged.get(random.nextInt(acknowledged.size())));
+                String earlier = acknowledged.get(random.nextInt(acknowledged.size()));
+                read(keyspace, earlier, List.of(earlier));
             }
             await(keyspace.counter(COUNTER).with(ReadOptions.quorum(), STRICT).increment(1));
             ledger.add(Kind.INCREMENT, "");
@@ -109,20 +124,26 @@ final class Load {
 
     private void check(Keyspace keyspace) throws InterruptedException, ExecutionException, TimeoutException {
         for (String key : acknowledged()) {
-            read(keyspace, key);
+            read(keyspace, key, List.of(key));
+        }
+        for (Entry expiring : ledger.entries(Kind.EXPIRING)) {
+            if (System.currentTimeMillis() - expiring.millis() > EXPIRED_AFTER_MILLIS) {
+                read(keyspace, expiring.detail(), List.of());
+            }
         }
         ledger.add(Kind.CHECKED, await(keyspace.counter(COUNTER).get()).toString());
     }
 
-    private void read(Keyspace keyspace, String key) throws InterruptedException, ExecutionException, TimeoutException {
+    private void read(Keyspace keyspace, String key, List<String> expected)
+            throws InterruptedException, ExecutionException, TimeoutException {
         ReadResult result = await(
                 key.startsWith(LINEARIZABLE)
                         ? awaitLinearizable().get(key.getBytes(UTF_8))
                         : keyspace.get(key.getBytes(UTF_8), ReadOptions.quorum()));
         List<String> values =
                 result.values().stream().map(value -> new String(value, UTF_8)).toList();
-        if (values.equals(List.of(key))) {
-            ledger.add(Kind.READ, "");
+        if (values.equals(expected)) {
+            ledger.add(expected.isEmpty() ? Kind.EXPIRED : Kind.READ, "");
         } else {
             ledger.add(
                     Kind.LOST, key + " is " + values + "; " + result.receipt().summary());

@@ -68,6 +68,9 @@ class RollingUpgradeProof {
             }
         }
         for (int node = 1; node <= NODES; node++) {
+            if (releasedLevel >= FeatureLevel.SECOND) {
+                awaitLinearizableKeyspace(node);
+            }
             cluster.deployLoad(node, ledgers);
         }
         awaitLoad();
@@ -105,13 +108,21 @@ class RollingUpgradeProof {
         Files.writeString(
                 cluster.karaf(node).resolve("etc/annulus.keyspace-" + Load.LINEARIZABLE + ".cfg"),
                 "mode = linearizable\n");
+    }
+
+    private void awaitLinearizableKeyspace(int node) throws Exception {
         await("node " + node + " serves the linearizable keyspace", () -> cluster.exec(node, "kv:keyspaces")
                 .contains(Load.LINEARIZABLE));
     }
 
     private void upgradeInPlace(int node) throws Exception {
         cluster.exec(node, "feature:repo-add mvn:io.annulus/annulus-features/" + VERSION + "/xml/features");
-        String features = releasedLevel >= FeatureLevel.SECOND ? "annulus annulus-regions" : "annulus";
+        String features =
+                switch (releasedLevel) {
+                    case FeatureLevel.FIRST -> "annulus";
+                    case FeatureLevel.SECOND -> "annulus annulus-regions";
+                    default -> "annulus annulus-regions annulus-resp";
+                };
         away(node, () -> cluster.exec(node, "feature:install --upgrade " + features));
     }
 
@@ -158,6 +169,10 @@ class RollingUpgradeProof {
                 oldAcl.status() != 0 && oldAcl.text().contains(isInAcl ? "Command not found" : "needs the role admin"),
                 oldAcl.text());
         assertTrue(newAcl.status() != 0 && newAcl.text().contains("Command not found"), newAcl.text());
+        for (int node : List.of(1, 3)) {
+            Result drop = cluster.asViewer(node, "kv:hints --held drop");
+            assertTrue(drop.status() != 0 && drop.text().contains("needs the role admin"), drop.text());
+        }
     }
 
     /** Every node has to write in each mix of versions. */
@@ -185,7 +200,8 @@ class RollingUpgradeProof {
         int increments = all(Kind.INCREMENT).size();
         int failed = all(Kind.FAILED).size();
         String result = all(Kind.PUT).size() + " puts, " + increments + " increments, "
-                + all(Kind.READ).size() + " reads; failed at nodes that were up: " + unexcused.size()
+                + all(Kind.READ).size() + " reads, " + all(Kind.EXPIRED).size()
+                + " expired keys; failed at nodes that were up: " + unexcused.size()
                 + ", at the node being upgraded: " + (failed - unexcused.size()) + "; lost: "
                 + all(Kind.LOST).size();
         System.out.println("Rolling upgrade: " + result);
@@ -197,6 +213,7 @@ class RollingUpgradeProof {
                 "whether the linearizable keyspace was under load");
         assertEquals(List.of(), unexcused);
         assertEquals(List.of(), all(Kind.LOST));
+        assertNotEquals(List.of(), all(Kind.EXPIRED), "expired keys were checked");
         for (Entry checked : all(Kind.CHECKED)) {
             long counted = Long.parseLong(checked.detail());
             assertTrue(counted >= increments && counted <= increments + failed, "the counter is " + counted);
