@@ -30,7 +30,7 @@ public record RingJob(
         COPYING,
         /** It was paused by an operator. */
         PAUSED,
-        /** The new owners serve reads, and the old ones still receive writes. */
+        /** The new owners serve reads, and the old ones still receive writes, or decommissioned nodes hand over their data. */
         FINISHING,
         /** The job has finished. */
         DONE,

@@ -28,7 +28,7 @@ public record RingState(Optional<Ring> ring, Standing standing, String explanati
          * read quorums.
          */
         AMNESIAC,
-        /** Another node uses a different ring of the same epoch: the node refuses to serve. */
+        /** Another node uses a different ring of the same epoch, or a recovery gave up this data directory: the node refuses to serve. */
         CONFLICT,
     }
 

@@ -32,7 +32,7 @@ public interface Topology {
      * Has the cluster vote on this node's plan, and clears the plan. The changes may have to wait for a running job. If no majority of the
      * voters replies in time, the call fails and keeps the plan; {@link #jobs} shows later whether it took effect.
      *
-     * @param despiteRefusals whether the plan may violate the placement rules
+     * @param despiteRefusals whether the plan may violate the placement rules, or run during an upgrade
      */
     CompletionStage<RingJob> commit(boolean despiteRefusals);
 
@@ -78,7 +78,7 @@ public interface Topology {
 
     /**
      * Gives up a majority of the voters without a vote, and starts the job that copies their arcs from the survivors. Acknowledged
-     * writes may be lost. The lost nodes must never run on their old data directories again. Raises the feature level to 2.
+     * writes may be lost. A lost node that starts on its old data directory is refused. Raises the feature level to 2.
      *
      * @param plan from {@link #planRecovery}; refused when the ring or its members have changed since
      */

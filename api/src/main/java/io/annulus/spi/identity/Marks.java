@@ -43,6 +43,25 @@ public final class Marks {
         return store.read(NAME).map(Marks::decode).orElseGet(() -> new Marks(0, Map.of(), Map.of()));
     }
 
+    /**
+     * The marks after a restore of all nodes: none. Every restored witness has none either, so one that still holds a mark was not restored.
+     *
+     * @param id a random number, which becomes the {@link #declaration}
+     */
+    public static Marks restored(long id) {
+        return new Marks(id | Long.MIN_VALUE, Map.of(), Map.of());
+    }
+
+    /** Whether no mark has been issued to a witness since the directory was {@link #restored}. */
+    public boolean isUnmetSinceRestore(NodeId witness) {
+        return assumed < 0 && issuedTo(witness) == 0;
+    }
+
+    /** These marks without those of other directories. */
+    public Marks withoutReceived() {
+        return received.isEmpty() ? this : new Marks(assumed, issued, Map.of());
+    }
+
     /** The last mark issued to a witness; 0 if there is none. */
     public long issuedTo(NodeId witness) {
         return issued.getOrDefault(hash(witness), 0L);
@@ -55,7 +74,7 @@ public final class Marks {
 
     /** Whether a mark that a witness holds proves that there was a later state of this directory. */
     public boolean isOutdatedBy(NodeId witness, long mark) {
-        return mark > issued.getOrDefault(hash(witness), assumed);
+        return mark > issued.getOrDefault(hash(witness), Math.max(0, assumed));
     }
 
     /** These marks with another last one for a witness. */

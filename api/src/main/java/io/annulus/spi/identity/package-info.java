@@ -32,7 +32,7 @@
  * <p>The system value "marks", big endian:
  *
  * <pre>
- *   u8 format, 1; i64 mark assumed for a witness without an entry
+ *   u8 format, 1; i64 mark assumed for a witness without an entry, negative after a restore of all nodes
  *   i32 count, each: i64 hash of a witness's name, i64 last mark issued to it
  *   i32 count, each: i64 store id of another node, i64 highest mark received from it
  * </pre>

@@ -1,6 +1,8 @@
 package io.annulus.ring;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.MoveReply;
+import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingJob.State;
 import io.annulus.api.ring.RingMember;
@@ -8,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.function.Function;
 
 /** Movements of a ring as operators see them. Pure. */
@@ -24,10 +27,23 @@ final class Jobs {
     static List<RingJob> of(
             RingValue ring, Optional<String> obstacle, Function<RingMember, Optional<MoveReply>> reports) {
         List<RingJob> jobs = new ArrayList<>();
+        SortedMap<Long, List<NodeId>> handovers = LeaveSteps.awaited(ring);
+        handovers.forEach((id, nodes) -> {
+            if (ring.ended().stream().noneMatch(ended -> ended.id() == id)) {
+                jobs.add(handingOver(
+                        id,
+                        nodes.stream().<RingChange>map(RingChange.Leave::new).toList(),
+                        nodes));
+            }
+        });
         long waitingId = 0;
         for (EndedMove ended : ring.ended()) {
             if (waitingId == 0 && ended.resumesWith(ring.waiting())) {
                 waitingId = ended.id();
+                continue;
+            }
+            if (!ended.cancelled() && handovers.containsKey(ended.id())) {
+                jobs.add(handingOver(ended.id(), ended.changes(), handovers.get(ended.id())));
                 continue;
             }
             State state = ended.cancelled() ? State.CANCELLED : State.DONE;
@@ -41,6 +57,10 @@ final class Jobs {
             jobs.add(new RingJob(waitingId, ring.waiting(), State.WAITING, 0, List.of(), explanation));
         }
         return List.copyOf(jobs);
+    }
+
+    private static RingJob handingOver(long id, List<RingChange> changes, List<NodeId> leavers) {
+        return new RingJob(id, changes, State.FINISHING, 0, List.of(), LeaveSteps.waitingFor(leavers));
     }
 
     private static RingJob underWay(

@@ -18,6 +18,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -113,13 +114,16 @@ final class JoinLeader {
         isBusy = true;
         mover.ask(ring);
         mover.ask(ring, nodes);
+        Consumer<RingValue> versionsCheck = operator.askVersions(
+                nodes.stream().<RingChange>map(RingChange.Join::new).toList());
         timer = peers.after(
                 REPORTS_MILLIS,
-                () -> plans.findObstacle(obstacle -> obstacle.ifPresentOrElse(this::fail, () -> commit(ring, nodes))));
+                () -> plans.findObstacle(
+                        obstacle -> obstacle.ifPresentOrElse(this::fail, () -> commit(ring, nodes, versionsCheck))));
     }
 
     /** A node that does not report its keyspaces could not stream them either, and would stall the job of the others. */
-    private void commit(EvenRing ring, List<RingMember> nodes) {
+    private void commit(EvenRing ring, List<RingMember> nodes, Consumer<RingValue> versionsCheck) {
         List<RingMember> ready = nodes.stream()
                 .filter(node -> mover.reportOf(ring.value(), node).isPresent())
                 .toList();
@@ -128,7 +132,10 @@ final class JoinLeader {
             return;
         }
         agreement.take(
-                latest -> joined(ring, latest, ready),
+                latest -> {
+                    versionsCheck.accept(latest);
+                    return joined(ring, latest, ready);
+                },
                 Completion.of(
                         next -> {
                             LOG.info(
@@ -162,15 +169,17 @@ final class JoinLeader {
         Set<String> own = servedBy(value, value.layout().member(peers.self()).orElseThrow());
         List<Set<String>> theirs =
                 nodes.stream().map(node -> servedBy(value, node)).toList();
+        Set<String> ofOwners = new TreeSet<>();
+        Progress.concerned(value).forEach(owner -> ofOwners.addAll(servedBy(value, owner)));
         Set<String> partial = new TreeSet<>();
         theirs.forEach(partial::addAll);
         for (KeyspaceQuorum quorum : mover.keyspaces(ring)) {
             String name = quorum.keyspace();
-            if (theirs.stream().allMatch(served -> served.contains(name))) {
+            if (ofOwners.contains(name) && theirs.stream().allMatch(served -> served.contains(name))) {
                 partial.remove(name);
             } else if (own.contains(name)) {
                 partial.add(name);
-            } else {
+            } else if (ofOwners.contains(name) || !partial.contains(name)) {
                 throw new IllegalStateException(
                         "Members hold keyspace '" + name + "', but " + peers.self()
                                 + " does not serve it. Give every member its file, or run kv:keyspace-create or kv:keyspace-drop.");

@@ -32,7 +32,6 @@ import io.annulus.spi.ring.Amendment;
 import io.annulus.spi.time.TimeVoters;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -46,7 +45,6 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Collectors;
 
 /**
  * Finds the ring of this node: the stored one, that of others, or, for the first founder, a new one of epoch 1. A ring is
@@ -68,10 +66,6 @@ final class RingFormation implements RingService {
     private static final int LARGE_MEMBERS = 100;
 
     private static final long FETCH_NANOS = 250_000_000L;
-
-    private static final long STRANGER_NANOS = 60_000_000_000L;
-    private static final int MOST_NAMED = 3;
-    private static final int MOST_FOREIGN = 64;
 
     private final NodeSettings settings;
     private final EventLoop loop;
@@ -97,16 +91,10 @@ final class RingFormation implements RingService {
     private List<MemberView> judgedViews = List.of();
     private Optional<String> trouble = Optional.empty();
 
-    /** A later ring of another cluster, which was not taken, and when it came. */
-    private Optional<RingValue> stranger = Optional.empty();
+    private final ForeignRings foreign = new ForeignRings();
 
-    private long strangerNanos;
-
-    /** Hashes of rings of other clusters. */
-    private final Set<Long> foreign = new HashSet<>();
-
-    /** Hashes of rings that may be the other part of a cluster that was founded twice. */
-    private final Set<Long> rivals = new HashSet<>();
+    /** The last ring that has given up this directory. It counts before it is stored, and even if its epoch is too low to be adopted. */
+    private Optional<RingValue> excluding = Optional.empty();
 
     private Supplier<Optional<String>> voting = Optional::empty;
     private Optional<Agreement> agreement = Optional.empty();
@@ -282,8 +270,12 @@ final class RingFormation implements RingService {
             RingValue value = RingCodec.decode(reply.ring());
             if (latest().filter(value::isForeignTo).isPresent()) {
                 refuse(from, value);
-            } else {
+            } else if (latest().filter(own -> LostDirectories.mayHaveChosen(value, from, own))
+                    .isEmpty()) {
                 adopt(value);
+                noteExclusion(value);
+            } else if (value.epoch() > epoch()) {
+                tell(from.endpoint());
             }
             return;
         }
@@ -296,6 +288,15 @@ final class RingFormation implements RingService {
             askFor(from.endpoint());
         } else if (known < epoch()) {
             tell(from.endpoint());
+        }
+    }
+
+    private void noteExclusion(RingValue value) {
+        if (excludesThisNode(value)
+                && latest().filter(own -> own.epoch() > value.epoch() && LostDirectories.follows(own, value))
+                        .isEmpty()) {
+            excluding = Optional.of(value);
+            evaluate();
         }
     }
 
@@ -358,15 +359,10 @@ final class RingFormation implements RingService {
 
     /** It goes on with its own; but where two first rings meet, a cluster may have been founded in two parts, and nobody can tell. */
     private void refuse(Sender from, RingValue value) {
-        stranger = Optional.of(value);
-        strangerNanos = time.nanos();
+
         boolean isRival = DefinitionSteps.isAsFounded(value)
                 && latest().filter(DefinitionSteps::isAsFounded).isPresent();
-        Set<Long> known = isRival ? rivals : foreign;
-        if (known.size() >= MOST_FOREIGN) {
-            known.clear();
-        }
-        known.add(RingCodec.hash(value));
+        foreign.add(value, isRival, time.nanos());
         if (isRival && value.epoch() > epoch()) {
             // A node with the later epoch never asks for this ring.
             tell(from.endpoint());
@@ -397,7 +393,8 @@ final class RingFormation implements RingService {
     private void use(EvenRing next) {
         directory.use(StandingCheck.facts(settings.node(), next.value()));
         ring = Optional.of(next);
-        rivals.clear();
+        excluding = excluding.filter(value -> !LostDirectories.follows(next.value(), value));
+        foreign.forgetRivals();
         asked.clear();
         fetchedNanos = OptionalLong.empty();
         membership.announceRing(next.epoch(), next.hash());
@@ -452,23 +449,20 @@ final class RingFormation implements RingService {
 
     private void publishStanding(EvenRing used) {
         judgedViews = membership.members();
-        RingState judged = StandingCheck.judge(settings, directory.verdict(), used, judgedViews, foreign, rivals);
-        publish(trouble.or(this::strangerTold)
+        if (excluding.isPresent() || excludesThisNode(used.value())) {
+            publish(new RingState(Optional.of(used), Standing.CONFLICT, LostDirectories.REFUSAL));
+            return;
+        }
+        RingState judged = StandingCheck.judge(
+                settings, directory.verdict(), used, judgedViews, foreign.hashes(), foreign.rivals());
+        publish(trouble.or(() -> foreign.warning(time.nanos()))
                 .or(() -> voting.get().map(text -> "A vote on the next ring could not be stored: " + text))
                 .map(text -> new RingState(judged.ring(), judged.standing(), judged.explanation() + " " + text))
                 .orElse(judged));
     }
 
-    /** Told as long as it comes again and again. */
-    private Optional<String> strangerTold() {
-        return stranger.filter(value -> time.nanos() - strangerNanos < STRANGER_NANOS)
-                .map(value -> "This node received and ignored the ring of another cluster, whose members include "
-                        + value.layout().members().stream()
-                                .limit(MOST_NAMED)
-                                .map(member -> member.node() + " at " + member.endpoint())
-                                .collect(Collectors.joining(", "))
-                        + ". Correct the seeds of both clusters so that they do not contact each other, and give each"
-                        + " its own cluster.name.");
+    private boolean excludesThisNode(RingValue value) {
+        return LostDirectories.exclude(value, directory.storeId(), directory.admittedId());
     }
 
     IllegalStateException noRing() {

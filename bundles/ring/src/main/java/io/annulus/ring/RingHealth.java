@@ -7,6 +7,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.ring.vote.Electorate;
+import io.annulus.spi.ring.Leavers;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -43,6 +44,7 @@ final class RingHealth {
     private long epoch;
     private long quietSeconds;
     private long jobSeconds;
+    private long secondsWithoutLeavers;
     private long secondsWithoutVoters;
     private String obstacle = "";
     private volatile List<Problem> problems = List.of();
@@ -64,7 +66,22 @@ final class RingHealth {
                 Stream.concat(voters(voters).stream(), followsJobs ? job(ring).stream() : Stream.empty());
         Stream<Problem> ofSize = messenger.shortagesFor(ring.members().size()).stream()
                 .map(shortage -> Problem.degraded(Problem.RING_SIZE, shortage));
-        problems = Stream.concat(ofChanges, ofSize).toList();
+        problems = Stream.of(ofChanges, leavers(ring).stream(), ofSize)
+                .flatMap(some -> some)
+                .toList();
+    }
+
+    private Optional<Problem> leavers(EvenRing ring) {
+        List<NodeId> down = new Leavers(ring.agreed())
+                .jobs().keySet().stream()
+                        .filter(node -> membership.statusOf(node) == MemberStatus.DOWN)
+                        .toList();
+        secondsWithoutLeavers = down.isEmpty() ? 0 : secondsWithoutLeavers + 1;
+        return secondsWithoutLeavers < STALL_SECONDS
+                ? Optional.empty()
+                : Optional.of(Problem.degraded(
+                        Problem.JOB,
+                        "a decommissioned node is down before its job has ended: " + LeaveSteps.waitingFor(down)));
     }
 
     private Optional<Problem> voters(Electorate electorate) {

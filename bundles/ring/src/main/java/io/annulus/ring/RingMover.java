@@ -1,5 +1,6 @@
 package io.annulus.ring;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.message.Message;
@@ -103,9 +104,9 @@ final class RingMover {
         return reports.of(member, idOf(ring), runtime.time().nanos());
     }
 
-    /** The keyspaces that members named lately. */
+    /** The keyspaces of the ring, and any others that members named lately. */
     Collection<KeyspaceQuorum> keyspaces(EvenRing ring) {
-        return Reports.keyspaces(replies(ring.value()), ring.value().layout()).values();
+        return Reports.keyspaces(replies(ring.value()), ring).values();
     }
 
     /** About how much all members hold together. */
@@ -167,12 +168,17 @@ final class RingMover {
         }
         if (obstacle(ring).isEmpty()) {
             Collection<KeyspaceQuorum> keyspaces = keyspaces(ring);
-            step(ring, move.get().isSwitched() ? RingSteps::settled : now -> MajorityLoss.switched(now, keyspaces));
+            step(ring, move.get().isSwitched() ? this::settled : now -> MajorityLoss.switched(now, keyspaces));
         } else if (progress.waitsForTheDead(ring)) {
             step(ring, RingSteps::begunAnew);
         } else {
             ask(ring);
         }
+    }
+
+    /** Nodes that support only earlier levels do not report their handover. */
+    private RingValue settled(RingValue ring) {
+        return formation.levels().own() >= FeatureLevel.FOURTH ? LeaveSteps.settled(ring) : RingSteps.settled(ring);
     }
 
     /** Only between jobs; until then every node finds the members through gossip. */

@@ -78,17 +78,18 @@ final class RingOperator implements Topology {
     @Override
     public CompletionStage<RingJob> commit(boolean despiteRefusals) {
         return onLoop(completion -> {
-            Consumer<RingValue> newcomersCheck = upgrade.askNewcomers(planned);
-            informed(completion, () -> commit(despiteRefusals, newcomersCheck, completion));
+            Consumer<RingValue> versionsCheck =
+                    upgrade.askNewcomers(planned).andThen(despiteRefusals ? ring -> {} : askVersions(planned));
+            informed(completion, () -> commit(despiteRefusals, versionsCheck, completion));
         });
     }
 
-    private void commit(boolean despiteRefusals, Consumer<RingValue> newcomersCheck, Completion<RingJob> completion) {
+    private void commit(boolean despiteRefusals, Consumer<RingValue> versionsCheck, Completion<RingJob> completion) {
         List<RingChange> changes = planned;
         KeyspaceQuorum widest = widest(ring());
         agreement.take(
                 ring -> {
-                    newcomersCheck.accept(ring);
+                    versionsCheck.accept(ring);
                     if (!despiteRefusals) {
                         checkRefusals(ring, changes, widest);
                     }
@@ -181,6 +182,11 @@ final class RingOperator implements Topology {
 
     private <T> CompletionStage<T> whenInformed(Consumer<Completion<T>> task) {
         return onLoop(completion -> informed(completion, () -> task.accept(completion)));
+    }
+
+    /** See {@link Upgrade#askMembers}. On the event loop. */
+    Consumer<RingValue> askVersions(List<RingChange> changes) {
+        return upgrade.askMembers(changes);
     }
 
     /** On the event loop. */

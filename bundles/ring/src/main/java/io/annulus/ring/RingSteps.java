@@ -3,6 +3,7 @@ package io.annulus.ring;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
+import io.annulus.ring.witness.RingFacts;
 import io.annulus.spi.consensus.ForeignHolders;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.EpochFloor;
@@ -22,21 +23,24 @@ final class RingSteps {
 
     private static final int MAX_ENDED = 8;
 
-    /** A recovered ring skips epochs, so that it wins over any ring that the lost voters chose and no survivor heard of. */
-    private static final long RECOVERY_EPOCHS = 1_000;
-
     private RingSteps() {}
 
     /** Agrees on changes: they begin at once when nothing moves or their {@link Precedence} allows it, else after what moves. */
     static RingValue committed(RingValue ring, List<RingChange> changes) {
         Target target = Target.strictlyAfter(ring, changes);
         List<RingChange> waiting = new ArrayList<>(ring.waiting());
-        waiting.addAll(target.changes());
+        target.changes().stream()
+                .filter(change -> !LeaveSteps.abandonsHandover(ring, change))
+                .forEach(waiting::add);
+        RingValue base = LeaveSteps.withoutDead(ring.next(), changes);
+        if (waiting.equals(ring.waiting())) {
+            return base.with(ring.move(), waiting, ended(ring, new EndedMove(base.epoch(), false, changes)));
+        }
         if (waiting.size() > MAX_WAITING) {
             throw new IllegalStateException(waiting.size() + " changes would be queued, but the limit is " + MAX_WAITING
                     + ". Nothing was changed. Wait for the current changes to finish.");
         }
-        RingValue next = ring.next().with(ring.move(), waiting, ring.ended());
+        RingValue next = base.with(ring.move(), waiting, ring.ended());
         if (next.move().isEmpty()) {
             return begun(next, next.epoch());
         }
@@ -179,7 +183,7 @@ final class RingSteps {
         List<EndedMove> history = ended.stream()
                 .map(past -> past.resumesWith(kept) ? past : past.givenUp())
                 .toList();
-        return ring.next().with(Optional.empty(), kept, history);
+        return LostDirectories.withoutMembers(ring.next().with(Optional.empty(), kept, history));
     }
 
     /** Lets nobody copy, or go on copying. */
@@ -227,11 +231,13 @@ final class RingSteps {
 
     /** Declares voters dead without a vote; the ring gets the feature level at which they have no vote any more. */
     static RingValue recovered(RingValue ring, List<RingChange> changes) {
-        RingValue skipped = ring.at(ring.epoch() + RECOVERY_EPOCHS, Math.max(ring.level(), FeatureLevel.SECOND));
+        RingValue skipped =
+                ring.at(ring.epoch() + RingFacts.RECOVERY_EPOCHS, Math.max(ring.level(), FeatureLevel.SECOND));
         if (changes.stream().anyMatch(RingChange.Remove.class::isInstance)) {
             // A voter that is removed is down only as seen from here.
             skipped = skipped.with(new ForeignHolders(ring.agreed()).withLostVoters());
         }
+        skipped = LostDirectories.with(skipped, Move.deadOf(changes));
         return changes.isEmpty() ? skipped : committed(skipped, changes);
     }
 

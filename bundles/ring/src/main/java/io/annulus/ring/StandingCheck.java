@@ -10,6 +10,7 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.ring.witness.RingFacts;
 import io.annulus.ring.witness.Verdict;
+import io.annulus.spi.ring.Leavers;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -61,6 +62,7 @@ record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
                 .filter(member -> member.ringEpoch() == ring.epoch() && member.ringHash() != ring.hash()
                         || rivals.contains(member.ringHash()))
                 .filter(member -> !foreign.contains(member.ringHash()))
+                .filter(member -> !LostDirectories.include(ring.value(), member.storeId()))
                 .findFirst();
         if (rival.isPresent()) {
             return state(ring, Standing.CONFLICT, conflict(ring, rival.get()));
@@ -100,7 +102,13 @@ record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
                 Standing.CLIENT,
                 own.isPresent()
                         ? "This node has weight 0 in " + ring + " and owns no data."
-                        : "This node is not a member of " + ring + "." + sameEndpoint(ring));
+                        : "This node is not a member of " + ring + "." + handover(ring) + sameEndpoint(ring));
+    }
+
+    private String handover(EvenRing ring) {
+        return new Leavers(ring.agreed()).include(settings.node())
+                ? " It is handing over its data; keep it running until the job finishes."
+                : "";
     }
 
     private boolean isThisDirectory(RingMember member) {

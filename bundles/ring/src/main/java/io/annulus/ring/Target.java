@@ -39,7 +39,11 @@ record Target(Layout layout, List<RingChange> changes) {
      */
     static Target strictlyAfter(RingValue ring, List<RingChange> changes) {
         Draft draft = new Draft(ring.last(), ring.layout());
+        LostDirectories.refuseNewcomers(ring, changes);
         for (RingChange change : changes) {
+            if (LeaveSteps.abandonsHandover(ring, change)) {
+                continue;
+            }
             draft.apply(change).ifPresent(objection -> {
                 throw new IllegalArgumentException(objection);
             });

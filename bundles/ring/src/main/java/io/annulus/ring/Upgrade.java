@@ -1,5 +1,6 @@
 package io.annulus.ring;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.UpgradeStatus;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
@@ -93,6 +94,50 @@ record Upgrade(NodeRuntime runtime, Membership membership, RingFormation formati
                             member.node() + " supports feature level " + level + ", but the cluster is at level "
                                     + ring.level() + ". Nothing was changed. Upgrade that node, then commit again.");
                 }));
+    }
+
+    /**
+     * Asks the members for their versions. Those of earlier releases neither report a handover nor wait for a keyspace that they do not serve.
+     *
+     * @return a check to run when they have had time to answer; it throws {@link IllegalStateException} unless the changes are safe, or only give up dead members
+     */
+    Consumer<RingValue> askMembers(List<RingChange> changes) {
+        int own = formation.levels().own();
+        if (formation.ring().isEmpty()
+                || isReached()
+                || changes.stream()
+                        .allMatch(change ->
+                                change instanceof RingChange.Remove || change instanceof RingChange.Replace)) {
+            return ring -> {};
+        }
+        long since = now();
+        List<RingMember> others = Stream.concat(ring().layout().members().stream(), Move.newcomersOf(changes))
+                .filter(member -> !member.node().equals(membership.self().node()))
+                .toList();
+        others.forEach(member ->
+                formation.levels().ask(formation.whereabouts().locate(member).endpoint()));
+        return ring -> {
+            // A level below the ring's only shows that the answer was lost.
+            List<NodeId> older = others.stream()
+                    .map(RingMember::node)
+                    .filter(node -> formation
+                            .levels()
+                            .since(node, since)
+                            .filter(level -> level >= ring.level() && level != own)
+                            .isPresent())
+                    .sorted()
+                    .toList();
+            if (!older.isEmpty()) {
+                throw new IllegalStateException(
+                        older
+                                + " run another version than this node, so only kv:remove and kv:replace may change the topology."
+                                + " Nothing was changed. Upgrade every node first, or accept the risk with kv:commit --despite-refusals.");
+            }
+            if (ring.level() == FeatureLevel.FIRST && changes.stream().anyMatch(RingChange.Leave.class::isInstance)) {
+                throw new IllegalStateException(
+                        "A node cannot hand over its data at feature level 1. Nothing was changed. Run kv:upgrade --commit first.");
+            }
+        };
     }
 
     /** Checked on the very ring that is voted on, so that a member that joined during the survey counts too. */

@@ -91,7 +91,7 @@ public record Identity(StoreIdentity store, Lineage lineage, long logId, boolean
         long origin = random.getAsLong();
         Lineage next = lineage;
         if (latest) {
-            next = lineage.declaredLatest();
+            next = files == Files.RESTORED ? lineage.declaredRestored() : lineage.declaredLatest();
         } else if (files != Files.SAME) {
             next = lineage.copied(clean && files == Files.COPIED, random);
         }
@@ -136,7 +136,7 @@ public record Identity(StoreIdentity store, Lineage lineage, long logId, boolean
     private byte[] encode() {
         byte[] node = utf8(store.node().name());
         byte[] key = utf8(lockKey);
-        ByteBuffer to = ByteBuffer.allocate(59 + node.length + key.length);
+        ByteBuffer to = ByteBuffer.allocate(59 + node.length + key.length + (lineage.restoredWithAll() ? 1 : 0));
         to.putInt(FORMAT).putInt(node.length).put(node);
         to.putLong(store.storeId())
                 .putLong(store.origin())
@@ -147,6 +147,9 @@ public record Identity(StoreIdentity store, Lineage lineage, long logId, boolean
         to.putLong(lineage.admittedId())
                 .put((byte) (lineage.vouchable() ? 1 : 0))
                 .put((byte) lineage.provenance().ordinal());
+        if (lineage.restoredWithAll()) {
+            to.put((byte) 1);
+        }
         return to.array();
     }
 
@@ -179,7 +182,12 @@ public record Identity(StoreIdentity store, Lineage lineage, long logId, boolean
         if (provenance >= Provenance.values().length) {
             throw new IllegalArgumentException("unknown provenance " + provenance);
         }
-        return new Lineage(storeId, admittedId, vouchable, Provenance.values()[provenance]);
+        return new Lineage(
+                storeId,
+                admittedId,
+                vouchable,
+                Provenance.values()[provenance],
+                from.hasRemaining() && from.get() == 1);
     }
 
     private static byte[] utf8(String text) {

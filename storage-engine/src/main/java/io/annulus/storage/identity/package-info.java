@@ -9,6 +9,7 @@
  * 4 format version of the whole directory (2), text node name, 8 store id, 8 origin, 8 generation, 8 log id,
  * 1 clean flag (0 or 1), text inode and time of the last change of the file "lock", text unused,
  * 8 admitted id, 1 vouchable (0 or 1), 1 provenance (0 settled, 1 moved, 2 copied, 3 declared latest)
+ * only until a restore of all nodes has been acted on: 1 restored with all (1)
  * </pre>
  *
  * <p>Version 1 has no log id: it is the store id. The first release writes no last line and ignores one; there the admitted id is

@@ -17,6 +17,7 @@ import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
@@ -71,6 +72,21 @@ class IdentityTest {
             assertEquals(Provenance.COPIED, copy.lineage().provenance());
             assertEquals(STORE_ID, copy.logId(), "its log could not be read");
         }
+    }
+
+    @Test
+    void aRestoreOfAllNodesIsStoredUntilItIsSettled() throws IOException {
+        member.next(Files.RESTORED, true, random).write(directory);
+        byte[] stored = CheckedFile.read(directory, Identity.FILE).orElseThrow();
+        Lineage again = Identity.read(directory)
+                .orElseThrow()
+                .next(Files.SAME, true, random)
+                .lineage();
+
+        assertEquals("0000000000000065010301", HexFormat.of().formatHex(stored, stored.length - 11, stored.length));
+        assertTrue(again.restoredWithAll());
+        assertFalse(again.with(STORE_ID, Provenance.SETTLED).declaredLatest().restoredWithAll());
+        assertFalse(member.next(Files.COPIED, true, random).lineage().restoredWithAll());
     }
 
     @Test

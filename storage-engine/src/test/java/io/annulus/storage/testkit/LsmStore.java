@@ -52,6 +52,9 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     private final SimulatedFiles files;
     private final Directory root;
     private final long flushAgeNanos;
+    /** An unopened copy of a running node stands for a snapshot. */
+    private boolean isUnopenedCopy;
+
     private DiskSettings settings = DiskSettings.FAST;
     private Optional<LsmLife> life = Optional.empty();
     private LongSupplier dropMillis = () -> 0;
@@ -91,6 +94,15 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
         dropMillis = node.time()::wallMillis;
         files.powerOn();
         try {
+            if (isUnopenedCopy && root.list().contains(Identity.LATEST)) {
+                Optional<Identity> snapshot = Identity.read(root).filter(identity -> !identity.clean());
+                if (snapshot.isPresent()) {
+                    snapshot.get()
+                            .with(snapshot.get().lineage().declaredRestored())
+                            .write(root);
+                }
+            }
+            isUnopenedCopy = false;
             CommitLog log = SimulatedSegments.log(root);
             BlockCodec codec = new BlockCodec(LZ4Factory.safeInstance());
             DataDirectory directory =
@@ -173,6 +185,7 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
             return false;
         }
         inodes.copy(random.nextInt(2) == 0);
+        isUnopenedCopy = true;
         return true;
     }
 

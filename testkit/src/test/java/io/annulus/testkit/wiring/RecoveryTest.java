@@ -4,17 +4,27 @@ import static io.annulus.testkit.wiring.WholeNodes.id;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.WriteResult;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.RecoveryPlan;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
+import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.simulator.SimulatedNode;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Rings that have lost their majority of voters. */
 class RecoveryTest {
@@ -175,6 +185,99 @@ class RecoveryTest {
 
         assertTrue(nodes.refusal(nodes.topology(1).recover(plan)).startsWith("The ring needs no recovery"));
         assertEquals(1, nodes.ring(1).epoch());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 5})
+    void lostNodesThatStartTogetherServeNothing(int count) {
+        found(count);
+        int[] lost = IntStream.rangeClosed((count + 1) / 2, count).toArray();
+        recoverWithout(lost);
+
+        IntStream.of(lost).forEach(i -> nodes.node(i).restart());
+        nodes.until(() -> nodes.serves(count));
+        List<CompletableFuture<Receipt>> calls = new ArrayList<>();
+        for (int i = 0; i < 200; i++) {
+            byte[] key = {(byte) i};
+            calls.add(nodes.keyspace(count)
+                    .get(key, ReadOptions.one())
+                    .thenApply(ReadResult::receipt)
+                    .toCompletableFuture());
+            calls.add(nodes.keyspace(count)
+                    .put(key, key, WriteOptions.acks(1))
+                    .thenApply(WriteResult::receipt)
+                    .toCompletableFuture());
+            nodes.world.runFor(Duration.ofMillis(1));
+        }
+        nodes.world.runFor(Duration.ofSeconds(10));
+
+        assertEquals(
+                List.of(),
+                calls.stream()
+                        .filter(call -> !call.isCompletedExceptionally())
+                        .map(call -> call.getNow(null))
+                        // A put that was forwarded to a survivor is safe.
+                        .filter(receipt -> receipt.ringEpoch() == 1)
+                        .toList());
+        IntStream.of(lost).forEach(this::assertRefused);
+        assertEquals(Standing.OWNER, nodes.annulus(1).ring().standing());
+    }
+
+    @Test
+    void lostNodeJoinsOnlyOnAnEmptyDirectory() {
+        found(3);
+        String directory = Long.toHexString(nodes.member(2).storeId());
+        nodes.node(3).store().backUp();
+        recoverWithout(2, 3);
+        nodes.node(3).restore();
+        IntStream.of(2, 3).forEach(i -> nodes.node(i).restart());
+        nodes.world.runFor(Duration.ofSeconds(5));
+
+        assertEquals(Optional.of("n2"), nodes.ring(1).agreed().get("given-up/" + directory), "the stored form");
+        assertEquals(Optional.of("1001"), nodes.ring(1).agreed().get("recovered"), "the stored form");
+        assertRefused(3);
+        assertTrue(nodes.refusal(nodes.topology(1).add(new RingChange.Join(nodes.member(2))))
+                .contains("empty data directory"));
+
+        nodes.node(3).die();
+        nodes.node(2).stop();
+        nodes.node(2).wipe();
+        nodes.node(2).restart();
+        nodes.awaitAllUp();
+        nodes.await(nodes.topology(1).add(new RingChange.Join(nodes.member(2))));
+        nodes.await(nodes.topology(1).commit(false));
+        nodes.awaitAllUp();
+        assertEquals("value", nodes.get(2, "key"));
+    }
+
+    @Test
+    void survivorIgnoresALaterRingOfTheLostNodes() {
+        found(3);
+        recoverWithout(2, 3);
+        nodes.node(1).stop();
+        nodes.node(2).restart();
+        nodes.world.runFor(Duration.ofSeconds(10));
+        recover(2);
+        nodes.await(nodes.topology(2).add(new RingChange.Reweigh(id(2), 2, "r2")));
+        nodes.await(nodes.topology(2).commit(true));
+
+        nodes.node(1).restart();
+        nodes.world.runFor(Duration.ofSeconds(10));
+
+        assertEquals(List.of(nodes.member(1)), nodes.ring(1).members());
+        assertEquals("value", nodes.get(1, "key"));
+    }
+
+    private void assertRefused(int i) {
+        RingState state = nodes.annulus(i).ring();
+        assertEquals(Standing.CONFLICT, state.standing());
+        assertTrue(state.explanation().contains("kv:recover gave up"), state.explanation());
+    }
+
+    private void recoverWithout(int... lost) {
+        IntStream.of(lost).forEach(i -> nodes.node(i).crash());
+        nodes.world.runFor(Duration.ofSeconds(10));
+        recover(1);
     }
 
     private void found(int count) {

@@ -366,12 +366,12 @@ public final class LocalReplica {
     public boolean isAdmitted(long ringEpoch) {
         RingState state = node.ring().state();
         return switch (state.standing()) {
-            case AMNESIAC -> false;
+            case AMNESIAC, CONFLICT -> false;
             case JOINING ->
                 state.ring()
                         .filter(ring -> ringEpoch > ring.epoch() && isNew(ring))
                         .isPresent();
-            case FORMING, OWNER, CLIENT, CONFLICT -> true;
+            case FORMING, OWNER, CLIENT -> true;
         };
     }
 

@@ -6,6 +6,7 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
+import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
@@ -119,7 +120,7 @@ final class ReplicaWriteHandler {
         @Override
         public void onResult(Durability durability) {
             if (request.hintFor().isPresent()) {
-                acknowledge(durability, false);
+                local.beforeAcknowledging(() -> acknowledge(durability, false));
             } else {
                 local.confirm(
                         keyspace,
@@ -161,6 +162,7 @@ final class ReplicaWriteHandler {
         }
         boolean taken = epoch != 0
                         && request.hintFor().isPresent()
+                        && !hasLeftSince(request)
                         && (isCurrent(keyspace.get(), request, token) || !local.hasSuspects(request.record()))
                 || node.ring().takes(keyspace.get(), token, request.ringEpoch(), node.self());
         if (!taken || request.ringEpoch() < epoch && mayBeLeftover(keyspace.get(), request, token)) {
@@ -169,6 +171,11 @@ final class ReplicaWriteHandler {
         return request.hintFor().isEmpty() || local.isSound(request.record())
                 ? Optional.empty()
                 : Optional.of(ReplicaStatus.CORRUPT);
+    }
+
+    /** A node that has left is switched off after its handover, so a coordinator that has missed that must not rely on it. */
+    private boolean hasLeftSince(WriteRequest request) {
+        return request.ringEpoch() < node.ring().epoch() && node.ring().state().standing() == Standing.CLIENT;
     }
 
     /** A job can end without an absent former owner, which may then build a write on a value that was deleted and purged. */
@@ -184,7 +191,7 @@ final class ReplicaWriteHandler {
 
     /** Whether the coordinator would still be accepted after a ring change during the append. */
     private boolean isRecent(KeyspaceState keyspace, WriteRequest request, Token token) {
-        return request.hintFor().isPresent() || isCurrent(keyspace, request, token);
+        return request.hintFor().isPresent() && node.ring().epoch() != 0 || isCurrent(keyspace, request, token);
     }
 
     private boolean isCurrent(KeyspaceState keyspace, WriteRequest request, Token token) {

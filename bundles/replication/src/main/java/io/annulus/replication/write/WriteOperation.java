@@ -235,6 +235,10 @@ final class WriteOperation extends Underway {
      * because its own copy may have arrived too late to be transferred.
      */
     private boolean mustWait() {
+        if (node.ring().epoch() == 0) {
+            finish();
+            return true;
+        }
         if (followRing()) {
             return true;
         }
@@ -416,7 +420,7 @@ final class WriteOperation extends Underway {
         @Override
         public void onResult(Durability durability) {
             if (target.hintFor().isPresent()) {
-                acknowledge(durability, false);
+                local.beforeAcknowledging(() -> acknowledge(durability, false));
             } else {
                 local.confirm(
                         keyspace,

@@ -103,9 +103,13 @@ public final class DirectoryGuard implements DirectoryCheck {
         } else if (admitted != Lineage.NEVER && !next.namedIds().isEmpty()) {
             admitted = next.namedIds().get(0);
         }
-        lineage.set(new Lineage(storeId(), admitted, next.hasMarks(), now.provenance()));
+        lineage.set(new Lineage(storeId(), admitted, next.hasMarks(), now.provenance(), now.restoredWithAll()));
+        if (next.namedIds().isEmpty()) {
+            // If this node joins again, its old marks must not contradict a restore that it had no part in.
+            marks.set(marks.current().withoutReceived());
+        }
         boolean asks = next.hasMarks() && (next.names(storeId()) || isMoved());
-        witnesses.choose(asks ? next.witnesses() : List.of());
+        witnesses.choose(asks ? next.witnesses() : List.of(), next.epoch());
         witnesses.changed();
         stepSoon();
     }
@@ -117,7 +121,10 @@ public final class DirectoryGuard implements DirectoryCheck {
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
         if (provenance == Provenance.DECLARED_LATEST) {
-            marks.set(marks.current().resetting());
+            marks.set(
+                    lineage.current().restoredWithAll()
+                            ? Marks.restored(storage.identity().origin())
+                            : marks.current().resetting());
             if (canReclaim) {
                 runAs(first.namedIds().get(0), provenance);
             }
@@ -132,6 +139,11 @@ public final class DirectoryGuard implements DirectoryCheck {
     /** The id under which this node runs. */
     public long storeId() {
         return lineage.current().storeId();
+    }
+
+    /** The id by which a ring last knew this directory, or the one that it is a copy of. */
+    public long admittedId() {
+        return lineage.current().admittedId();
     }
 
     /** What is known about the directory now. */
@@ -187,8 +199,7 @@ public final class DirectoryGuard implements DirectoryCheck {
             witnesses.onRequest(from, request);
             handler.onRequest(from, request, ring.get(), ring.get().names(storeId()));
         } else if (witnesses.isStaleBy(from, (WitnessReply) message)) {
-            retire("This data directory is stale: " + from.node()
-                    + " has seen a later state of it. It is an older copy, or its" + " volume was rolled back.");
+            retire(Verdict.staleness(from.node(), marks.current()));
         }
         step();
     }
@@ -240,7 +251,8 @@ public final class DirectoryGuard implements DirectoryCheck {
         if (isVouchedFor || lineage.current().provenance() == Provenance.DECLARED_LATEST && marks.isSynced()) {
             settle();
         }
-        if (!isMoved() && facts.names(storeId())) {
+        // A crash before the lineage is settled would erase the new marks again.
+        if (!isMoved() && !lineage.synced().restoredWithAll() && facts.names(storeId())) {
             witnesses.issueMarks();
         }
         witnesses.sendSynced();

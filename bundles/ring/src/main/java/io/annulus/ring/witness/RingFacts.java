@@ -18,6 +18,9 @@ import java.util.TreeMap;
  */
 public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<RingMember> witnesses) {
 
+    /** A recovered ring skips epochs, so that it wins over any ring that the lost voters chose and no survivor heard of. */
+    public static final long RECOVERY_EPOCHS = 1_000;
+
     /** Keeps the traffic, and the chance that a moved node waits for a member that is down, independent of the cluster's size. */
     private static final int MAX_WITNESSES = 8;
 
@@ -50,6 +53,11 @@ public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<
 
     boolean names(long storeId) {
         return namedIds.contains(storeId);
+    }
+
+    /** Whether another node's epoch is so far ahead that the ring may have been recovered without this node. */
+    static boolean mayBeRecovered(long ownEpoch, long otherEpoch) {
+        return otherEpoch - ownEpoch >= RECOVERY_EPOCHS / 2;
     }
 
     boolean isAlone() {

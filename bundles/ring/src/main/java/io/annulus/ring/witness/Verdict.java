@@ -1,6 +1,8 @@
 package io.annulus.ring.witness;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.ring.witness.Witness.Answer;
+import io.annulus.spi.identity.Marks;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -21,6 +23,16 @@ public record Verdict(long storeId, String staleness, Optional<String> waiting, 
                 staleness,
                 missing.isEmpty() ? Optional.empty() : Optional.of(waiting(missing)),
                 failure.map(text -> "The state used to detect stale data directories could not be stored: " + text));
+    }
+
+    /** Why a witness's mark disproves the directory. */
+    static String staleness(NodeId witness, Marks marks) {
+        return marks.isUnmetSinceRestore(witness)
+                ? "This node was restored with --all-nodes, but " + witness
+                        + " was not restored with it. To go back to the snapshots, schedule the restore"
+                        + " again on every member, and stop all nodes before you start any. To keep the newer data, rebuild this node."
+                : "This data directory is stale: " + witness
+                        + " has seen a later state of it. It is an older copy, or its volume was rolled back.";
     }
 
     private static String waiting(List<Witness> missing) {

@@ -36,6 +36,7 @@ final class Witnesses {
     private boolean recorded;
     private boolean written;
     private long roundNanos;
+    private long epoch;
 
     Witnesses(
             NodeRuntime runtime,
@@ -52,8 +53,9 @@ final class Witnesses {
     }
 
     /** Takes the witnesses of a new ring. One that is added after the check is over delays nothing. */
-    void choose(List<RingMember> members) {
+    void choose(List<RingMember> members, long ringEpoch) {
         boolean awaitsNew = all.isEmpty() || isChecking();
+        epoch = ringEpoch;
         List<Witness> chosen = new ArrayList<>();
         for (RingMember member : members) {
             Optional<Witness> known = find(member.node()).filter(old -> old.member.storeId() == member.storeId());
@@ -94,6 +96,14 @@ final class Witnesses {
         if (reply.incarnation() != incarnation) {
             return false;
         }
+        if (reply.mark() > 0
+                && marks.current().isUnmetSinceRestore(from.node())
+                && find(from.node())
+                        .filter(witness -> witness.member.storeId() == from.storeId())
+                        .isEmpty()) {
+            // Only a member's own directory contradicts a restore, not an old copy that is about to be rebuilt.
+            marks.set(marks.current().withIssued(from.node(), reply.mark()));
+        }
         if (marks.current().isOutdatedBy(from.node(), reply.mark())) {
             return true;
         }
@@ -114,10 +124,12 @@ final class Witnesses {
         return recorded || all.isEmpty();
     }
 
-    /** Whether a witness is still awaited that may find the directory stale, or be the first to record this incarnation. */
+    /** Whether a witness is still awaited that may find the directory stale or given up, or be the first to record this incarnation. */
     boolean isChecking() {
         for (Witness witness : all) {
-            boolean matters = witness.answer == Answer.NONE || !recorded && witness.takesMarks();
+            boolean matters = witness.answer == Answer.NONE
+                    || !recorded && witness.takesMarks()
+                    || RingFacts.mayBeRecovered(epoch, witness.ringEpoch);
             if (witness.isAwaited && matters && now() - witness.awaitedUntilNanos < 0) {
                 return true;
             }

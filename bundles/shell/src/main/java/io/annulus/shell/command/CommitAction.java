@@ -17,7 +17,8 @@ abstract class CommitAction extends NodeAction {
 
     @Option(
             name = "--despite-refusals",
-            description = "Commit the plan even if it violates the replica placement rules.")
+            description =
+                    "Commit the plan even if it violates the replica placement rules, or an upgrade is unfinished.")
     boolean despiteRefusals;
 
     @Option(

@@ -17,8 +17,9 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 @Command(
         scope = "kv",
         name = "decommission",
-        description = "Plans the decommissioning of members, which stream their data to other nodes and"
-                + " leave the ring. Afterwards they still serve clients and can be stopped.")
+        description =
+                "Plans the decommissioning of members, which stream their data to other nodes and"
+                        + " leave the ring. The job ends when they have handed over all records and hints. They can then be stopped.")
 public final class DecommissionCommand extends ChangeAction {
 
     @Argument(name = "nodes", multiValued = true, description = "Members to decommission. Defaults to this node.")

@@ -50,8 +50,8 @@ public final class RecoverCommand extends ListAction {
         if (confirm != null) {
             RingJob job = Jobs.ask(node, topology -> topology.recover(plan));
             fields.put("job", Jobs.fields(job));
-            next = "Recovered. Run kv:jobs to follow the streaming. Never start"
-                    + " the lost nodes on their old data directories again.";
+            next =
+                    "Recovered. Run kv:jobs to follow the streaming. The lost nodes can return only on empty data directories.";
         }
         out.println(json ? Json.of(fields) : next);
     }

@@ -1,12 +1,16 @@
 package io.annulus.shell.command;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingChange;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.NodeCompleter;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Leavers;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -32,8 +36,16 @@ public final class RemoveCommand extends ChangeAction {
         Roster roster = new Roster(annulus);
         List<RingChange> changes = new ArrayList<>();
         for (String name : Names.any(dead)) {
-            changes.add(
-                    new RingChange.Remove(DeadMember.of(annulus, roster, name).node()));
+            // Gossip may have forgotten a node that has left the ring.
+            Optional<NodeId> forgotten = new Leavers(AgreedValues.of(annulus.ring()))
+                    .jobs().keySet().stream()
+                            .filter(leaver -> leaver.name().equals(name)
+                                    && roster.view(leaver).isEmpty())
+                            .findFirst();
+            changes.add(new RingChange.Remove(
+                    forgotten.isPresent()
+                            ? forgotten.get()
+                            : DeadMember.of(annulus, roster, name).node()));
         }
         return changes;
     }

@@ -43,8 +43,9 @@ public final class RestoreCommand extends NodeAction {
 
     @Option(
             name = "--all-nodes",
-            description = "Declare that every node is being restored from snapshots taken at about the"
-                    + " same time. This node then counts toward read quorums immediately.")
+            description =
+                    "Declare that every node is being restored from snapshots taken at about the"
+                            + " same time. This node then counts toward read quorums, unless it meets a member that was not restored.")
     boolean allNodes;
 
     @Option(name = "--cancel", description = "Cancel the scheduled restore.")
@@ -85,8 +86,7 @@ public final class RestoreCommand extends NodeAction {
         }
         out.println(
                 allNodes
-                        ? "This node will count toward read quorums immediately. Use --all-nodes only if you"
-                                + " restore every node, because newer writes on other nodes would still be read."
+                        ? "This node will count toward read quorums immediately, unless it meets a member that was not restored."
                         : "This node will not count toward read quorums until it has fetched newer writes from the other owners.");
         node.now(Annulus.class).map(annulus -> AgreedValues.of(annulus.ring())).ifPresent(agreed -> warn(agreed, out));
     }

@@ -111,6 +111,7 @@ final class Reshaping {
         SimulatedAnnulus node = oneOf(cluster.running());
         node.topology().ifPresent(topology -> ring(node).ifPresent(ring -> {
             undertaker.cancelHopeless(topology);
+            undertaker.removeDeadLeavers(topology, ring);
             anyOf(undertaker.lost(ring))
                     .ifPresent(lost -> undertaker.replace(topology, lost, successor(node, ring, lost)));
             letGoOn(topology, ring);

@@ -5,6 +5,7 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Topology;
+import io.annulus.spi.ring.Leavers;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -46,6 +47,16 @@ final class Undertaker {
     void cancelHopeless(Topology topology) {
         topology.jobs()
                 .thenAccept(jobs -> open(jobs).filter(this::isHopeless).forEach(job -> topology.cancel(job.id())));
+    }
+
+    /** Removes the nodes that died after they left the ring, and before their handover ended. */
+    void removeDeadLeavers(Topology topology, Ring ring) {
+        cluster.nodes().stream()
+                .filter(node -> node.node().isDead())
+                .map(node -> node.node().settings().node())
+                .filter(new Leavers(ring.agreed())::include)
+                .findFirst()
+                .ifPresent(node -> requests.insist(topology, new RingChange.Remove(node)));
     }
 
     private static Stream<RingJob> open(List<RingJob> jobs) {
