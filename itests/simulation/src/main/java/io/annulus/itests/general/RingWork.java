@@ -1,5 +1,6 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.Ring;
@@ -9,13 +10,16 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingPlan;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Topology;
+import io.annulus.spi.ring.Leavers;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
-/** The operator's topology changes. None waits for its job, so that later steps meet it. */
+/** The operator's topology changes. Few wait for their jobs, so that later steps meet them. */
 final class RingWork {
 
     private static final int WEIGHT = 100;
@@ -39,12 +43,59 @@ final class RingWork {
                         .isPresent());
     }
 
+    void join(Region region, List<SimulatedAnnulus> nodes) {
+        commit(
+                region,
+                true,
+                nodes.stream()
+                        .<RingChange>map(node -> new RingChange.Join(memberOf(node)))
+                        .toList());
+    }
+
     boolean leave(Region region) {
-        return region.canSpareOwner()
-                && region.isRepaired()
-                && anyMember(region)
-                        .filter(member -> commit(region, false, List.of(new RingChange.Leave(member.node()))))
-                        .isPresent();
+        Optional<RingChange.Leave> leave = anyMember(region)
+                .filter(any -> region.canSpareOwner() && region.isRepaired())
+                .map(member -> new RingChange.Leave(member.node()))
+                .filter(change -> commit(region, false, List.of(change)));
+        leave.filter(any -> region.isAt(FeatureLevel.FOURTH) && stage.oneIn(2))
+                .ifPresent(change -> followAndDiscard(region, change));
+        return leave.isPresent();
+    }
+
+    /** Destroys the node as soon as its job is done. No loss is excused. */
+    private void followAndDiscard(Region region, RingChange.Leave leave) {
+        SimulatedAnnulus node = region.node(leave.node());
+        BooleanSupplier isDone = () -> jobs(region)
+                .filter(jobs -> jobs.stream().allMatch(job -> job.state().isEnd()))
+                .flatMap(jobs -> jobs.stream().reduce((earlier, later) -> later))
+                .filter(last ->
+                        last.state() == RingJob.State.DONE && last.changes().equals(List.of(leave)))
+                .isPresent();
+        if (region.absent.isEmpty() && stage.poll(isDone, Duration.ofSeconds(10))) {
+            stage.note("OPERATOR discards " + node.node());
+            node.node().die();
+        }
+    }
+
+    /** Waits a moment for a ring at rest whose members all have their data and their witnesses. Returns whether it has one. */
+    boolean awaitSoundRing(Region region) {
+        return region.absent.isEmpty()
+                && region.isAt(FeatureLevel.SECOND)
+                && stage.poll(
+                        () -> jobs(region)
+                                        .filter(jobs -> jobs.stream()
+                                                .allMatch(job -> job.state().isEnd()))
+                                        .isPresent()
+                                && region.bearsLoss()
+                                && region.ring().orElseThrow().members().stream()
+                                        .allMatch(region::isSound),
+                        Duration.ofSeconds(4));
+    }
+
+    private Optional<List<RingJob>> jobs(Region region) {
+        return region.desk()
+                .flatMap(SimulatedAnnulus::topology)
+                .flatMap(topology -> stage.command("jobs in " + region, topology::jobs));
     }
 
     boolean alter(Region region) {
@@ -101,6 +152,10 @@ final class RingWork {
                 bury(region, unburied);
             }
         });
+        new Leavers(ring.agreed())
+                .jobs().keySet().stream()
+                        .filter(node -> region.node(node).node().isDead())
+                        .forEach(node -> commit(region, true, List.of(new RingChange.Remove(node))));
         return lost.isEmpty()
                 && open.filter(List::isEmpty).isPresent()
                 && region.present().allMatch(node -> Region.ringOf(node).epoch() == ring.epoch());
