@@ -119,21 +119,45 @@ public final class PurgeLeader implements OtherRegions.Purge {
     private void prepare(
             LinkedKeyspace keyspace, OtherRegions.Agreed held, long millis, Consumer<OtherRegions.Agreed> receiver) {
         String name = keyspace.settings().name();
-        Step store = (channel, left, next) -> confirming(name, OptionalLong.of(millis))
-                .run(channel, List.of(), reply -> next.accept(reply.problem().isEmpty() ? held : reply));
         Consumer<Optional<String>> next = obstacle -> obstacle.ifPresentOrElse(
                 why -> receiver.accept(new OtherRegions.Agreed(List.of(), why)),
-                () -> inEachRegion(name, store, held, agreed -> {
-                    if (agreed.problem().isEmpty()) {
-                        prepared.put(name, millis);
-                    }
-                    receiver.accept(agreed);
-                }));
+                () -> store(
+                        name,
+                        Math.min(millis, latestMillis(keyspace)),
+                        held,
+                        level -> store(name, millis, level, receiver)));
         if (purges.agreedLinks().of(name).stream().anyMatch(link -> link.sends(name))) {
             purges.check(keyspace, millis, next);
         } else {
             purges.prepare(keyspace, millis, next);
         }
+    }
+
+    /**
+     * The latest time of purge in any region, which all must have before any gets a later one. An attempt that fails halfway leaves some regions
+     * behind, and each further time would restart the full sync by which they {@linkplain MissedPurges catch up}.
+     */
+    private long latestMillis(LinkedKeyspace keyspace) {
+        String name = keyspace.settings().name();
+        return purges.agreedLinks().of(name).stream()
+                .flatMap(link -> channels.apply(link.region()).stream())
+                .mapToLong(channel -> channel.purgedMillis(name))
+                .reduce(keyspace.announcedPurgeMillis(), Math::max);
+    }
+
+    private void store(String keyspace, long millis, OtherRegions.Agreed held, Consumer<OtherRegions.Agreed> receiver) {
+        if (prepared.getOrDefault(keyspace, 0L) >= millis) {
+            receiver.accept(held);
+            return;
+        }
+        Step store = (channel, left, next) -> confirming(keyspace, OptionalLong.of(millis))
+                .run(channel, List.of(), reply -> next.accept(reply.problem().isEmpty() ? held : reply));
+        inEachRegion(keyspace, store, held, agreed -> {
+            if (agreed.problem().isEmpty()) {
+                prepared.put(keyspace, millis);
+            }
+            receiver.accept(agreed);
+        });
     }
 
     private void inEachRegion(

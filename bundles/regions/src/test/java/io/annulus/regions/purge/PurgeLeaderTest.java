@@ -56,6 +56,24 @@ class PurgeLeaderTest {
     }
 
     @Test
+    void noRegionGetsALaterTimeWhileOneIsBehindTheLastOne() {
+        east.host.purgedMillis = oldMillis - 1_000;
+        confirm();
+        agree(0L);
+        assertEquals(
+                OptionalLong.of(oldMillis - 1_000),
+                east.answer(Request.ConfirmTombstones.class, new Reply.Refused("behind"))
+                        .purgedMillis());
+        assertStopped("behind");
+
+        confirm();
+        agree(0L);
+        assertEquals(OptionalLong.of(oldMillis - 1_000), agree().purgedMillis());
+        assertEquals(OptionalLong.of(oldMillis), agree().purgedMillis());
+        assertEquals(List.of(first), results.remove(0).tombstones());
+    }
+
+    @Test
     void onlyWhatIsConfirmedAgainUnderTheSameRingIsPurged() {
         confirmBoth();
         purge();
