@@ -207,7 +207,7 @@ final class Ledger {
         if (write.value.isEmpty() || write.isIn(shown)) {
             return true;
         }
-        if (write.key.space() != Space.CAUSAL) {
+        if (!write.key.space().isCausal()) {
             return writes.get(write.key).stream()
                     .anyMatch(other -> !other.isRefused
                             && (other.value.isEmpty() || other.isIn(shown))

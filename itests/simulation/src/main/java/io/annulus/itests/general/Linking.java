@@ -288,7 +288,7 @@ final class Linking {
         boolean hasHome = home.filter(region -> region == side.own() || region == side.other())
                 .isPresent();
         return stage.spaces.stream()
-                .filter(space -> space == Space.CAUSAL || space == Space.LATEST || space == Space.DECIDED && hasHome)
+                .filter(space -> space != Space.BOUNDED && (space != Space.DECIDED || hasHome))
                 .collect(Collectors.toCollection(() -> EnumSet.noneOf(Space.class)));
     }
 
