@@ -17,6 +17,7 @@ public final class BackupJob {
 
     private volatile boolean hasThreads = true;
     private volatile String warning = "";
+    private volatile boolean endsSeries;
 
     BackupJob(Claim claim, Set<String> keyspaces) {
         this.claim = claim;
@@ -49,6 +50,11 @@ public final class BackupJob {
         warning = text;
     }
 
+    /** Reports, before it fails, that the numbers of its series no longer order the backups. */
+    public void endSeries() {
+        endsSeries = true;
+    }
+
     public void succeed() {
         result.complete(Optional.empty());
     }
@@ -61,6 +67,10 @@ public final class BackupJob {
     public void release() {
         fail("Its thread ended with an error. See that node's log.");
         hasThreads = false;
+    }
+
+    boolean endsSeries() {
+        return endsSeries;
     }
 
     String warning() {

@@ -265,9 +265,12 @@ public final class BackupScheduler {
         if (own.isEmpty() || own.get().hasResult()) {
             Optional<String> failure = own.map(BackupJob::failure)
                     .orElse(Optional.of("That node restarted, was reconfigured or lost the voters."));
+            Series ended = failure.map(series::failed)
+                    .orElseGet(() -> series.succeeded(own.get().warning()));
             vote(
-                    failure.map(series::failed)
-                            .orElseGet(() -> series.succeeded(own.get().warning())),
+                    own.filter(BackupJob::endsSeries).isPresent()
+                            ? ended.restarted(node.runtime().random().nextLong())
+                            : ended,
                     Completion.of(
                             ring -> {},
                             cause -> LOG.info("The result of a backup is not recorded yet: {}", cause.getMessage())));

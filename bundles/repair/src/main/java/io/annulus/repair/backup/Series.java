@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * @param failure describes the last of those; otherwise a warning of the good one, or empty text
  */
 record Series(Claim last, boolean isRunning, Optional<Claim> good, long sinceMillis, int failures, String failure) {
-    static final String NAME = "backup";
+    static final String NAME = LeaseBreaks.BACKUP_SERIES;
 
     private static final int MOST_FAILURE_CHARS = 600;
 
@@ -69,6 +69,17 @@ record Series(Claim last, boolean isRunning, Optional<Claim> good, long sinceMil
                 new Claim(last.series(), last.number() + 1, nowMillis, node),
                 true,
                 good,
+                sinceMillis,
+                failures,
+                failure);
+    }
+
+    /** A new series with the failures of this one. The last good backup is forgotten, because a rival's retention may have deleted it. */
+    Series restarted(long id) {
+        return new Series(
+                new Claim(HexFormat.of().toHexDigits(id), 0, last.startMillis(), last.node()),
+                false,
+                Optional.empty(),
                 sinceMillis,
                 failures,
                 failure);

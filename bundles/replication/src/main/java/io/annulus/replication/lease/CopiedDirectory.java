@@ -29,6 +29,10 @@ final class CopiedDirectory {
     private final SystemStore system;
     private final RingVote vote;
     private final long startNanos;
+
+    /** Whether the ring in the copy has a series of backups, whose numbers a restore would rewind. */
+    private final boolean hasBackups;
+
     private Optional<CopyMark> mark;
 
     CopiedDirectory(NodeContext node, StorageEngine storage, RingVote vote) {
@@ -36,6 +40,7 @@ final class CopiedDirectory {
         this.system = storage.system();
         this.vote = vote;
         this.startNanos = node.now();
+        this.hasBackups = node.ring().agreed().get(LeaseBreaks.BACKUP_SERIES).isPresent();
         this.mark = CopyMark.of(
                 system,
                 storage.lineage().provenance(),
@@ -65,10 +70,11 @@ final class CopiedDirectory {
             return;
         }
         long passedNanos = node.now() - startNanos;
+        boolean isUrgent = hasLeases || hasBackups;
         boolean needsVote = ring.featureLevel() >= FeatureLevel.SECOND
                 && !isRecorded(ring.agreed(), mark.get())
-                && (hasLeases || passedNanos < BreakWait.withMargin(TimeUnit.MINUTES.toNanos(BreakWait.MOST_MINUTES)));
-        if (needsVote && hasLeases) {
+                && (isUrgent || passedNanos < BreakWait.withMargin(TimeUnit.MINUTES.toNanos(BreakWait.MOST_MINUTES)));
+        if (needsVote && isUrgent) {
             CopyMark restored = mark.get();
             vote.propose(before -> withRestore(before, restored));
         } else if (!needsVote

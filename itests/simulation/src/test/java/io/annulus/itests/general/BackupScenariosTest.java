@@ -2,6 +2,7 @@ package io.annulus.itests.general;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -218,6 +219,40 @@ class BackupScenariosTest {
         assertThrows(CompletionException.class, () -> run(0, () -> service(0).create(BackupNodes.VIRTUAL)));
         until(() -> problem(0).contains("in doubt"));
         assertTrue(Files.exists(good));
+    }
+
+    @Test
+    void aRestoreFromSnapshotsEndsTheSeriesWithoutALinearizableKeyspace() {
+        start(3, 3_600);
+        world.nodes().forEach(node -> node.store().backUp());
+        BackupFolder before = run(0, () -> service(0).create(BackupNodes.VIRTUAL));
+        world.nodes().forEach(SimulatedNode::stop);
+        for (SimulatedNode node : world.nodes()) {
+            node.restore();
+            node.store().declareLatest();
+            node.restart();
+        }
+        pass(10);
+
+        BackupFolder later = run(0, () -> service(0).create(BackupNodes.VIRTUAL));
+        assertTrue(Files.exists(before.path()) && Files.exists(later.path()));
+        assertNotEquals(
+                before.backup().orElseThrow().series(),
+                later.backup().orElseThrow().series());
+    }
+
+    @Test
+    void aDirectoryThatIsAheadOfTheRingEndsTheSeries() throws IOException {
+        start(1, 3_600);
+        String first = service(0).status().lastGood().orElseThrow().name();
+        Path rival = Files.move(directory.resolve(first), directory.resolve(first.replaceAll("-1$", "-2")));
+
+        assertThrows(CompletionException.class, () -> run(0, () -> service(0).create(BackupNodes.VIRTUAL)));
+        until(() -> problem(0).contains("rolled back or copied"));
+        assertEquals(Optional.empty(), service(0).status().lastGood());
+        assertTrue(Files.exists(
+                run(0, () -> service(0).create(BackupNodes.VIRTUAL)).path()));
+        assertTrue(Files.exists(rival));
     }
 
     @Test

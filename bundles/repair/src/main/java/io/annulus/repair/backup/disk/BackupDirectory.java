@@ -86,6 +86,15 @@ record BackupDirectory(Path path) {
         return candidates.get(0);
     }
 
+    /** Another attempt of a claim's series whose number is not lower. Retention and restores would take it for the later one. */
+    Optional<String> rivalOf(Claim claim) throws IOException {
+        return foldersOf(claim.series())
+                .filter(name -> numberOf(name) >= claim.number())
+                .map(name -> name.group("name"))
+                .filter(name -> !name.equals(claim.name()))
+                .findFirst();
+    }
+
     /** Creates the folder to write. The directory itself is never created, because its absence may be that of a mount. */
     Path begin(Claim claim) throws IOException {
         return Files.createDirectory(path.resolve(claim.name() + PARTIAL));
@@ -110,12 +119,8 @@ record BackupDirectory(Path path) {
      * @return the names of the folders that could not be deleted
      */
     List<String> prune(Claim claim, int keep) throws IOException {
-        List<Matcher> own = entries(path).stream()
-                .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
-                .map(entry -> FOLDER.matcher(entry.getFileName().toString()))
-                .filter(name -> name.matches()
-                        && name.group("series").equals(claim.series())
-                        && numberOf(name) <= claim.number())
+        List<Matcher> own = foldersOf(claim.series())
+                .filter(name -> numberOf(name) <= claim.number())
                 .sorted(Comparator.comparingLong(name -> -numberOf(name)))
                 .toList();
         int kept = 0;
@@ -138,6 +143,13 @@ record BackupDirectory(Path path) {
             }
         }
         return stuck;
+    }
+
+    private Stream<Matcher> foldersOf(String series) throws IOException {
+        return entries(path).stream()
+                .filter(entry -> Files.isDirectory(entry, LinkOption.NOFOLLOW_LINKS))
+                .map(entry -> FOLDER.matcher(entry.getFileName().toString()))
+                .filter(name -> name.matches() && name.group("series").equals(series));
     }
 
     private void delete(Path renamed) throws IOException {

@@ -59,6 +59,7 @@ final class BackupRun {
     }
 
     private BackupFolder take() throws IOException, InterruptedException {
+        checkSeries();
         directory.prune(job.claim(), config.keep());
         checkPlace();
         folder = directory.begin(job.claim());
@@ -67,6 +68,7 @@ final class BackupRun {
             exportUnlessDropped(keyspace).ifPresent(parts::add);
         }
         job.step();
+        checkSeries();
         BackupFolder taken = directory.publish(folder, new Manifest(job.claim(), parts));
         directory.prune(job.claim(), config.keep()).stream()
                 .findFirst()
@@ -75,6 +77,16 @@ final class BackupRun {
                                 "Retention on " + job.claim().node().name() + " could not delete backup " + name
                                         + ", so the disk may fill up. See that node's log, and check the folder's permissions."));
         return taken;
+    }
+
+    private void checkSeries() throws IOException {
+        Optional<String> rival = directory.rivalOf(job.claim());
+        if (rival.isPresent()) {
+            job.endSeries();
+            throw new IOException("The directory already has backup " + rival.get()
+                    + ", so another node has taken over, or the cluster was rolled back or copied."
+                    + " Retry, and give a copied cluster a path of its own.");
+        }
     }
 
     private void checkPlace() throws IOException {
