@@ -23,13 +23,23 @@ final class Audit {
         Map<Region, Map<Key, Set<String>>> found = new LinkedHashMap<>();
         stage.regions.forEach(region -> found.put(region, readAll(how, region)));
         found.forEach((from, sent) -> found.forEach((to, received) -> sent.forEach((key, values) -> {
-            if (linking.sends(from, to, key.space()) && !values.equals(received.getOrDefault(key, values))) {
+            if (linking.sends(from, to, key.space())
+                    && !unexpired(key, values).equals(unexpired(key, received.getOrDefault(key, values)))) {
                 stage.violation(
                         "diverged",
                         how + " of " + key + " shows " + values + " in " + from + " and " + received.get(key) + " in "
                                 + to);
             }
         })));
+    }
+
+    /** A value may expire between the reads in two regions. */
+    private Set<String> unexpired(Key key, Set<String> values) {
+        Set<String> left = new LinkedHashSet<>(values);
+        stage.ledger.find(key, values).stream()
+                .filter(stage.expiries::mayHaveExpired)
+                .forEach(write -> write.value.ifPresent(left::remove));
+        return left;
     }
 
     private Map<Key, Set<String>> readAll(String how, Region region) {

@@ -14,13 +14,14 @@ final class Clients {
 
     private static final int RESTING = 16;
 
+    final Writes writes;
     final PlainClients plain;
+    final ExpiringClients expiring;
     final Registers registers;
     final LeaseClients leases;
     final RegionWaits waits;
 
     private final Stage stage;
-    private final Writes writes;
 
     private final List<Workload> workloads = new ArrayList<>();
     private final List<Workload> weighted = new ArrayList<>();
@@ -38,6 +39,8 @@ final class Clients {
         mostPauseMillis = stage.anyOf(List.of(40, 80, 120));
         plain = new PlainClients(stage, writes, waits);
         add(plain, 4);
+        expiring = new ExpiringClients(stage, writes);
+        addFor(Ingredient.EXPIRY, () -> expiring);
         addFor(Ingredient.LINEARIZABLE, () -> registers);
         addFor(Ingredient.VERSION_BOUND, () -> new BoundedClients(stage));
         addFor(Ingredient.CRDTS, () -> new CrdtClients(stage, writes));

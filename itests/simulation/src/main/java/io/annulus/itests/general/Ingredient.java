@@ -69,6 +69,10 @@ public enum Ingredient {
     AUTO_JOIN(Kind.ACTION, 15),
     /** The nodes take scheduled backups, on disks that are slow and at times full. The last one is restored into a new cluster. */
     BACKUPS(Kind.FEATURE, 8),
+    /** Values get a TTL or an instant, or keep their expiry. */
+    EXPIRY(Kind.FEATURE, 30),
+    /** Nodes start with a wrong clock, cut off or among the others. */
+    WRONG_BOOT(Kind.ACTION, 15, EXPIRY),
     /** The file or bundle of a keyspace is away on some or all nodes, until a later step brings it back. */
     KEYSPACE_AWAY(Kind.ACTION, 15),
     /** The operator changes any setting of a keyspace with {@code kv:keyspace-set}. */

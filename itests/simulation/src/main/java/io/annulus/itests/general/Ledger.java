@@ -204,26 +204,29 @@ final class Ledger {
     }
 
     private boolean isAccountedFor(Write write, Set<String> shown) {
-        if (write.value.isEmpty() || write.isIn(shown)) {
+        if (leavesNoValue(write) || write.isIn(shown)) {
             return true;
         }
         if (!write.key.space().isCausal()) {
             return writes.get(write.key).stream()
-                    .anyMatch(other -> !other.isRefused
-                            && (other.value.isEmpty() || other.isIn(shown))
-                            && mayFollow(other, write));
+                    .anyMatch(other ->
+                            !other.isRefused && (leavesNoValue(other) || other.isIn(shown)) && mayFollow(other, write));
         }
         Set<Write> visited = new HashSet<>();
         for (Deque<Write> open = new ArrayDeque<>(write.successors); !open.isEmpty(); ) {
             Write later = open.pop();
             if (!later.isRefused && visited.add(later)) {
-                if (later.value.isEmpty() || later.isIn(shown)) {
+                if (leavesNoValue(later) || later.isIn(shown)) {
                     return true;
                 }
                 open.addAll(later.successors);
             }
         }
         return false;
+    }
+
+    private boolean leavesNoValue(Write write) {
+        return write.value.isEmpty() || stage.expiries.mayHaveExpired(write);
     }
 
     private boolean mayFollow(Write other, Write write) {

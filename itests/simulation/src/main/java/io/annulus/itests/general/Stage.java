@@ -39,6 +39,7 @@ final class Stage {
     final SimulatedRandom random;
     final SimulatedLinks links;
     final Ledger ledger = new Ledger(this);
+    final Expiries expiries = new Expiries(this);
     final List<Region> regions = new ArrayList<>();
     final List<Space> spaces;
     final TombstoneConfig tombstones;
