@@ -39,6 +39,10 @@
       <groupId>io.annulus</groupId>
       <artifactId>annulus-storage-engine</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-jcache</artifactId>
+    </dependency>
     <!-- The real engine on a simulated disk, and what its bundle embeds. -->
     <dependency>
       <groupId>io.annulus</groupId>

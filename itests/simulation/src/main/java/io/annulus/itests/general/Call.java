@@ -6,6 +6,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
+import io.annulus.simulator.SimulatedLoop;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -15,8 +16,10 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -50,6 +53,23 @@ record Call(
                         stage.tick(),
                         Region.generation(node, space),
                         region.era));
+    }
+
+    /** In any region, and in one of the seed's keyspaces that suit. */
+    static Optional<Call> anywhere(Stage stage, Predicate<Space> suits) {
+        return stage.oneOf(stage.spaces.stream().filter(suits))
+                .flatMap(space -> at(stage, stage.anyOf(stage.regions), space));
+    }
+
+    /** The client's next call, at any node that has the same data. */
+    Optional<Call> next() {
+        return at(stage, region, space).filter(call -> isCurrent() && call.generation == generation);
+    }
+
+    /** Tells whether the incarnation that its node has now still runs. */
+    BooleanSupplier life() {
+        SimulatedLoop loop = node.node().loop();
+        return () -> node.node().isRunning() && node.node().loop() == loop;
     }
 
     /** Whether the data that it began with is still that of its node. */
@@ -126,6 +146,7 @@ record Call(
     static Set<String> texts(List<byte[]> values) {
         return values.stream()
                 .map(value -> new String(value, StandardCharsets.UTF_8))
+                .flatMap(Union::parts)
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 
 /** Runs the workloads of the seed's features, each with a weight of its own. */
@@ -54,6 +55,15 @@ final class Clients {
         addFor(Ingredient.ITERATION, () -> new Iterations(stage, registers));
         addFor(Ingredient.REGIONS, () -> waits);
         addFor(Ingredient.CONTENTION, () -> new ContendingClients(stage, writes));
+        addFor(Ingredient.CRDTS, () -> stage.oneIn(5) ? new FlagClients(stage) : new ClearingClients(stage, writes));
+        addFor(Ingredient.BATCHES, () -> new BatchClients(stage, writes));
+        addFor(Ingredient.FIRST_OWNERS, () -> new FirstOwnerClients(stage, writes));
+        addFor(Ingredient.RARE_OPTIONS, () -> new OptionClients(stage, writes));
+        addFor(Ingredient.TYPED_MAP, () -> new MapClients(stage, writes));
+        addFor(Ingredient.LOCKS, () -> new LockClients(stage));
+        addBlocking(Ingredient.RARE_OPTIONS, DefaultsRegister::operate);
+        addBlocking(Ingredient.TYPED_MAP, MapRegister::operate);
+        addBlocking(Ingredient.JCACHE, CacheRegister::operate);
         stage.oneOf(stage.spaces.stream().filter(space -> space != Space.BOUNDED))
                 .ifPresent(space -> {
                     addFor(Ingredient.FEEDS, () -> new FeedReader(stage, space));
@@ -99,6 +109,12 @@ final class Clients {
     private void addFor(Ingredient feature, Supplier<Workload> workload) {
         if (stage.plan.has(feature)) {
             add(workload.get(), 1);
+        }
+    }
+
+    private void addBlocking(Ingredient feature, Consumer<BlockingRegisters.Turn> operation) {
+        if (stage.plan.has(Ingredient.LINEARIZABLE)) {
+            addFor(feature, () -> new BlockingRegisters(stage, feature, operation));
         }
     }
 

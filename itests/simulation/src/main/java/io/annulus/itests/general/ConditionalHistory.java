@@ -33,6 +33,7 @@ public final class ConditionalHistory {
         private long end = Long.MAX_VALUE;
         private OptionalLong saw = OptionalLong.empty();
         private boolean isVoid;
+        private boolean isRefused;
 
         private Call(long start, long expected, long written) {
             this.start = start;
@@ -43,7 +44,9 @@ public final class ConditionalHistory {
         @Override
         public String toString() {
             return start + ".." + (end == Long.MAX_VALUE ? "?" : end)
-                    + (saw.isPresent() ? " saw " + saw.getAsLong() : " " + expected + "->" + written);
+                    + (saw.isPresent()
+                            ? " saw " + saw.getAsLong()
+                            : " " + expected + (isRefused ? " refused" : "->" + written));
         }
     }
 
@@ -77,6 +80,17 @@ public final class ConditionalHistory {
             violations.add(call + " got version " + version + " after version " + earlierVersion);
         }
         note(version, call.written);
+    }
+
+    /** A write that returns no version. */
+    void applied(Call call) {
+        call.end = ++clock;
+    }
+
+    /** A refused condition that returns no value. */
+    void refused(Call call) {
+        call.end = ++clock;
+        call.isRefused = true;
     }
 
     /** A read, or a refused condition. */
@@ -119,12 +133,18 @@ public final class ConditionalHistory {
         }
     }
 
-    /** An unknown write of a value that nobody saw or expected can be placed after everything else. */
+    /** An unknown write of a value that nobody saw or expected can be placed after everything else, unless it may have caused a refusal. */
     private List<Call> relevant() {
         Set<Long> noticed = new HashSet<>(Set.of(ABSENT));
         calls.forEach(call -> noticed.add(call.saw.orElse(call.expected)));
+        long lastRefusal = calls.stream()
+                .filter(call -> call.isRefused)
+                .mapToLong(call -> call.end)
+                .max()
+                .orElse(0);
         return calls.stream()
-                .filter(call -> !call.isVoid && (call.end != Long.MAX_VALUE || noticed.contains(call.written)))
+                .filter(call -> !call.isVoid
+                        && (call.end != Long.MAX_VALUE || noticed.contains(call.written) || call.start < lastRefusal))
                 .toList();
     }
 
@@ -147,10 +167,10 @@ public final class ConditionalHistory {
                 Call call = calls.get(i);
                 if (call.saw.isPresent()
                         ? call.saw.getAsLong() == at.value()
-                        : call.expected == ANY || call.expected == at.value()) {
+                        : call.expected == ANY || (call.expected == at.value()) != call.isRefused) {
                     BitSet done = (BitSet) at.done().clone();
                     done.set(i);
-                    Optional.of(new Position(done, call.saw.isPresent() ? at.value() : call.written))
+                    Optional.of(new Position(done, call.saw.isPresent() || call.isRefused ? at.value() : call.written))
                             .filter(seen::add)
                             .ifPresent(open::push);
                 }

@@ -78,7 +78,20 @@ public enum Ingredient {
     /** The operator changes any setting of a keyspace with {@code kv:keyspace-set}. */
     KEYSPACE_SET(Kind.ACTION, 15),
     /** Most voters are lost, and the operator runs {@code kv:recover}. A lost node may start again afterwards. */
-    RECOVER(Kind.ACTION, 8);
+    RECOVER(Kind.ACTION, 8),
+
+    BATCHES(Kind.FEATURE, 25),
+    FIRST_OWNERS(Kind.FEATURE, 15, CAUSAL),
+    /** A keyspace whose siblings a registered function merges. */
+    MERGE_FUNCTION(Kind.FEATURE, 15),
+    /** Fallbacks, demands on racks and syncs, bounded and conditional reads, and calls without options. */
+    RARE_OPTIONS(Kind.FEATURE, 20),
+    TYPED_MAP(Kind.FEATURE, 15),
+    JCACHE(Kind.FEATURE, 10, LINEARIZABLE),
+    /** Locks and leader elections. */
+    LOCKS(Kind.FEATURE, 8, LEASES),
+    /** Drains, maintenance, repair rounds, flushes and scrubs. */
+    CHORES(Kind.ACTION, 20);
 
     enum Kind {
         FEATURE,

@@ -7,6 +7,8 @@ record Key(Space space, String name) {
 
     static final String COUNTER = "counter";
     static final String SET = "set";
+    static final String MAP = "map";
+    static final String REGISTER = "multi-value";
 
     static Key of(Space space, byte[] name) {
         return new Key(space, new String(name, StandardCharsets.UTF_8));
@@ -24,8 +26,16 @@ record Key(Space space, String name) {
         return name.startsWith(SET);
     }
 
+    boolean isMap() {
+        return name.startsWith(MAP);
+    }
+
+    boolean isRegister() {
+        return name.startsWith(REGISTER);
+    }
+
     boolean isPlain() {
-        return !isCounter() && !isSet();
+        return !isCounter() && !isSet() && !isMap() && !isRegister();
     }
 
     @Override

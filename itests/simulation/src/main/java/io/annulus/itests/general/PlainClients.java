@@ -121,12 +121,10 @@ final class PlainClients implements Workload {
     }
 
     private void supersede(Call read, Key key, Reads.Seen seen, Optional<String> value) {
-        Call.at(stage, read.region(), key.space())
-                .filter(call -> read.isCurrent() && call.generation() == read.generation())
-                .ifPresent(call -> {
-                    WriteOptions options =
-                            key.space() == Space.CAUSAL ? call.anyWrite().withContext(seen.context()) : call.anyWrite();
-                    writes.write(call, key, value, seen.values(), options, waits::afterWrite);
-                });
+        read.next().ifPresent(call -> {
+            WriteOptions options =
+                    key.space().isCausal() ? call.anyWrite().withContext(seen.context()) : call.anyWrite();
+            writes.write(call, key, value, seen.values(), options, waits::afterWrite);
+        });
     }
 }

@@ -3,8 +3,11 @@ package io.annulus.itests.general;
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.type.Field;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletionStage;
@@ -18,6 +21,9 @@ final class Reads {
     /** Each increment of a counter has a digit of its own to the base 4, so the sum shows how often it was applied. */
     static final int DIGITS = 30;
 
+    /** Begins the values of increments, and names the field of a map that has them. */
+    static final String DIGIT = "digit";
+
     /** @param context that of a plain key */
     record Seen(Set<String> values, Context context, Receipt receipt) {}
 
@@ -26,14 +32,18 @@ final class Reads {
     /** A read that must keep the promises that its receipt implies. */
     static void read(Call call, String how, Key key, ReadOptions options, Consumer<Seen> then) {
         call.send(any -> fetch(call, key, options), seen -> {
-            call.stage()
-                    .note(call + " read " + key + " = " + seen.values() + ": "
-                            + seen.receipt().summary());
-            call.stage()
-                    .ledger
-                    .judge(call, how, key, seen.values(), fact -> fact.overlaps() && Call.overlaps(seen.receipt()));
+            judge(call, how, key, seen);
             then.accept(seen);
         });
+    }
+
+    static void judge(Call call, String how, Key key, Seen seen) {
+        call.stage()
+                .note(call + " read " + key + " = " + seen.values() + ": "
+                        + seen.receipt().summary());
+        call.stage()
+                .ledger
+                .judge(call, how, key, seen.values(), fact -> fact.overlaps() && Call.overlaps(seen.receipt()));
     }
 
     static CompletionStage<Seen> fetch(Call call, Key key, ReadOptions options) {
@@ -50,12 +60,46 @@ final class Reads {
                     .read()
                     .thenApply(set -> new Seen(Call.texts(set.value()), Context.NONE, set.receipt()));
         }
-        return keyspace.get(key.bytes(), options)
-                .thenApply(result -> new Seen(Call.texts(result.values()), result.context(), result.receipt()));
+        if (key.isRegister()) {
+            return keyspace.register(key.bytes())
+                    .with(options, WriteOptions.defaults())
+                    .read()
+                    .thenApply(register -> new Seen(Call.texts(register.value()), Context.NONE, register.receipt()));
+        }
+        if (key.isMap()) {
+            return keyspace.map(key.bytes())
+                    .with(options, WriteOptions.defaults())
+                    .read()
+                    .thenApply(map -> new Seen(valuesOf(call, key, map.value()), Context.NONE, map.receipt()));
+        }
+        return keyspace.get(key.bytes(), options).thenApply(result -> seen(call, result));
+    }
+
+    static Seen seen(Call call, ReadResult result) {
+        if (call.space() == Space.MERGED
+                && result instanceof ReadResult.Found found
+                && found.siblings().size() > 1
+                && found.unmerged().isEmpty()) {
+            call.stage()
+                    .violation(
+                            "merge",
+                            "a read at " + call + " has the siblings " + Call.texts(result.values())
+                                    + " without a reason");
+        }
+        return new Seen(Call.texts(result.values()), result.context(), result.receipt());
     }
 
     static String digit(int digit) {
-        return "digit" + digit;
+        return DIGIT + digit;
+    }
+
+    private static Set<String> valuesOf(Call call, Key key, Map<String, Field> fields) {
+        Set<String> values = new TreeSet<>();
+        for (Field field : fields.values()) {
+            values.addAll(Call.texts(field.values()));
+            values.addAll(digitsOf(call, key, field.count()));
+        }
+        return values;
     }
 
     private static Set<String> digitsOf(Call call, Key key, long sum) {

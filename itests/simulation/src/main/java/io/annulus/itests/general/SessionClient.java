@@ -39,7 +39,7 @@ final class SessionClient implements Workload {
         }
         if (stage.oneIn(30) && linking.isUnbroken()) {
             region = stage.anyOf(stage.regions);
-            session = Session.of(session.token());
+            session = continued(session.token());
             memory = memory.copy();
             stage.note("a session's token goes to " + region);
         }
@@ -56,6 +56,15 @@ final class SessionClient implements Workload {
                 read(call, writes.hotKey(space));
             }
         });
+    }
+
+    private Session continued(byte[] token) {
+        if (stage.oneIn(2)) {
+            return Session.of(token);
+        }
+        Session merged = Session.begin();
+        merged.merge(token);
+        return merged;
     }
 
     private void begin() {

@@ -1,5 +1,7 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.DiscardListener;
+import io.annulus.api.DiscardedWrite;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
@@ -32,6 +34,7 @@ final class Settings implements Seams {
     TombstoneConfig tombstones;
     boolean isUpgraded;
 
+    private final Stage stage;
     private final RepairConfig repair;
     private final int readmitSeconds;
 
@@ -39,6 +42,7 @@ final class Settings implements Seams {
     private final int firstLevel;
 
     Settings(Stage stage, int copies) {
+        this.stage = stage;
         versionBound = stage.anyOf(List.of(1, 5));
         tombstones = stage.tombstones;
         isUpgraded = !stage.plan.has(Ingredient.UPGRADE);
@@ -62,6 +66,9 @@ final class Settings implements Seams {
         if (stage.spaces.contains(Space.BOUNDED)) {
             keys.put(Space.BOUNDED.setting("maxVersionsBehind"), Integer.toString(versionBound));
         }
+        if (stage.spaces.contains(Space.MERGED)) {
+            keys.put(Space.MERGED.setting("merge"), Union.NAME);
+        }
         // An import needs room for the siblings that it brings.
         if (stage.plan.has(Ingredient.CONTENTION)
                 && !stage.plan.has(Ingredient.IMPORT)
@@ -78,15 +85,27 @@ final class Settings implements Seams {
     Wiring wiring(SimulatedNode node) {
         Map<String, String> own = new TreeMap<>(keys);
         own.put("join", automatic.contains(node) ? "auto" : "manual");
-        return wiring(own);
+        return wiring(own, List.of(this::checkDiscarded));
     }
 
     static Wiring wiring(Map<String, String> keys) {
+        return wiring(keys, List.of());
+    }
+
+    private static Wiring wiring(Map<String, String> keys, List<DiscardListener> listeners) {
         Configuration configuration = Configuration.EMPTY;
         for (Map.Entry<String, String> key : keys.entrySet()) {
             configuration = configuration.with(key.getKey(), key.getValue());
         }
-        return new Wiring(configuration, List.of(), List.of());
+        // Each registration checks the function's laws, which is too slow for every start of every seed.
+        boolean merges = keys.keySet().stream().anyMatch(key -> key.startsWith(Space.MERGED.setting("")));
+        return new Wiring(configuration, merges ? List.of(new Union()) : List.of(), listeners);
+    }
+
+    private void checkDiscarded(DiscardedWrite write) {
+        if (stage.spaces.stream().anyMatch(space -> space != Space.LATEST && space.keyspace.equals(write.keyspace()))) {
+            stage.violation("discard", "keyspace " + write.keyspace() + " has discarded " + write.dot());
+        }
     }
 
     Upkeep upkeep() {

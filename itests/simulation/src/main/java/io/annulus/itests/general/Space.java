@@ -5,7 +5,8 @@ enum Space {
     CAUSAL("causal", "causal", Ingredient.CAUSAL),
     LATEST("latest", "last-write-wins", Ingredient.LAST_WRITE_WINS),
     DECIDED("decided", "linearizable", Ingredient.LINEARIZABLE),
-    BOUNDED("bounded", "causal", Ingredient.VERSION_BOUND);
+    BOUNDED("bounded", "causal", Ingredient.VERSION_BOUND),
+    MERGED("merged", "causal", Ingredient.MERGE_FUNCTION);
 
     final String keyspace;
     final String mode;

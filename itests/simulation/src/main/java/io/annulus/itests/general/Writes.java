@@ -102,7 +102,7 @@ final class Writes {
         }
         try {
             WriteId id = call.keyspace().newWriteId(key.bytes());
-            if (key.space() == Space.CAUSAL && stage.oneIn(2)) {
+            if (key.space().isCausal() && stage.oneIn(2)) {
                 WriteId next = call.keyspace().newWriteId(key.bytes());
                 boolean swaps = stage.oneIn(2);
                 spareIds.put(place, swaps ? id : next);
@@ -152,7 +152,9 @@ final class Writes {
                     }
                     call.send(
                             keyspace -> keyspace.outcome(
-                                    write.key.bytes(), options.writeId().orElseThrow()),
+                                    write.key.bytes(),
+                                    WriteId.parse(
+                                            options.writeId().orElseThrow().toString())),
                             fate -> {
                                 stage.note(call + " resolved " + write + ": " + fate);
                                 // Only one region's owners bar the write, and a lost disk takes its bar along.

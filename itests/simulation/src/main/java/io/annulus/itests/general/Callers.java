@@ -1,0 +1,84 @@
+package io.annulus.itests.general;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.Candidacy;
+import io.annulus.api.Keyspace;
+import io.annulus.api.Lease;
+import io.annulus.api.Leases;
+import io.annulus.api.lock.LockLostException;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Proxy;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import javax.cache.CacheException;
+
+/** The threads of applications that use blocking calls. Each ends with its node. */
+final class Callers {
+
+    private static final int MOST = 4;
+
+    private final Stage stage;
+    private final List<Coroutine> running = new ArrayList<>();
+
+    Callers(Stage stage) {
+        this.stage = stage;
+    }
+
+    /** Begins a caller unless too many are waiting. The store's own errors end it, and any other fails the run. */
+    void begin(Call call, Consumer<Keyspace> caller) {
+        running.removeIf(Coroutine::hasEnded);
+        if (running.size() < MOST) {
+            BooleanSupplier lives = call.life();
+            running.add(Coroutine.begin(stage.world, lives, () -> {
+                try {
+                    caller.accept(waiting(Keyspace.class, call.keyspace(), lives));
+                } catch (AnnulusException | CacheException | LockLostException e) {
+                    stage.note("a blocking call at " + call + " failed: " + e);
+                }
+            }));
+        }
+    }
+
+    /** A caller may block again while it unwinds. */
+    void killAll() {
+        for (Coroutine caller : running) {
+            while (!caller.hasEnded()) {
+                caller.kill();
+            }
+        }
+    }
+
+    /** Requests of a process that is gone never end. Nor does {@code lost}, because a lock would block the world's thread in it. */
+    private <T> T waiting(Class<T> type, Object real, BooleanSupplier lives) {
+        return type.cast(
+                Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
+                    boolean isSilent = method.getReturnType() == CompletionStage.class
+                            && (!lives.getAsBoolean() || method.getName().equals("lost"));
+                    try {
+                        return wrap(isSilent ? new CompletableFuture<>() : method.invoke(real, arguments), lives);
+                    } catch (InvocationTargetException e) {
+                        throw e.getCause();
+                    }
+                }));
+    }
+
+    private Object wrap(Object result, BooleanSupplier lives) {
+        if (result instanceof CompletionStage<?> reply) {
+            return VirtualFuture.of(stage.world, reply, value -> wrap(value, lives));
+        }
+        if (result instanceof Optional<?> optional) {
+            return optional.map(value -> wrap(value, lives));
+        }
+        return Stream.of(Leases.class, Lease.class, Candidacy.class)
+                .filter(type -> type.isInstance(result))
+                .findFirst()
+                .<Object>map(type -> waiting(type, result, lives))
+                .orElse(result);
+    }
+}

@@ -1,0 +1,108 @@
+package io.annulus.itests.general;
+
+import io.annulus.api.Lease;
+import io.annulus.api.LeaseHolder;
+import io.annulus.api.Leases;
+import io.annulus.api.lock.FencedLock;
+import io.annulus.api.lock.Leadership;
+import io.annulus.api.lock.Locks;
+import io.annulus.simulator.Fault;
+import io.annulus.spi.health.Blocking;
+import java.time.Duration;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.BooleanSupplier;
+
+/** Threads that take one name as a lock, as a leader or as a lease that they renew by hand. Tokens must rise, and no holder may have a successor. */
+final class LockClients implements Workload {
+
+    private static final String NAME = "lock";
+    private static final Duration DURATION = Duration.ofSeconds(2);
+
+    private final Stage stage;
+    private final Callers callers;
+    private final Map<Region, Long> greatestTokens = new HashMap<>();
+
+    LockClients(Stage stage) {
+        this.stage = stage;
+        callers = new Callers(stage);
+    }
+
+    @Override
+    public void step() {
+        Call.anywhere(stage, Space.DECIDED::equals)
+                .filter(Call::mayWrite)
+                .ifPresent(call -> callers.begin(call, keyspace -> {
+                    long earlier = greatestTokens.getOrDefault(call.region(), 0L);
+                    switch (stage.random.nextInt(6)) {
+                        case 0 -> lead(call, new Locks(keyspace, call.toString(), DURATION), earlier);
+                        case 1 ->
+                            Blocking.await(keyspace.leases().acquire(NAME, call.toString(), DURATION, Duration.ZERO))
+                                    .ifPresent(lease -> renew(call, keyspace.leases(), lease, earlier));
+                        default -> lock(call, new Locks(keyspace, call.toString(), DURATION).get(NAME), earlier);
+                    }
+                }));
+    }
+
+    @Override
+    public void finish() {
+        callers.killAll();
+    }
+
+    private void lock(Call call, FencedLock lock, long earlier) {
+        if (stage.oneIn(4)) {
+            lock.lock();
+        } else if (!lock.tryLock()) {
+            return;
+        }
+        try {
+            hold(call, lock.token(), earlier, lock::isHeldByCurrentThread);
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** A leader learns of its loss by a callback, which may be late, so only its token is checked. */
+    private void lead(Call call, Locks locks, long earlier) {
+        try (Leadership leadership =
+                locks.elect(NAME, changed -> changed.token().ifPresent(token -> grant(call, token, earlier)))) {
+            pause();
+            stage.note(call + (leadership.isLeader() ? " resigns" : " withdraws"));
+        }
+    }
+
+    private void renew(Call call, Leases leases, Lease lease, long earlier) {
+        hold(call, lease.token(), earlier, lease::isValid);
+        List<LeaseHolder> listed = Blocking.await(leases.list());
+        if (Blocking.await(lease.renew())
+                && call.isCurrent()
+                && listed.stream().noneMatch(holder -> holder.name().equals(NAME) && holder.token() == lease.token())) {
+            stage.violation("leases", call + " renewed token " + lease.token() + ", which is not among " + listed);
+        }
+        Blocking.await(lease.release());
+    }
+
+    private void hold(Call call, long token, long earlier, BooleanSupplier isHeld) {
+        grant(call, token, earlier);
+        pause();
+        if (isHeld.getAsBoolean()
+                && greatestTokens.get(call.region()) > token
+                && !stage.struck.contains(Fault.CLOCK_DRIFT)) {
+            stage.violation("leases", call + " still holds the lock with token " + token + " after a later grant");
+        }
+    }
+
+    private void grant(Call call, long token, long earlier) {
+        stage.met.add(Ingredient.LOCKS);
+        stage.note(call + " holds the lock with token " + token);
+        if (token <= earlier) {
+            stage.violation("tokens", call + " got the lock with token " + token + " after token " + earlier);
+        }
+        greatestTokens.merge(call.region(), token, Math::max);
+    }
+
+    private void pause() {
+        Coroutine.pause(Duration.ofMillis(stage.random.between(1, stage.oneIn(6) ? 4_000 : 300)));
+    }
+}
