@@ -6,7 +6,6 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.WriteOptions;
-import io.annulus.simulator.SimulatedLoop;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -16,7 +15,6 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
@@ -64,12 +62,6 @@ record Call(
     /** The client's next call, at any node that has the same data. */
     Optional<Call> next() {
         return at(stage, region, space).filter(call -> isCurrent() && call.generation == generation);
-    }
-
-    /** Tells whether the incarnation that its node has now still runs. */
-    BooleanSupplier life() {
-        SimulatedLoop loop = node.node().loop();
-        return () -> node.node().isRunning() && node.node().loop() == loop;
     }
 
     /** Whether the data that it began with is still that of its node. */

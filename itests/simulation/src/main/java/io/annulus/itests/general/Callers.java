@@ -5,7 +5,9 @@ import io.annulus.api.Candidacy;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Lease;
 import io.annulus.api.Leases;
+import io.annulus.api.bulk.Records;
 import io.annulus.api.lock.LockLostException;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -32,17 +34,25 @@ final class Callers {
 
     /** Begins a caller unless too many are waiting. The store's own errors end it, and any other fails the run. */
     void begin(Call call, Consumer<Keyspace> caller) {
+        begin(call.node(), call.keyspace(), caller);
+    }
+
+    void begin(SimulatedAnnulus node, Keyspace keyspace, Consumer<Keyspace> caller) {
         running.removeIf(Coroutine::hasEnded);
         if (running.size() < MOST) {
-            BooleanSupplier lives = call.life();
+            BooleanSupplier lives = node.node().loop()::isRunning;
             running.add(Coroutine.begin(stage.world, lives, () -> {
                 try {
-                    caller.accept(waiting(Keyspace.class, call.keyspace(), lives));
+                    caller.accept(waiting(Keyspace.class, keyspace, lives));
                 } catch (AnnulusException | CacheException | LockLostException e) {
-                    stage.note("a blocking call at " + call + " failed: " + e);
+                    stage.note("a blocking call at " + node.node() + " failed: " + e);
                 }
             }));
         }
+    }
+
+    boolean haveEnded() {
+        return running.stream().allMatch(Coroutine::hasEnded);
     }
 
     /** A caller may block again while it unwinds. */
@@ -75,7 +85,7 @@ final class Callers {
         if (result instanceof Optional<?> optional) {
             return optional.map(value -> wrap(value, lives));
         }
-        return Stream.of(Leases.class, Lease.class, Candidacy.class)
+        return Stream.of(Leases.class, Lease.class, Candidacy.class, Records.class)
                 .filter(type -> type.isInstance(result))
                 .findFirst()
                 .<Object>map(type -> waiting(type, result, lives))

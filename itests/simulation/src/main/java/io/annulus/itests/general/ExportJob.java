@@ -4,6 +4,7 @@ import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
+import io.annulus.api.transfer.Progress;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -101,6 +102,11 @@ final class ExportJob {
                 || first.region() != call.region()
                 || start.isCertain() && call.isCurrent() && first.generation() != call.generation()) {
             stage.violation("export", what + " continued the one at " + first);
+        }
+        if (Export.verify(call.keyspace(), file, FileFormat.EXACT, Progress.NONE)
+                        .keys()
+                != keys) {
+            stage.violation("export", what + " reported " + keys + " keys, which its verification does not count");
         }
         List<StoredRecord> records = take(file, call);
         if (keys

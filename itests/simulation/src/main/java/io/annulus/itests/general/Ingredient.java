@@ -91,7 +91,9 @@ public enum Ingredient {
     /** Locks and leader elections. */
     LOCKS(Kind.FEATURE, 8, LEASES),
     /** Drains, maintenance, repair rounds, flushes and scrubs. */
-    CHORES(Kind.ACTION, 20);
+    CHORES(Kind.ACTION, 20),
+    /** A new keyspace is exported to a file, changed, imported from that file and dropped. */
+    ROUND_TRIP(Kind.ACTION, 10);
 
     enum Kind {
         FEATURE,

@@ -13,6 +13,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.logging.Level;
+import java.util.logging.Logger;
 
 /** Threads that take one name as a lock, as a leader or as a lease that they renew by hand. Tokens must rise, and no holder may have a successor. */
 final class LockClients implements Workload {
@@ -20,11 +22,15 @@ final class LockClients implements Workload {
     private static final String NAME = "lock";
     private static final Duration DURATION = Duration.ofSeconds(2);
 
+    /** Locks warn of small rings through the JDK's log, and a run prints only its own. */
+    private static final Logger LOG = Logger.getLogger(Locks.class.getName());
+
     private final Stage stage;
     private final Callers callers;
     private final Map<Region, Long> greatestTokens = new HashMap<>();
 
     LockClients(Stage stage) {
+        LOG.setLevel(Level.OFF);
         this.stage = stage;
         callers = new Callers(stage);
     }

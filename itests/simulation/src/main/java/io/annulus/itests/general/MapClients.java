@@ -87,7 +87,7 @@ final class MapClients implements Workload {
     }
 
     private void watch(Call call, TypedMap<String, String> map, Key key) {
-        BooleanSupplier lives = call.life();
+        BooleanSupplier lives = call.node().node().loop()::isRunning;
         call.send(
                 any -> CompletableFuture.completedStage(map.watch(
                         key.name(),
