@@ -79,6 +79,8 @@ public enum Ingredient {
     KEYSPACE_SET(Kind.ACTION, 15),
     /** Most voters are lost, and the operator runs {@code kv:recover}. A lost node may start again afterwards. */
     RECOVER(Kind.ACTION, 8),
+    /** One member is restored with {@code --all-nodes}, and the others are not. */
+    PARTIAL_RESTORE(Kind.ACTION, 8),
 
     BATCHES(Kind.FEATURE, 25),
     FIRST_OWNERS(Kind.FEATURE, 15, CAUSAL),

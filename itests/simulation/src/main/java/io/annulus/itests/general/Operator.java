@@ -47,6 +47,7 @@ final class Operator {
         procedures.put(Ingredient.KEYSPACE_AWAY, new KeyspaceAbsences(stage, clients, nodes, rings, weather));
         procedures.put(Ingredient.KEYSPACE_SET, new KeyspaceTuning(stage, clients, nodes, rings, weather));
         procedures.put(Ingredient.RECOVER, new Recoveries(stage, clients, nodes, rings, weather));
+        procedures.put(Ingredient.PARTIAL_RESTORE, new PartialRestores(stage, clients, nodes, rings, weather));
     }
 
     void work() {
