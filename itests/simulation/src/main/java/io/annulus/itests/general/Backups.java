@@ -67,14 +67,14 @@ final class Backups {
             return false;
         }
         stage.note("OPERATOR restores all of " + region);
-        region.change(() -> {
+        region.change(Excuse.RESTORE, key -> true, () -> {
             region.machines().stream().filter(SimulatedNode::isRunning).forEach(SimulatedNode::stop);
             backup.snapshots().forEach((node, snapshot) -> {
                 snapshot.run();
                 node.node().restore();
                 node.node().store().declareLatest();
             });
-            stage.ledger.release(region, fact -> fact.since() > backup.tick());
+            stage.ledger.release(Excuse.RESTORE, region, fact -> fact.since() > backup.tick());
             stage.ledger
                     .writes()
                     .filter(write -> write.origin == region && write.end > backup.tick())

@@ -74,9 +74,10 @@ final class BoundedClients implements Workload {
                     for (int i = lastSeen(before, result) + 1; i < before.size(); i++) {
                         Acknowledged write = before.get(i);
                         if (write.call().start() > lastEnd
-                                && !stage.ledger.mayBeLost(
+                                && stage.checks.isOwed(stage.ledger.lossOf(
                                         write.call(),
-                                        Ledger.holdersOf(write.result().receipt()))) {
+                                        Key.of(Space.BOUNDED, key),
+                                        Ledger.holdersOf(write.result().receipt())))) {
                             behind++;
                             lastEnd = write.end();
                         }

@@ -1,14 +1,19 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.admin.DoubtReport;
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.consensus.ForeignHolders;
+import io.annulus.spi.consensus.LostArcs;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** The decisions that problems ask of the operator. Each accepts a loss by name, and only then does the ledger allow it. */
 final class Decisions {
@@ -34,7 +39,7 @@ final class Decisions {
             if (kinds.contains(Problem.HINTS)) {
                 node.annulus()
                         .filter(annulus -> annulus.heldHints().records() > 0)
-                        .ifPresent(annulus -> releaseHeld(region, node, annulus));
+                        .ifPresent(annulus -> new HeldRelease(stage, region, node, stage.oneIn(2)).run());
             }
         }
     }
@@ -43,17 +48,36 @@ final class Decisions {
         if (region.losses == 0) {
             stage.violation("health", node.node() + " reports a range in doubt, but no data was lost");
         }
-        region.change(() -> {
-            stage.ledger.release(region, fact -> fact.write().key.space() == Space.DECIDED);
+        List<KeyspaceRange> ranges = new ArrayList<>(doubtsIn(region));
+        Predicate<Key> keys = key -> key.space() == Space.DECIDED
+                && ranges.stream().anyMatch(rangeOf(key)::overlaps)
+                && stage.upsets.since(0, region, key).anyMatch(Excuse.LOST_NODE::equals);
+        region.change(Excuse.ACCEPTED_LOSS, keys, () -> {
             node.repairs()
-                    .ifPresent(repairs -> stage.command("OPERATOR accepts the loss at " + node.node(), () -> {
+                    .flatMap(repairs -> stage.command("OPERATOR accepts the loss at " + node.node(), () -> {
                         CompletableFuture<DoubtReport> accepted = new CompletableFuture<>();
                         node.node()
                                 .run(() -> repairs.acceptLoss(
                                         Completion.of(accepted::complete, accepted::completeExceptionally)));
                         return accepted;
-                    }));
+                    }))
+                    .ifPresent(report -> report.ranges().values().forEach(ranges::addAll));
+            stage.ledger.release(region, fact -> keys.test(fact.write().key));
         });
+    }
+
+    /** A command that fails may still have accepted these. */
+    private static List<KeyspaceRange> doubtsIn(Region region) {
+        return region.serving()
+                .flatMap(node -> Stream.concat(
+                        new LostArcs(Region.ringOf(node).agreed()).all().stream(),
+                        node.node().storage().integrity().doubts().all().stream()))
+                .toList();
+    }
+
+    private static KeyspaceRange rangeOf(Key key) {
+        Token token = Token.of(key.bytes());
+        return new KeyspaceRange(key.space().keyspace, token, token);
     }
 
     /** A former home has no clients any more. The statement is true of this region only while all its running nodes are up to date. */
@@ -73,18 +97,5 @@ final class Decisions {
                         return confirmed;
                     }));
         }
-    }
-
-    /** Writes that a majority of the owners has acknowledged are never among the held ones. */
-    private void releaseHeld(Region region, SimulatedAnnulus node, Annulus annulus) {
-        boolean replays = stage.oneIn(2);
-        stage.note("OPERATOR " + (replays ? "replays" : "drops") + " the held hints of " + node.node());
-        if (replays) {
-            stage.ledger.acceptReturn(stage.ledger.writes());
-        } else {
-            stage.ledger.release(region, fact -> !fact.overlaps());
-        }
-        region.newEra();
-        annulus.releaseHeldHints(replays);
     }
 }

@@ -49,11 +49,14 @@ public final class GeneralMain {
 
     private static boolean explain(Plan plan) {
         System.out.println(plan);
-        return report(GeneralRun.of(plan, Seams.NONE, System.out::println));
+        GeneralRun.Result result = GeneralRun.of(plan, Seams.NONE, System.out::println);
+        System.out.println(result.checks());
+        return report(result);
     }
 
     private static boolean run(LongFunction<Plan> plans, long first, long count, boolean needsAllPairs) {
         Pairs pairs = new Pairs();
+        Checks checks = new Checks();
         AtomicLong next = new AtomicLong(first);
         // Seeds are taken in order, so that an interrupted run has covered a range.
         long failed = LongStream.range(0, count)
@@ -62,6 +65,7 @@ public final class GeneralMain {
                 .filter(result -> {
                     synchronized (pairs) {
                         pairs.add(result.met());
+                        checks.add(result.checks());
                         if (result.plan().seed() % 500 == 0) {
                             System.out.println("Seed " + result.plan().seed() + " has run.");
                         }
@@ -70,6 +74,7 @@ public final class GeneralMain {
                 })
                 .count();
         System.out.println(pairs);
+        System.out.println(checks);
         List<String> unmet = needsAllPairs ? pairs.unmet() : List.of();
         unmet.forEach(pair -> System.out.println("Never met: " + pair));
         System.out.println(count - failed + " passed, " + failed + " failed");

@@ -24,7 +24,7 @@ public final class GeneralRun {
      * @param violations each as {@code checker: text}
      * @param met the ingredients that had an effect
      */
-    public record Result(Plan plan, List<String> violations, Set<Ingredient> met, long traceHash) {}
+    public record Result(Plan plan, List<String> violations, Set<Ingredient> met, long traceHash, Checks checks) {}
 
     private final Stage stage;
 
@@ -48,7 +48,7 @@ public final class GeneralRun {
         if (plan.has(Ingredient.LSM)) {
             stage.met.add(Ingredient.LSM);
         }
-        return new Result(plan, stage.violations(), stage.met, stage.world.traceHash());
+        return new Result(plan, stage.violations(), stage.met, stage.world.traceHash(), stage.checks);
     }
 
     public static Result of(Plan plan, Seams seams) {

@@ -1,12 +1,15 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.region.LinkStatus;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingState;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.HashMap;
@@ -16,13 +19,13 @@ import java.util.Objects;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
-/** Looks for wrong states while a run goes on. One that lasts must show as a problem of its node. */
+/** Looks for wrong states while a run goes on. One that lasts must show as a problem of its own kind on its node. */
 final class Health {
 
     private static final Duration LOOK = Duration.ofSeconds(2);
 
     /** @param grace how long a node may take to report it */
-    private record State(String name, Duration grace, Predicate<SimulatedAnnulus> isWrong) {}
+    private record State(String name, Duration grace, Predicate<SimulatedAnnulus> isWrong, Predicate<Problem> report) {}
 
     private final Stage stage;
     private final List<State> states;
@@ -34,43 +37,84 @@ final class Health {
                 new State(
                         "holds back hints",
                         Duration.ofSeconds(5),
-                        node -> annulusOf(node).heldHints().records() > 0),
+                        node -> annulusOf(node).heldHints().records() > 0,
+                        problem(Problem.HINTS, "held back")),
                 new State(
                         "is amnesiac",
                         Duration.ofSeconds(5),
-                        node -> annulusOf(node).ring().standing() == RingState.Standing.AMNESIAC),
+                        node -> annulusOf(node).ring().standing() == RingState.Standing.AMNESIAC,
+                        problem(Problem.STANDING, "")),
                 new State(
                         "has corrupt ranges",
                         Duration.ofSeconds(5),
-                        node -> !node.node().storage().integrity().quarantined().isEmpty()),
-                new State("has another tombstone period than its ring", Duration.ofSeconds(5), this::differsInPeriod),
-                new State("lacks a keyspace", Duration.ofSeconds(20), node -> stage.spaces.stream()
-                        .anyMatch(space -> node.keyspace(space.keyspace).isEmpty()
-                                && node.startFailure().isEmpty()
-                                && !Generation.of(Region.ringOf(node).agreed(), space.keyspace)
-                                        .isDropped())));
-        states = Stream.concat(general, stage.regions.stream().map(Health::heldUp))
+                        node -> !node.node().storage().integrity().quarantined().isEmpty(),
+                        problem(Problem.CORRUPTION, "")),
+                new State(
+                        "has another tombstone period than its ring",
+                        Duration.ofSeconds(5),
+                        this::differsInPeriod,
+                        problem("definition", "tombstone")));
+        states = Stream.of(
+                        general,
+                        stage.spaces.stream().map(this::lacking),
+                        stage.regions.stream().map(Health::heldUp))
+                .flatMap(some -> some)
                 .toList();
         look();
+    }
+
+    private static Predicate<Problem> problem(String kind, String words) {
+        return problem -> problem.kind().equals(kind) && problem.message().contains(words);
+    }
+
+    private State lacking(Space space) {
+        String name = "'" + space.keyspace + "'";
+        return new State(
+                "lacks keyspace " + name,
+                Duration.ofSeconds(20),
+                node -> node.keyspace(space.keyspace).isEmpty()
+                        && node.startFailure().isEmpty()
+                        && mustServe(node, space),
+                problem("definition", name).or(problem("repair", "does not serve keyspace " + name)));
+    }
+
+    /** A node without the keyspace's file is missed only if it shares arcs with others. */
+    private boolean mustServe(SimulatedAnnulus node, Space space) {
+        Ring ring = Region.ringOf(node);
+        boolean hasFile = stage.regions.stream()
+                .noneMatch(region ->
+                        region.missingFiles.getOrDefault(node, List.of()).contains(space));
+        return !Generation.of(ring.agreed(), space.keyspace).isDropped()
+                && (hasFile
+                        || RingKeyspaces.defines(ring, space.keyspace)
+                                && ring.owningMembers() > 1
+                                && ring.members().stream()
+                                        .anyMatch(member ->
+                                                member.node().equals(Region.idOf(node)) && member.weight() > 0));
     }
 
     /** A link that was added again between two looks, or has connected and then had a keyspace refused, has a new failure, whose grace begins again. */
     private static State heldUp(Region other) {
         Map<Object, List<Object>> failures = new HashMap<>();
-        return new State("has a link to " + other + " that is held up", Duration.ofSeconds(70), node -> {
-            long id = new Links(AgreedValues.of(annulusOf(node).ring()))
-                    .to(other.name)
-                    .map(Links.Link::id)
-                    .orElse(0L);
-            List<LinkStatus> held = node.regions().stream()
-                    .flatMap(regions -> regions.links().stream())
-                    .filter(link -> link.link().region().equals(other.name))
-                    .filter(link -> link.state() == LinkStatus.State.REFUSED || link.state() == LinkStatus.State.DOWN)
-                    .toList();
-            List<Object> failure =
-                    List.of(id, held.stream().anyMatch(link -> link.problem().contains("is not replicated")));
-            return Objects.equals(failures.put(node.node(), failure), failure) && !held.isEmpty();
-        });
+        return new State(
+                "has a link to " + other + " that is held up",
+                Duration.ofSeconds(70),
+                node -> {
+                    long id = new Links(AgreedValues.of(annulusOf(node).ring()))
+                            .to(other.name)
+                            .map(Links.Link::id)
+                            .orElse(0L);
+                    List<LinkStatus> held = node.regions().stream()
+                            .flatMap(regions -> regions.links().stream())
+                            .filter(link -> link.link().region().equals(other.name))
+                            .filter(link ->
+                                    link.state() == LinkStatus.State.REFUSED || link.state() == LinkStatus.State.DOWN)
+                            .toList();
+                    List<Object> failure = List.of(
+                            id, held.stream().anyMatch(link -> link.problem().contains("is not replicated")));
+                    return Objects.equals(failures.put(node.node(), failure), failure) && !held.isEmpty();
+                },
+                problem(Problem.REGIONS, "region " + other));
     }
 
     /** What the nodes report. */
@@ -96,25 +140,33 @@ final class Health {
                     } else if (stage.world.nanos() - sinceNanos.computeIfAbsent(place, any -> stage.world.nanos())
                                     > state.grace().toNanos()
                             && !node.node().loop().isPaused()
-                            && annulusOf(node).diagnose().isEmpty()) {
-                        stage.violation("health", node.node() + " " + state.name() + " and reports no problem");
+                            && annulusOf(node).diagnose().stream().noneMatch(state.report())) {
+                        stage.violation(
+                                "health",
+                                node.node() + " " + state.name() + " and does not report it, only "
+                                        + annulusOf(node).diagnose().stream()
+                                                .map(Problem::kind)
+                                                .toList());
                     }
                 }));
     }
 
     /** A period that is being raised follows each node's clock, which is read a few times a second. */
     private boolean differsInPeriod(SimulatedAnnulus node) {
-        return !stage.plan.has(Ingredient.CLOCK_FAULTS)
-                && Definitions.areAgreed(Region.ringOf(node))
+        return Definitions.areAgreed(Region.ringOf(node))
                 && stage.regions.stream()
                         .flatMap(Region::serving)
                         .filter(other -> Region.ringOf(other).hash()
                                         == Region.ringOf(node).hash()
                                 && !other.node().loop().isPaused())
-                        .anyMatch(
-                                other -> Math.abs(annulusOf(other).tombstones().idleMillis()
+                        .anyMatch(other -> Math.abs(annulusOf(other)
+                                                        .tombstones()
+                                                        .idleMillis()
                                                 - annulusOf(node).tombstones().idleMillis())
-                                        > 500);
+                                        > 500
+                                && stage.checks.isOwed(Excuse.WRONG_CLOCK.when(stage.clocks
+                                        .since(List.of(node.node(), other.node()), stage.world.nanos() - LOOK.toNanos())
+                                        .isWrong())));
     }
 
     private static Annulus annulusOf(SimulatedAnnulus node) {

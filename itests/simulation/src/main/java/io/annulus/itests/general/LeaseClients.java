@@ -1,7 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.Lease;
-import io.annulus.simulator.Fault;
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.simulator.SimulatedLoop;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -28,7 +28,7 @@ final class LeaseClients implements Workload {
             Stream.of(400, 400, 2_000, 8_000, 40_000).map(Duration::ofMillis).toList();
 
     /** @param life the incarnation of the holder's node */
-    private record Grant(Call call, SimulatedLoop life, Lease lease) {
+    private record Grant(Call call, SimulatedLoop life, Lease lease, long askedNanos) {
         boolean isValid() {
             return life == call.node().node().loop() && call.node().node().isRunning() && lease.isValid();
         }
@@ -37,6 +37,7 @@ final class LeaseClients implements Workload {
     private final Stage stage;
     private final List<Grant> grants = new ArrayList<>();
     private final Map<Region, Long> greatestTokens = new HashMap<>();
+    private final Map<Long, Call> callsByToken = new HashMap<>();
     private final String name;
     private long nextNanos;
     private int lastGrants;
@@ -66,12 +67,13 @@ final class LeaseClients implements Workload {
                 .filter(Call::mayWrite)
                 .ifPresent(call -> {
                     long earlier = greatestToken(call.region());
+                    long askedNanos = stage.world.nanos();
                     Duration duration = stage.anyOf(DURATIONS);
                     Duration wait = Duration.ofMillis(stage.anyOf(List.of(0, 0, 1_000, 3_000)));
                     call.send(
                             keyspace -> keyspace.leases().acquire(name, call.toString(), duration, wait),
                             granted -> granted.ifPresent(lease ->
-                                    take(new Grant(call, call.node().node().loop(), lease), earlier)));
+                                    take(new Grant(call, call.node().node().loop(), lease, askedNanos), earlier)));
                 });
     }
 
@@ -91,21 +93,50 @@ final class LeaseClients implements Workload {
                 .toList();
     }
 
+    /** Where the key has lost its record, tokens rise by the clocks. Within a region they may differ by a second. */
+    private boolean mayFallBelow(long token, Grant grant) {
+        Call call = grant.call();
+        Call before = callsByToken.getOrDefault(token, call);
+        boolean isLocal = before.region() == call.region();
+        if (isLocal && before.era() == call.era() && before.generation() == call.generation()) {
+            return false;
+        }
+        long behindNanos =
+                stage.clocks.since(call.region().machines(), grant.askedNanos()).behindNanos();
+        long aheadNanos =
+                stage.clocks.of(stage.world.nodes(), 0, grant.askedNanos()).aheadNanos();
+        return aheadNanos + behindNanos > (isLocal ? 1_000_000_000L : 0)
+                && ClockErrors.nanosAt(HybridClock.millisOf(token) + 1) > grant.askedNanos() - behindNanos;
+    }
+
+    /** Leases assume that no monotonic clock runs an eighth faster than the holder's. */
+    private boolean wasOutrun(Grant held) {
+        long fast = stage.clocks
+                .since(held.call().region().machines(), held.askedNanos())
+                .fastPermille();
+        long slow = stage.clocks
+                .since(List.of(held.call().node().node()), held.askedNanos())
+                .slowPermille();
+        return 8 * (1_000 + fast) >= 9 * (1_000 - slow);
+    }
+
     private void take(Grant grant, long earlier) {
         Call call = grant.call();
         Lease lease = grant.lease();
         stage.met.add(Ingredient.LEASES);
         stage.note(call + " holds the lease with token " + lease.token());
-        if (lease.token() <= earlier) {
+        if (!stage.checks.isOwed(Excuse.WRONG_CLOCK.when(mayFallBelow(earlier, grant)))) {
+            greatestTokens.remove(call.region(), earlier);
+        } else if (lease.token() <= earlier) {
             stage.violation("tokens", call + " got token " + lease.token() + " after token " + earlier);
         }
         inherit(call.region(), lease.token());
+        callsByToken.put(lease.token(), call);
         grants.removeIf(other -> !other.isValid());
-        // Leases assume that monotonic clocks differ in rate by less than an eighth, and two drifting ones may differ
-        // by more.
-        if (grant.isValid() && !stage.struck.contains(Fault.CLOCK_DRIFT)) {
+        if (grant.isValid()) {
             grants.stream()
                     .filter(other -> other.call().region() == call.region())
+                    .filter(other -> stage.checks.isOwed(Excuse.WRONG_CLOCK.when(wasOutrun(other))))
                     .forEach(other ->
                             stage.violation("leases", call + " and " + other.call() + " both hold a valid lease"));
         }

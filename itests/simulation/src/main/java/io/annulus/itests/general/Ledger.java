@@ -25,12 +25,15 @@ final class Ledger {
     /** Last-write-wins may order two writes either way if they are closer than the clocks may differ. */
     private static final long CLOCK_NANOS = 1_000_000_000L;
 
+    private record Released(Region region, Fact fact, Excuse cause) {}
+
     private final Stage stage;
     private final Map<Key, List<Write>> writes = new LinkedHashMap<>();
     private final Map<Region, Map<Key, List<Fact>>> facts = new HashMap<>();
-    private final Map<String, Long> lostAt = new HashMap<>();
-    private final Map<Region, Long> majorityLostAt = new HashMap<>();
-    private final Set<Key> overwritten = new HashSet<>();
+    private final Map<Key, List<Released>> released = new HashMap<>();
+
+    /** An import may have replaced the writes that began before this time. */
+    private final Map<Key, Long> overwrittenNanos = new HashMap<>();
 
     Ledger(Stage stage) {
         this.stage = stage;
@@ -41,9 +44,7 @@ final class Ledger {
         Write write = new Write(call, key, value);
         for (Write earlier : find(key, seen)) {
             earlier.successors.add(write);
-            if (key.space() != Space.LATEST || !stage.haveClocksFailed()) {
-                write.replaces.add(earlier);
-            }
+            write.replaces.add(earlier);
         }
         writes.computeIfAbsent(key, any -> new ArrayList<>()).add(write);
         return write;
@@ -54,6 +55,11 @@ final class Ledger {
                 + receipt.summary());
         stage.met.add(write.key.space().ingredient);
         write.hasSloppyQuorum = receipt.standIns() > 0 && receipt.required() > 1;
+        write.nodes.add(call.node().node());
+        call.region().machines().stream()
+                .filter(node -> receipt.replicas().stream()
+                        .anyMatch(answer -> answer.node().equals(node.toString())))
+                .forEach(write.nodes::add);
         write.end = stage.tick();
         write.endNanos = stage.world.nanos();
         if (call.isCurrent()) {
@@ -71,11 +77,11 @@ final class Ledger {
 
     /** Records that the region of a call has a write, unless its holders were lost since the call began. */
     void promise(Call call, Write write, boolean overlaps, List<String> holders) {
-        if (call.isCurrent() && !mayBeLost(call, holders)) {
-            factsOf(call.region())
-                    .computeIfAbsent(write.key, any -> new ArrayList<>())
-                    .add(new Fact(write, stage.tick(), call.generation(), overlaps, holders));
-        }
+        Fact fact = new Fact(write, stage.tick(), call.generation(), overlaps, holders);
+        Excuse.IN_FLIGHT
+                .when(!call.isCurrent())
+                .or(() -> lossOf(call, write.key, holders))
+                .ifPresentOrElse(cause -> noteReleased(call.region(), fact, cause), () -> keep(call.region(), fact));
     }
 
     /** An import promises a write's value. What the write has replaced may be known to this region alone, and have been purged in the other. */
@@ -85,11 +91,14 @@ final class Ledger {
         }
     }
 
-    /** Whether all that acknowledged a call, or a majority of some key's owners, have lost their data since it began. */
-    boolean mayBeLost(Call call, List<String> holders) {
-        return call.space() != Space.DECIDED
-                && (majorityLostAt.getOrDefault(call.region(), 0L) > call.start()
-                        || areLost(call.region(), holders, call.start()));
+    /** Present if all that acknowledged a call, or a majority of the key's owners, have lost their data since it began. */
+    Optional<Excuse> lossOf(Call call, Key key, List<String> holders) {
+        return stage.upsets
+                .since(call.start(), call.region(), key)
+                .filter(Excuse.LOST_MAJORITY::equals)
+                .findFirst()
+                .or(() -> Excuse.LOST_NODE.when(areLost(call.region(), key, holders, call.start())))
+                .filter(any -> key.space() != Space.DECIDED);
     }
 
     List<Key> keys() {
@@ -110,6 +119,13 @@ final class Ledger {
                 .toList();
     }
 
+    /** The writes in the values of a stored record. A CRDT or a merged value may contain any write of its key. */
+    List<Write> storedIn(Key key, List<byte[]> values) {
+        Set<String> texts = Call.texts(values);
+        List<Write> found = find(key, texts);
+        return found.size() == texts.size() ? found : List.copyOf(writes.getOrDefault(key, List.of()));
+    }
+
     /** The promises that a region has made in the generation of a call before it began. */
     Stream<Fact> facts(Call call) {
         return factsOf(call.region()).values().stream()
@@ -128,12 +144,16 @@ final class Ledger {
      */
     void judge(Call read, String how, Key key, Set<String> shown, Predicate<Fact> owed) {
         List<Write> found = find(key, shown);
-        if (found.size() < shown.size() || found.stream().anyMatch(write -> write.isRefused)) {
+        if (found.size() < shown.size()
+                || found.stream()
+                        .anyMatch(write ->
+                                write.isRefused || write.isBarred && stage.checks.isOwed(stage.upsets.of(write)))) {
             stage.violation(
                     "origin",
                     how + " at " + read + " shows " + shown + " for " + key + ", which was not written or was refused");
         }
         if (!read.isCurrent()) {
+            facts(read, key).filter(owed).forEach(fact -> stage.checks.skip(Excuse.IN_FLIGHT));
             return;
         }
         found.stream()
@@ -141,7 +161,13 @@ final class Ledger {
                         write.origin == read.region() && write.generation.orElse(Long.MAX_VALUE) < read.generation())
                 .forEach(write -> stage.violation(
                         "truncation", how + " at " + read + " shows " + write + " of an earlier generation"));
-        facts(read, key).filter(owed).forEach(fact -> require(fact.write(), shown, "", how + " at " + read));
+        facts(read, key)
+                .filter(owed)
+                .forEach(fact -> require(read.region(), fact.write(), shown, "", how + " at " + read));
+        released.getOrDefault(key, List.of()).stream()
+                .filter(ended ->
+                        ended.region() == read.region() && holds(ended.fact(), read) && owed.test(ended.fact()))
+                .forEach(ended -> stage.checks.skip(ended.cause()));
     }
 
     /**
@@ -150,53 +176,154 @@ final class Ledger {
      * @param checker names the guarantee; empty for the plain ones
      */
     void require(Write write, Set<String> shown, String checker, String read) {
-        if (overwritten.contains(write.key)) {
-            return;
-        }
-        if (!isAccountedFor(write, shown)) {
+        require(write.origin, write, shown, checker, read);
+    }
+
+    void require(Region region, Write write, Set<String> shown, String checker, String read) {
+        boolean isKept = isAccountedFor(write, shown);
+        Optional<Excuse> excuse = Excuse.IMPORT
+                .when(isOverwritten(write))
+                .or(() -> Excuse.WRONG_CLOCK.when(
+                        stage.expiries.mayHaveExpired(write) && !stage.expiries.hasExpired(write)))
+                .or(() -> isKept ? Optional.empty() : displacement(region, write, shown));
+        if (stage.checks.isOwed(excuse) && !isKept) {
             stage.violation(checker.isEmpty() ? "lost" : checker, read + " shows " + shown + " without " + write);
         }
-        write.replaces.stream()
-                .filter(old -> old.isIn(shown) && !old.mayReturn)
-                .filter(old -> write.key.space() != Space.LATEST || !stage.haveClocksFailed())
-                .forEach(old -> stage.violation(
+        for (Write old : write.replaces) {
+            if (stage.checks.isOwed(reversal(region, old, write)) && old.isIn(shown)) {
+                stage.violation(
                         checker.isEmpty() ? "resurrected" : checker,
-                        read + " shows " + old + ", which " + write.value.orElse("a delete") + " has replaced"));
+                        read + " shows " + old + ", which " + write.value.orElse("a delete") + " has replaced");
+            }
+        }
     }
 
     /** Ends the promises of which a node was the last holder. Consensus must not forget before the operator has accepted it. */
-    void loseNode(Region region, String node) {
-        lostAt.put(node, stage.tick());
+    void loseNode(Region region, String node, Predicate<Key> keys) {
+        stage.upsets.addLoss(region, node, keys);
         release(
+                Excuse.LOST_NODE,
                 region,
                 fact -> fact.write().key.space() != Space.DECIDED
-                        && areLost(region, fact.holders(), fact.write().start));
+                        && areLost(region, fact.write().key, fact.holders(), fact.write().start));
     }
 
-    /** Data moves, so after the loss of a majority of some key's owners the receipts no longer say which writes are affected. */
     void loseMajority(Region region) {
-        majorityLostAt.put(region, stage.tick());
-        release(region, fact -> fact.write().key.space() != Space.DECIDED);
+        loseMajority(region, key -> true);
     }
 
+    /**
+     * Ends the promises for the keys that have no majority without the {@linkplain Region#unrepaired lost nodes}. The final reads still owe what a
+     * surviving owner has acknowledged.
+     */
+    void loseMajority(Region region, Predicate<Key> among) {
+        Owners owners = Owners.in(region);
+        Predicate<Key> keys = among.and(owners.keysThatNeed(Set.copyOf(region.unrepaired)));
+        stage.upsets.add(Excuse.LOST_MAJORITY, region, keys);
+        for (Fact fact : release(
+                Excuse.LOST_MAJORITY,
+                region,
+                any -> any.write().key.space() != Space.DECIDED && keys.test(any.write().key))) {
+            Write write = fact.write();
+            List<String> left = fact.holders().stream()
+                    .filter(node ->
+                            owners.keeps(node, write.key) && !areLost(region, write.key, List.of(node), write.start))
+                    .toList();
+            if (!left.isEmpty()) {
+                keep(region, new Fact(write, fact.since(), fact.generation(), false, left));
+            }
+        }
+    }
+
+    /** The operator has accepted the loss of some writes. */
     void release(Region region, Predicate<Fact> which) {
-        factsOf(region).values().forEach(some -> some.removeIf(which));
+        release(Excuse.ACCEPTED_LOSS, region, which);
     }
 
-    /** The operator has accepted that replaced values among these come back. */
-    void acceptReturn(Stream<Write> which) {
-        which.forEach(write -> write.mayReturn |= !write.successors.isEmpty() || write.key.space() == Space.DECIDED);
+    /** Ends some of the promises made so far, and returns them. */
+    List<Fact> release(Excuse cause, Region region, Predicate<Fact> which) {
+        List<Fact> ended = factsOf(region).values().stream()
+                .flatMap(List::stream)
+                .filter(which)
+                .toList();
+        for (Fact fact : ended) {
+            factsOf(region).get(fact.write().key).remove(fact);
+            noteReleased(region, fact, cause);
+        }
+        return ended;
     }
 
-    /** An import has written old values as new versions, so values no longer identify versions. */
-    void overwrite(Key key) {
-        overwritten.add(key);
+    /** The operator has accepted that these values come back. Later writes replace them for good. */
+    void acceptReturn(Excuse cause, Region region, Stream<Write> which) {
+        Write.Return accepted = new Write.Return(cause, stage.reachOf(region), stage.tick());
+        which.forEach(write -> write.returns.add(accepted));
     }
 
-    private boolean areLost(Region region, List<String> holders, long since) {
+    /**
+     * An import replaces what a key has until some time. It writes old values as new versions, so a client that replaces such a value may have seen
+     * only one of its versions. In a CRDT it also rewinds the state on which later changes build.
+     */
+    void overwrite(Region region, Key key, List<Write> values, long untilNanos) {
+        overwrittenNanos.merge(key, key.isPlain() ? untilNanos : Long.MAX_VALUE, Math::max);
+        values.forEach(
+                write -> write.returns.add(new Write.Return(Excuse.IMPORT, stage.reachOf(region), Long.MAX_VALUE)));
+    }
+
+    private boolean isOverwritten(Write write) {
+        return overwrittenNanos.containsKey(write.key)
+                && overwrittenNanos.get(write.key)
+                        >= (write.key.space() == Space.LATEST ? earliestStamp(write) : write.startNanos);
+    }
+
+    /** Why an earlier write may have taken the place of this one, in a key without siblings. */
+    private Optional<Excuse> displacement(Region region, Write write, Set<String> shown) {
+        return rivals(write, shown)
+                .filter(any -> !write.key.space().isCausal())
+                .flatMap(old -> (write.key.space() == Space.LATEST
+                                ? wrongOrder(old, write)
+                                : old.returnAfter(write, region))
+                        .stream())
+                .findFirst();
+    }
+
+    private Optional<Excuse> reversal(Region region, Write old, Write write) {
+        return old.returnAfter(write, region)
+                .or(() -> write.key.space() == Space.LATEST ? wrongOrder(old, write) : Optional.empty());
+    }
+
+    /** Nodes adopt timestamps that are a little ahead, so any wrong clock can reorder writes that are close in time. */
+    private Optional<Excuse> wrongOrder(Write old, Write write) {
+        long endNanos = Math.min(old.endNanos, write.startNanos);
+        return Excuse.WRONG_CLOCK.when(stage.clocks
+                        .of(stage.world.nodes(), old.startNanos - CLOCK_NANOS, write.endNanos)
+                        .isWrong()
+                && endNanos + clockErrorOf(old, endNanos).aheadNanos() > earliestStamp(write));
+    }
+
+    private long earliestStamp(Write write) {
+        return write.startNanos - clockErrorOf(write, write.endNanos).behindNanos() - CLOCK_NANOS;
+    }
+
+    /** Without a receipt, any node of its region may have stamped a write. */
+    private ClockErrors.Bounds clockErrorOf(Write write, long endNanos) {
+        return stage.clocks.of(
+                write.end == Long.MAX_VALUE ? write.origin.machines() : write.nodes, write.startNanos, endNanos);
+    }
+
+    private void keep(Region region, Fact fact) {
+        factsOf(region)
+                .computeIfAbsent(fact.write().key, any -> new ArrayList<>())
+                .add(fact);
+    }
+
+    private void noteReleased(Region region, Fact fact, Excuse cause) {
+        released.computeIfAbsent(fact.write().key, any -> new ArrayList<>()).add(new Released(region, fact, cause));
+    }
+
+    private boolean areLost(Region region, Key key, List<String> holders, long since) {
         return !holders.isEmpty()
                 && holders.stream()
-                        .allMatch(node -> region.writtenOff.contains(node) || lostAt.getOrDefault(node, 0L) > since);
+                        .allMatch(node -> region.writtenOff.contains(node) || stage.upsets.hasLost(node, key, since));
     }
 
     private static boolean holds(Fact fact, Call call) {
@@ -208,14 +335,12 @@ final class Ledger {
             return true;
         }
         if (!write.key.space().isCausal()) {
-            return writes.get(write.key).stream()
-                    .anyMatch(other ->
-                            !other.isRefused && (leavesNoValue(other) || other.isIn(shown)) && mayFollow(other, write));
+            return rivals(write, shown).anyMatch(other -> mayFollow(other, write));
         }
         Set<Write> visited = new HashSet<>();
         for (Deque<Write> open = new ArrayDeque<>(write.successors); !open.isEmpty(); ) {
             Write later = open.pop();
-            if (!later.isRefused && visited.add(later)) {
+            if (mayBeApplied(later) && visited.add(later)) {
                 if (leavesNoValue(later) || later.isIn(shown)) {
                     return true;
                 }
@@ -225,14 +350,24 @@ final class Ledger {
         return false;
     }
 
+    /** The writes of the same key that can explain what a read shows. */
+    private Stream<Write> rivals(Write write, Set<String> shown) {
+        return writes.get(write.key).stream()
+                .filter(other -> (leavesNoValue(other) || other.isIn(shown)) && mayBeApplied(other));
+    }
+
     private boolean leavesNoValue(Write write) {
         return write.value.isEmpty() || stage.expiries.mayHaveExpired(write);
     }
 
-    private boolean mayFollow(Write other, Write write) {
+    private boolean mayBeApplied(Write write) {
+        return !write.isRefused && (!write.isBarred || stage.upsets.of(write).isPresent());
+    }
+
+    private static boolean mayFollow(Write other, Write write) {
         return write.key.space() == Space.DECIDED
-                ? other.end > write.start || other.origin != write.origin || other.mayReturn
-                : stage.haveClocksFailed() || other.endNanos > write.startNanos - CLOCK_NANOS;
+                ? other.end > write.start || other.origin != write.origin
+                : other.endNanos > write.startNanos - CLOCK_NANOS;
     }
 
     private Map<Key, List<Fact>> factsOf(Region region) {

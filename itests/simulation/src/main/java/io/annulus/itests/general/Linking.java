@@ -117,7 +117,7 @@ final class Linking {
         boolean isPromoted = at(next, "promotes its copy", regions -> regions.promote(Space.DECIDED.keyspace))
                 .isPresent();
         if (isPromoted) {
-            leases.inherit(next, stage.haveClocksFailed() ? 0 : leases.greatestToken(old));
+            leases.inherit(next, leases.greatestToken(old));
             moveHome(next);
         }
         return isPromoted;
@@ -139,7 +139,11 @@ final class Linking {
                 new Generations(stage).truncate(side.own(), Space.DECIDED);
             }
             if (problemsOf(side).anyMatch(problem -> problem.contains("accept-loss"))) {
-                stage.ledger.release(side.own(), fact -> !fact.overlaps());
+                List<String> members = side.own().ring().stream()
+                        .flatMap(ring -> ring.members().stream())
+                        .map(member -> member.node().name())
+                        .toList();
+                stage.ledger.release(side.own(), fact -> !fact.overlaps() && !members.containsAll(fact.holders()));
                 at(side.own(), "stops waiting for former nodes", regions -> regions.acceptLoss(side.other().name));
             }
         }
@@ -194,7 +198,7 @@ final class Linking {
         home = Optional.of(region);
         for (Region each : stage.regions) {
             each.isHome = each == region;
-            each.newEra();
+            each.newEra(Excuse.LINK_CHANGE, key -> key.space() == Space.DECIDED);
         }
         added.values().forEach(spaces -> spaces.remove(Space.DECIDED));
     }
@@ -212,9 +216,17 @@ final class Linking {
 
     private boolean add(Side side, boolean acceptsOldData) {
         Set<Space> spaces = spacesOf(side);
-        stage.ledger.writes().forEach(write -> write.generation = OptionalLong.empty());
-        stage.ledger.acceptReturn(
-                stage.ledger.writes().filter(write -> acceptsOldData && write.key.space() != Space.DECIDED));
+        List<Write> carried = stage.ledger
+                .writes()
+                .filter(write -> spaces.contains(write.key.space()))
+                .toList();
+        carried.forEach(write -> write.generation = OptionalLong.empty());
+        if (acceptsOldData && stage.plan.has(Ingredient.PURGE)) {
+            stage.ledger.acceptReturn(
+                    Excuse.LINK_CHANGE,
+                    side.own(),
+                    carried.stream().filter(write -> write.key.space() != Space.DECIDED));
+        }
         if (spaces.contains(Space.DECIDED) && !side.own().isHome) {
             becomeCopy(side.own());
         }
@@ -262,7 +274,7 @@ final class Linking {
     private boolean detach(Side side) {
         wasDetached = true;
         added.remove(side);
-        stage.regions.forEach(Region::newEra);
+        stage.regions.forEach(region -> region.newEra(Excuse.LINK_CHANGE, key -> key.space() != Space.DECIDED));
         boolean isDetached = at(side.own(), "detaches " + side.other(), regions -> regions.detach(side.other().name))
                 .isPresent();
         if (isDetached) {

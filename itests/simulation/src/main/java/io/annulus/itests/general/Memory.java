@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 
 /** What a session or a watch has seen and written. Later results must not go behind it. */
@@ -12,37 +13,39 @@ final class Memory {
     private final Stage stage;
     private final String checker;
     private final Set<Write> known = new LinkedHashSet<>();
-    private final List<Integer> past;
+
     private final Map<List<Object>, Long> generations = new HashMap<>();
 
     Memory(Stage stage, String checker) {
-        this(stage, checker, pastOf(stage));
-    }
 
-    private Memory(Stage stage, String checker, List<Integer> past) {
         this.stage = stage;
         this.checker = checker;
-        this.past = past;
     }
 
     /** What a token taken now stands for. Calls that are still in flight end in the original session, not in the token. */
     Memory copy() {
-        Memory copy = new Memory(stage, checker, past);
+        Memory copy = new Memory(stage, checker);
         copy.known.addAll(known);
         copy.generations.putAll(generations);
         return copy;
     }
 
-    /** Whether it still binds a call: no data was lost, replaced or truncated since it began. */
+    /** Whether it binds a call: no data was lost or replaced during the call, or truncated since the memory began. */
     boolean binds(Call call) {
-        return past.equals(pastOf(stage))
+        return stage.upsets.isQuietSince(call.start())
                 && call.isCurrent()
                 && call.region().writtenOff.isEmpty()
                 && generations.computeIfAbsent(List.of(call.region().name, call.space()), any -> call.generation())
                         == call.generation();
     }
 
+    /** Without the writes that a later event may have undone. */
     List<Write> known() {
+        known.removeIf(write -> {
+            Optional<Excuse> excuse = stage.upsets.of(write);
+            excuse.ifPresent(stage.checks::skip);
+            return excuse.isPresent();
+        });
         return List.copyOf(known);
     }
 
@@ -55,12 +58,8 @@ final class Memory {
         if (binds(call)) {
             before.stream()
                     .filter(write -> write.key.equals(key))
-                    .forEach(write -> stage.ledger.require(write, shown, checker, "a read at " + call));
+                    .forEach(write -> stage.ledger.require(call.region(), write, shown, checker, "a read at " + call));
         }
         known.addAll(stage.ledger.find(key, shown));
-    }
-
-    private static List<Integer> pastOf(Stage stage) {
-        return stage.regions.stream().map(region -> region.era + region.losses).toList();
     }
 }

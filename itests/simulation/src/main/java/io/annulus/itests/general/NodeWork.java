@@ -297,6 +297,11 @@ final class NodeWork {
 
     void start(Region region, SimulatedAnnulus node) {
         node.configure(region.settings.wiring(node.node()), region.settings.upkeep());
+        region.missingFiles.put(
+                node,
+                stage.spaces.stream()
+                        .filter(space -> region.settings.of(space).isEmpty())
+                        .toList());
         unedited.remove(node);
         misfiled.remove(node);
         node.node().store().setFull(false);

@@ -12,10 +12,13 @@ import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** One ring with its nodes, and what the checkers must know about its past. */
@@ -48,6 +51,12 @@ final class Region {
 
     /** Nodes that were declared dead and may not know it yet. What they acknowledge is not promised to last. */
     final Set<String> writtenOff = new HashSet<>();
+
+    /** The nodes that have lost data since the ring was last found repaired. */
+    final Set<String> unrepaired = new HashSet<>();
+
+    /** The keyspaces without whose files the operator has last started a node. */
+    final Map<SimulatedAnnulus, List<Space>> missingFiles = new HashMap<>();
 
     /** The nodes that the operator has tried to add, once for each attempt. */
     final List<NodeId> invited = new ArrayList<>();
@@ -123,17 +132,19 @@ final class Region {
         return ring().filter(ring -> ring.featureLevel() >= featureLevel).isPresent();
     }
 
-    void newEra() {
+    /** @param keys those whose data may be other than before */
+    void newEra(Excuse cause, Predicate<Key> keys) {
         era++;
+        stage.upsets.add(cause, this, keys);
     }
 
-    /** Runs something after which the data may be other than before. */
-    void change(Runnable action) {
-        newEra();
+    /** Runs something after which the data of some keys may be other than before. */
+    void change(Excuse cause, Predicate<Key> keys, Runnable action) {
+        newEra(cause, keys);
         isChanging = true;
         action.run();
         isChanging = false;
-        newEra();
+        newEra(cause, keys);
     }
 
     /** Whether every key has three replicas with all their data, so that the loss of one node loses no write of a majority. */
@@ -158,19 +169,28 @@ final class Region {
 
     /** Whether nothing remains of the last loss. A rollback takes a moment to be detected. */
     boolean isRepaired() {
-        return losses == 0
+        boolean isRepaired = losses == 0
                 || stage.world.nanos() - lossNanos > 3_000_000_000L
                         && writtenOff.isEmpty()
                         && ring().filter(ring -> ring.movement().isEmpty()
                                         && ring.members().stream().allMatch(this::isSound))
                                 .isPresent();
+        if (isRepaired) {
+            unrepaired.clear();
+        }
+        return isRepaired;
     }
 
     void lose(String node) {
+        lose(node, key -> true);
+    }
+
+    void lose(String node, Predicate<Key> keys) {
+        unrepaired.add(node);
         losses++;
         lastLost = node;
         lossNanos = stage.world.nanos();
-        stage.ledger.loseNode(this, node);
+        stage.ledger.loseNode(this, node, keys);
     }
 
     boolean isSound(RingMember member) {

@@ -22,8 +22,8 @@ import java.util.function.Function;
 import java.util.stream.IntStream;
 
 /**
- * Clients of linearizable keys with conditional writes and updates, whose histories must be linearizable. Each era and generation has keys of its own,
- * because a restore, a truncation or an accepted loss may change a key without a call.
+ * Clients of linearizable keys with conditional writes and updates, whose histories must be linearizable. A key is given up when a restore,
+ * a truncation, an import or an accepted loss may have changed it without a call.
  */
 final class Registers implements Workload {
 
@@ -37,16 +37,19 @@ final class Registers implements Workload {
 
     private final Stage stage;
     private final Map<String, Register> registers = new TreeMap<>();
+    private final Map<String, Register> inUse = new TreeMap<>();
     private long lastValue;
 
     private static final class Register {
         final ConditionalHistory history = new ConditionalHistory();
         final byte[] key;
+        final long since;
         long value;
         long version;
         int calls;
 
-        Register(String name) {
+        Register(String name, long since) {
+            this.since = since;
             key = name.getBytes(StandardCharsets.UTF_8);
         }
     }
@@ -100,8 +103,20 @@ final class Registers implements Workload {
     }
 
     private Register register(Call call, int number) {
-        return registers.computeIfAbsent(
-                PREFIX + call.region() + "-" + call.era() + "-" + call.generation() + "-" + number, Register::new);
+        return inUse.compute(
+                PREFIX + call.region() + "-" + call.generation() + "-" + number,
+                (place, last) -> last != null && isIntact(call.region(), last)
+                        ? last
+                        : registers.computeIfAbsent(
+                                place + "-" + call.era(), name -> new Register(name, stage.tick())));
+    }
+
+    /** Consensus must not forget before the operator has accepted a loss. */
+    private boolean isIntact(Region region, Register register) {
+        return stage.checks.isOwed(stage.upsets
+                .since(register.since, region, Key.of(Space.DECIDED, register.key))
+                .filter(cause -> cause != Excuse.LOST_NODE && cause != Excuse.LOST_MAJORITY)
+                .findFirst());
     }
 
     private void read(Call call, Register register) {

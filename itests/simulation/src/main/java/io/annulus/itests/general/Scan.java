@@ -5,6 +5,7 @@ import io.annulus.spi.consensus.LeaseKeys;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /** One iteration or export. Its result is judged as a quorum read of every key that began with its first page. */
@@ -15,7 +16,8 @@ final class Scan {
     private final Consumer<Map<Key, List<byte[]>>> registers;
     private final Map<Key, List<byte[]>> found = new HashMap<>();
     private boolean isCurrent = true;
-    private boolean overlaps = true;
+    private boolean isAtHome = true;
+    private boolean isRepaired = true;
     private boolean hasSloppyWrites;
 
     Scan(Call first, String how, Registers registers) {
@@ -40,7 +42,8 @@ final class Scan {
 
     void page(Call call) {
         isCurrent &= call.isCurrent() && call.era() == first.era() && call.generation() == first.generation();
-        overlaps &= call.mayWrite() && call.region().isRepaired();
+        isAtHome &= call.mayWrite();
+        isRepaired &= call.region().isRepaired();
     }
 
     void add(byte[] name, List<byte[]> values) {
@@ -55,15 +58,32 @@ final class Scan {
     }
 
     /** Whether it had to return what quorum reads must see. */
-    boolean overlaps() {
-        return isCurrent() && (overlaps || first.space() == Space.DECIDED && first.mayWrite());
+    boolean overlaps(Key key) {
+        return isCurrent() && isAtHome && unrepairedLoss(key).isEmpty();
+    }
+
+    private Optional<Excuse> unrepairedLoss(Key key) {
+        return first.stage()
+                .upsets
+                .since(0, first.region(), key)
+                .filter(cause -> cause == Excuse.LOST_NODE && !isRepaired && key.space() != Space.DECIDED)
+                .findFirst();
+    }
+
+    private boolean owes(Fact fact) {
+        if (!isAtHome || !fact.overlaps() && !owesSloppy(fact)) {
+            return false;
+        }
+        Optional<Excuse> excuse = unrepairedLoss(fact.write().key)
+                .or(() -> fact.overlaps()
+                        ? Optional.empty()
+                        : first.stage().upsets.of(fact.write()).filter(any -> first.region().losses > 0));
+        excuse.ifPresent(first.stage().checks::skip);
+        return excuse.isEmpty();
     }
 
     private boolean owesSloppy(Fact fact) {
-        return hasSloppyWrites
-                && fact.write().hasSloppyQuorum
-                && fact.write().origin == first.region()
-                && first.region().losses == 0;
+        return hasSloppyWrites && fact.write().hasSloppyQuorum && fact.write().origin == first.region();
     }
 
     void judge() {
@@ -74,11 +94,7 @@ final class Scan {
         Ledger ledger = first.stage().ledger;
         ledger.keys().stream()
                 .filter(key -> key.space() == first.space() && key.isPlain())
-                .forEach(key -> ledger.judge(
-                        first,
-                        how,
-                        key,
-                        Call.texts(found.getOrDefault(key, List.of())),
-                        fact -> (fact.overlaps() || owesSloppy(fact)) && overlaps()));
+                .forEach(key ->
+                        ledger.judge(first, how, key, Call.texts(found.getOrDefault(key, List.of())), this::owes));
     }
 }

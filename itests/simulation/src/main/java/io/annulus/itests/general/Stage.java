@@ -40,6 +40,9 @@ final class Stage {
     final SimulatedLinks links;
     final Ledger ledger = new Ledger(this);
     final Expiries expiries = new Expiries(this);
+    final Checks checks = new Checks();
+    final Upsets upsets = new Upsets(this);
+    final ClockErrors clocks;
     final List<Region> regions = new ArrayList<>();
     final List<Space> spaces;
     final TombstoneConfig tombstones;
@@ -58,6 +61,7 @@ final class Stage {
         this.plan = plan;
         this.log = log;
         world = new SimulatedWorld(plan.seed());
+        clocks = new ClockErrors(world);
         random = world.random().fork("general");
         links = new SimulatedLinks(world, Duration.ofMillis(random.between(10, 200)));
         spaces = Stream.of(Space.values())
@@ -71,6 +75,7 @@ final class Stage {
         }
         Seams all = new IssuedDots(seams.dotsReserved())
                 .under(links)
+                .under(clocks)
                 .under(new RetirementWatch(met))
                 .under(seams);
         int count = plan.has(Ingredient.REGIONS)
@@ -106,8 +111,9 @@ final class Stage {
         return Optional.of(choices.toList()).filter(all -> !all.isEmpty()).map(this::anyOf);
     }
 
-    boolean haveClocksFailed() {
-        return struck.contains(Fault.CLOCK_JUMP) || struck.contains(Fault.CLOCK_DRIFT);
+    /** A region, and those to which links may carry its data. */
+    List<Region> reachOf(Region region) {
+        return plan.has(Ingredient.REGIONS) ? regions : List.of(region);
     }
 
     void note(String text) {

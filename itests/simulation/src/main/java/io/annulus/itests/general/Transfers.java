@@ -4,6 +4,8 @@ import io.annulus.api.Receipt;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
@@ -11,6 +13,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -19,6 +22,7 @@ final class Transfers {
 
     private static final int BATCH = 12;
     private static final int ATTEMPTS = 3;
+    private static final Duration SECOND = Duration.ofSeconds(1);
 
     /** @param facts what the export must hold */
     private record Export(
@@ -85,7 +89,7 @@ final class Transfers {
         Call call = start.scan().first();
         List<Fact> facts = stage.ledger
                 .facts(call)
-                .filter(fact -> fact.overlaps() && start.scan().overlaps())
+                .filter(fact -> fact.overlaps() && start.scan().overlaps(fact.write().key))
                 .toList();
         exports.add(new Export(call.region(), call.space(), start.millis(), records, facts, start.token()));
     }
@@ -97,7 +101,10 @@ final class Transfers {
         stage.note("OPERATOR imports an export of " + export.region() + " at " + call
                 + (overwrites ? ", overwriting" : acceptsAnyAge ? ", at any age" : ""));
         if (export.space() == Space.DECIDED) {
-            call.region().newEra();
+            Set<Key> keys = export.records().stream()
+                    .map(record -> Key.of(call.space(), record.key()))
+                    .collect(Collectors.toSet());
+            call.region().newEra(Excuse.IMPORT, keys::contains);
         }
         boolean hasImported = false;
         for (int from = 0; from < export.records().size(); from += BATCH) {
@@ -113,19 +120,39 @@ final class Transfers {
                 leap.run();
             }
         }
-        if (export.space() == Space.DECIDED && hasImported && !stage.haveClocksFailed()) {
+        if (export.space() == Space.DECIDED && hasImported) {
             leases.inherit(call.region(), export.token());
         }
         return hasImported;
     }
 
     private boolean overwrite(Call call, List<StoredRecord> batch) {
-        writesOf(call, batch).forEach(write -> {
-            write.generation = OptionalLong.empty();
-            stage.ledger.overwrite(write.key);
-        });
-        return stage.command("overwrite", () -> call.keyspace().records().overwrite(batch))
-                .isPresent();
+        writesOf(call, batch).forEach(write -> write.generation = OptionalLong.empty());
+        long startNanos = stage.world.nanos();
+        CompletableFuture<Boolean> ended = new CompletableFuture<>();
+        excuseOverwrite(call, batch, startNanos, ended);
+        ended.complete(
+                stage.command("overwrite", () -> call.keyspace().records().overwrite(batch))
+                        .isPresent());
+        return ended.join();
+    }
+
+    /** Extends the excuse second by second, until the command has ended and what it sent has arrived. */
+    private void excuseOverwrite(
+            Call call, List<StoredRecord> batch, long startNanos, CompletableFuture<Boolean> ended) {
+        long aheadNanos = call.space() == Space.LATEST
+                ? stage.clocks.since(call.region().machines(), startNanos).aheadNanos()
+                : 0;
+        for (StoredRecord record : batch) {
+            stage.ledger.overwrite(
+                    call.region(),
+                    Key.of(call.space(), record.key()),
+                    writesOf(call, List.of(record)).toList(),
+                    stage.world.nanos() + SECOND.toNanos() + aheadNanos);
+        }
+        if (!ended.isDone()) {
+            stage.world.after(SECOND, () -> excuseOverwrite(call, batch, startNanos, ended));
+        }
     }
 
     private boolean merge(Call call, Export export, List<StoredRecord> batch, boolean acceptsAnyAge) {
@@ -134,7 +161,10 @@ final class Transfers {
                 .map(record -> Map.entry(record.key(), record.record()))
                 .toList();
         Records target = call.keyspace().records();
-        Runnable accept = () -> stage.ledger.acceptReturn(writesOf(call, batch).filter(any -> acceptsAnyAge));
+        // Only a purge lets a merge undo a delete, except in a linearizable keyspace.
+        boolean mayUndo = export.space() == Space.DECIDED || acceptsAnyAge && stage.plan.has(Ingredient.PURGE);
+        Runnable accept = () -> stage.ledger.acceptReturn(
+                Excuse.IMPORT, call.region(), writesOf(call, batch).filter(any -> mayUndo));
         accept.run();
         Optional<List<KeyResult<Receipt>>> results = stage.command(
                 "merge", () -> acceptsAnyAge ? target.join(entries) : target.join(entries, export.startMillis()));
@@ -150,8 +180,12 @@ final class Transfers {
     }
 
     private Stream<Write> writesOf(Call call, List<StoredRecord> batch) {
-        Set<Key> keys =
-                batch.stream().map(record -> Key.of(call.space(), record.key())).collect(Collectors.toSet());
-        return stage.ledger.writes().filter(write -> keys.contains(write.key));
+        return batch.stream()
+                .flatMap(record -> stage
+                        .ledger
+                        .storedIn(
+                                Key.of(call.space(), record.key()),
+                                record.values().stream().map(StoredValue::bytes).toList())
+                        .stream());
     }
 }

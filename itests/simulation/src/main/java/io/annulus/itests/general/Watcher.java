@@ -46,7 +46,9 @@ final class Watcher implements Workload {
                 stage.met.add(Ingredient.WATCHES);
                 last = Optional.of(Call.texts(now.values()));
                 stage.note("the watch at " + call + " has " + key + " = " + last.get());
-                memory.saw(call, call.mayWrite() ? memory.known() : List.of(), key, last.get());
+                Call.at(stage, region, call.node(), key.space())
+                        .ifPresent(delivery ->
+                                memory.saw(delivery, call.mayWrite() ? memory.known() : List.of(), key, last.get()));
             });
         });
     }

@@ -1,19 +1,26 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.WriteOptions;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.simulator.Fault;
 import io.annulus.simulator.FaultPlan;
 import io.annulus.simulator.RandomFaults;
+import io.annulus.simulator.SimulatedLoop;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.history.Incident;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.EnumSet;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Storms of faults, one at a time and in one region, and cuts of the links between regions. */
@@ -32,6 +39,7 @@ final class Weather {
     private static final int INTERRUPTION_MILLIS = 30;
 
     private final Stage stage;
+    private final Set<SimulatedLoop> failedDisks = new HashSet<>();
     private Optional<RandomFaults> storm = Optional.empty();
     private boolean takesNodesDown;
     private boolean hasEnded;
@@ -81,6 +89,11 @@ final class Weather {
         }
     }
 
+    /** Whether the disk of a node was full or has failed since the node started. */
+    boolean hasDiskFailed(SimulatedNode node) {
+        return failedDisks.contains(node.loop());
+    }
+
     void calm() {
         storm.ifPresent(RandomFaults::end);
         storm = Optional.empty();
@@ -127,12 +140,30 @@ final class Weather {
                     stage.struck.add(fault);
                     stage.met.add(group);
                 }));
-        if (incident.losesData()) {
-            region.lose(incident.node());
+        stage.clocks.look();
+        if (Stream.of(Fault.FULL_DISK, Fault.FAILED_SYNC).map(Fault::toString).anyMatch(incident.kind()::startsWith)) {
+            failedDisks.add(region.node(new NodeId(incident.node())).node().loop());
         }
         if (incident.kind().equals("records destroyed")) {
-            stage.ledger.loseMajority(region);
+            Predicate<Key> keys = destroyedOn(region.node(new NodeId(incident.node())));
+            region.lose(incident.node(), keys);
+            stage.ledger.loseMajority(region, keys);
+        } else if (incident.losesData()) {
+            // This fault reports each of its hits later.
+            region.lose(incident.node(), key -> !incident.kind().startsWith(Fault.TWO_OWNERS_CORRUPT.toString()));
         }
+    }
+
+    /** A map quarantines the records of its open tables at once. The LSM engine finds them only later. */
+    private Predicate<Key> destroyedOn(SimulatedAnnulus node) {
+        List<Space> known = stage.spaces.stream()
+                .filter(space -> !stage.plan.has(Ingredient.LSM)
+                        && node.keyspace(space.keyspace).isPresent())
+                .toList();
+        List<Token> tokens = node.node().storage().integrity().quarantined().stream()
+                .map(QuarantinedRange::from)
+                .toList();
+        return key -> !known.contains(key.space()) || tokens.contains(Token.of(key.bytes()));
     }
 
     /** A cut may work in one direction only, and may outlast the backlog or a purge. */

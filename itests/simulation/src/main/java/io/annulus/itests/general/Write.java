@@ -1,6 +1,8 @@
 package io.annulus.itests.general;
 
+import io.annulus.simulator.SimulatedNode;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
@@ -8,6 +10,9 @@ import java.util.Set;
 
 /** One put, delete, increment or change of a set, whatever became of it. Every value is unique. */
 final class Write {
+
+    /** The operator has accepted that a value comes back in some regions, although writes that began before a tick have replaced it. */
+    record Return(Excuse cause, List<Region> regions, long tick) {}
 
     final Key key;
 
@@ -24,6 +29,11 @@ final class Write {
     /** The writes that had seen this one. */
     final List<Write> successors = new ArrayList<>();
 
+    /** The node of its call, and those in its receipt. */
+    final Set<SimulatedNode> nodes = new HashSet<>();
+
+    final List<Return> returns = new ArrayList<>();
+
     long end = Long.MAX_VALUE;
     long endNanos = Long.MAX_VALUE;
 
@@ -33,8 +43,8 @@ final class Write {
     /** The store has said that it was not applied. */
     boolean isRefused;
 
-    /** The operator has accepted that it comes back after it was replaced. */
-    boolean mayReturn;
+    /** Its write id was resolved as not applied, which holds while the owners remember that. */
+    boolean isBarred;
 
     /** The generation of its region that acknowledged it, as long as nothing can have brought it to a later one. */
     OptionalLong generation = OptionalLong.empty();
@@ -44,7 +54,17 @@ final class Write {
         this.value = value;
         this.origin = call.region();
         this.start = call.start();
+        nodes.add(call.node().node());
         this.startNanos = call.stage().world.nanos();
+    }
+
+    /** Why a region may show this value after a later write. */
+    Optional<Excuse> returnAfter(Write later, Region region) {
+        return returns.stream()
+                .filter(accepted ->
+                        later.start < accepted.tick() && accepted.regions().contains(region))
+                .map(Return::cause)
+                .findFirst();
     }
 
     boolean isIn(Set<String> shown) {

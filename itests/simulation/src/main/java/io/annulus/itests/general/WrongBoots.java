@@ -3,7 +3,6 @@ package io.annulus.itests.general;
 import io.annulus.api.Context;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.simulator.Fault;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
@@ -95,7 +94,7 @@ final class WrongBoots implements Procedure {
                     + " with a clock that is off by " + skew);
             node.node().crash();
             node.node().skewWall(skew);
-            stage.struck.add(Fault.CLOCK_JUMP);
+
             wrong.add(node.node());
             nodes.start(region, node);
         }

@@ -12,6 +12,8 @@ import java.util.Optional;
 /** Takes a zone away, at times one more node too, and brings them back. If nothing else is wrong, default puts must succeed meanwhile. */
 record ZoneLoss(Stage stage, Clients clients, NodeWork nodes, Weather weather) {
 
+    private static final Duration LONGEST_LOSS = Duration.ofSeconds(20);
+
     /** Returns whether a zone was lost. */
     boolean strike(Region region) {
         Optional<String> zone = stage.oneOf(region.present()).map(ZoneLoss::zoneOf);
@@ -78,8 +80,17 @@ record ZoneLoss(Stage stage, Clients clients, NodeWork nodes, Weather weather) {
                         region.serving().allMatch(node -> Region.ringOf(node).epoch() == ring.epoch()))
                 .ifPresent(ring -> puts.stream()
                         .filter(put -> hasEnoughNodes(put, ring, left))
+                        .filter(put -> stage.checks.isOwed(Excuse.WRONG_CLOCK.when(lacksClock(put))))
                         .forEach(put ->
                                 stage.violation("available", put + " failed although W members were reachable")));
+    }
+
+    /** Last-write-wins needs a clock that a majority has confirmed, which may be impossible since the loss of the zone. */
+    private boolean lacksClock(Write put) {
+        return put.key.space() == Space.LATEST
+                && stage.clocks
+                        .since(put.origin.machines(), put.startNanos - LONGEST_LOSS.toNanos())
+                        .isWrong();
     }
 
     private static boolean hasEnoughNodes(Write put, Ring ring, List<SimulatedAnnulus> left) {
@@ -95,12 +106,11 @@ record ZoneLoss(Stage stage, Clients clients, NodeWork nodes, Weather weather) {
                 .isPresent());
     }
 
-    /** A wrong clock or a failed disk may show only at the next write. */
+    /** A failed disk may show only at the next write. */
     private boolean isSound(Region region, Ring ring) {
         return region.absent.isEmpty()
                 && ring.movement().isEmpty()
-                && !stage.haveClocksFailed()
-                && !stage.met.contains(Ingredient.DISK_FAULTS)
+                && region.machines().stream().noneMatch(weather::hasDiskFailed)
                 && region.nodes.stream()
                         .allMatch(node -> node.serves()
                                 && node.annulus()

@@ -20,6 +20,8 @@ class GeneralSeedsTest {
 
     private static final int MOST_RUNS_FOR_PAIRS = 1_000;
 
+    private final Checks checks = new Checks();
+
     @Test
     void noPromiseIsBrokenAndEveryPairMeets() {
         Pairs pairs = new Pairs();
@@ -31,6 +33,7 @@ class GeneralSeedsTest {
             }
         }
         System.out.println(pairs);
+        System.out.println(checks);
         assertEquals(List.of(), RUNS >= RUNS_FOR_PAIRS ? pairs.unmet() : List.of());
     }
 
@@ -40,10 +43,11 @@ class GeneralSeedsTest {
         assertEquals(GeneralRun.of(everything, Seams.NONE), GeneralRun.of(everything, Seams.NONE));
     }
 
-    private static void run(Stream<Plan> plans, Pairs pairs) {
+    private void run(Stream<Plan> plans, Pairs pairs) {
         List<GeneralRun.Result> results =
                 plans.parallel().map(plan -> GeneralRun.of(plan, Seams.NONE)).toList();
         results.forEach(result -> pairs.add(result.met()));
+        results.forEach(result -> checks.add(result.checks()));
         assertEquals(
                 List.of(),
                 results.stream()
