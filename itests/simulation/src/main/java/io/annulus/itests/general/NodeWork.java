@@ -44,7 +44,26 @@ final class NodeWork {
 
     boolean restartAll(Region region) {
         restart(region, region.nodes);
+        if (stage.plan.has(Ingredient.RELOCATIONS)) {
+            moveAndDeclareLatest(region);
+        }
         return true;
+    }
+
+    /** Moves the directory of each sound member, and truthfully declares it the latest. */
+    private void moveAndDeclareLatest(Region region) {
+        for (RingMember member : region.ring().map(Ring::members).orElse(List.of())) {
+            if (region.absent.isEmpty() && region.losses == 0 && region.isSound(member)) {
+                SimulatedAnnulus node = region.node(member.node());
+                node.node().stop();
+                if (node.node().store().move()) {
+                    stage.note("OPERATOR moves the directory of " + node.node() + " and declares it the latest");
+                    node.node().store().declareLatest();
+                }
+                start(region, node);
+                stage.poll(node::serves, START);
+            }
+        }
     }
 
     /** Edits one setting. At times the operator is interrupted after some of the nodes. */
