@@ -34,6 +34,8 @@ final class Commands {
             write("DELIFEQ", 3, WriteCommands::deleteIfEqual),
             write("EXPIRE", -3, call -> WriteCommands.expire(call, 1000)),
             write("PEXPIRE", -3, call -> WriteCommands.expire(call, 1)),
+            write("EXPIREAT", -3, call -> WriteCommands.expireAt(call, 1000)),
+            write("PEXPIREAT", -3, call -> WriteCommands.expireAt(call, 1)),
             write("PERSIST", 2, EditCommands::persist),
             write("INCR", 2, call -> EditCommands.add(call, 1)),
             write("DECR", 2, call -> EditCommands.add(call, -1)),

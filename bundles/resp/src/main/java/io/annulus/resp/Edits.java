@@ -3,9 +3,13 @@ package io.annulus.resp;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.StoredValue;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,12 +19,12 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /**
- * Changes that depend on a key's expiry, which {@link Keyspace#update} neither shows nor keeps. A round reads the version, then the value
- * and its expiry, and writes only if the version is unchanged. The edits that wait for a key share the next round. Only a refused
+ * Changes that depend on a key's expiry, which {@link Keyspace#update} does not show. A round reads the value with its version
+ * and expiry, and writes only if the version is unchanged. The edits that wait for a key share the next round. Only a refused
  * condition repeats a round, so no edit is applied twice. Any thread.
  */
 final class Edits {
-    /** @param next empty to leave the key as it is */
+    /** @param next with the current expiry or none; empty to leave the key as it is */
     record Edited(Optional<StoredValue> next, Reply reply) {}
 
     /** May be called several times, and may throw to refuse. */
@@ -29,9 +33,6 @@ final class Edits {
     }
 
     private record Waiting(Call call, Edit edit, CompletableFuture<Reply> reply) {}
-
-    /** A write takes a TTL, so its latency moves the expiry. Rounding keeps these moves from adding up on a busy counter. */
-    private static final int EXPIRY_GRID_MILLIS = 100;
 
     private final Store store;
 
@@ -67,11 +68,6 @@ final class Edits {
         new Round(key, next).start();
     }
 
-    private static long ttlMillis(StoredValue value) {
-        long rounded = (value.expiryMillis() + EXPIRY_GRID_MILLIS / 2) / EXPIRY_GRID_MILLIS * EXPIRY_GRID_MILLIS;
-        return value.expiryMillis() == 0 ? 0 : Math.max(1, rounded - System.currentTimeMillis());
-    }
-
     private final class Round {
         private final byte[] key;
         private final List<Waiting> edits;
@@ -96,35 +92,30 @@ final class Edits {
         }
 
         private CompletionStage<Receipt> read() {
-            return store.call(keys -> keys.get(key))
-                    .thenCompose(read -> from(Expected.versionOf(read), read.receipt()));
-        }
 
-        private CompletionStage<Receipt> from(long version, Receipt receipt) {
             if (System.nanoTime() - deadlineNanos > 0) {
                 throw new Refusal("NOTAPPLIED Other nodes kept changing the key for "
                         + store.settings().timeoutMillis() + " ms. Retry.");
             }
-            return version == 0
-                    ? write(0, Optional.empty(), receipt)
-                    : store.stored(key)
-                            .thenCompose(values ->
-                                    values.isEmpty() ? read() : write(version, Optional.of(values.get(0)), receipt));
+            return store.call(keys -> keys.getTimed(key, ReadOptions.defaults()))
+                    .thenCompose(this::write);
         }
 
-        private CompletionStage<Receipt> write(long version, Optional<StoredValue> current, Receipt receipt) {
-            Optional<StoredValue> next = apply(current);
+        private CompletionStage<Receipt> write(TimedRead seen) {
+            long expiryMillis = seen.expiry().map(Instant::toEpochMilli).orElse(0L);
+            Optional<StoredValue> next =
+                    apply(seen.result().value().map(value -> new StoredValue(value, expiryMillis)));
             if (next.isEmpty()) {
-                return completedFuture(receipt);
+                return completedFuture(seen.result().receipt());
             }
-            return store.call(keys -> keys.compareAndSet(
-                            key,
-                            Expected.version(version),
-                            next.map(StoredValue::bytes),
-                            WriteOptions.defaults().withTtlMillis(ttlMillis(next.get()))))
-                    .thenCompose(result -> result.applied()
-                            ? completedFuture(result.receipt())
-                            : from(result.version(), result.receipt()));
+            boolean keepsExpiry = next.get().expiryMillis() == expiryMillis;
+            return store.call(keys -> (keepsExpiry ? keys.withExpiry(Expiry.keep()) : keys)
+                            .compareAndSet(
+                                    key,
+                                    Expected.unchanged(seen.result()),
+                                    next.map(StoredValue::bytes),
+                                    WriteOptions.defaults()))
+                    .thenCompose(result -> result.applied() ? completedFuture(result.receipt()) : read());
         }
 
         /** Prepares the answers, and returns what to write. */

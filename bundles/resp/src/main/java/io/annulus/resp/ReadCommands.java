@@ -1,8 +1,9 @@
 package io.annulus.resp;
 
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Sibling;
-import io.annulus.api.bulk.StoredValue;
 import java.util.Comparator;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -43,17 +44,24 @@ final class ReadCommands {
 
     /** A key with siblings exists until the last of them expires. */
     static CompletionStage<Reply> ttl(Call call, int unitMillis) {
-        return call.database().store().stored(call.key()).thenApply(values -> {
-            if (values.isEmpty()) {
-                return Reply.of(-2);
-            }
-            if (values.stream().anyMatch(value -> value.expiryMillis() == 0)) {
-                return Reply.of(-1);
-            }
-            long expiryMillis =
-                    values.stream().mapToLong(StoredValue::expiryMillis).max().orElseThrow();
-            return Reply.of((Math.max(0, expiryMillis - System.currentTimeMillis()) + unitMillis / 2) / unitMillis);
-        });
+        ReadOptions options = atLeastMajority(call);
+        return call.database()
+                .store()
+                .call(keys -> keys.getTimed(call.key(), options))
+                .thenApply(timed -> {
+                    call.note(timed.result().receipt());
+                    return Reply.of(timed.remaining()
+                            .map(left -> (left.toMillis() + unitMillis / 2) / unitMillis)
+                            .orElse(timed.result() instanceof ReadResult.Found ? -1L : -2L));
+                });
+    }
+
+    private static ReadOptions atLeastMajority(Call call) {
+        KeyspaceSettings settings = call.database().store().settings();
+        ReadOptions own = call.client.read;
+        int replicas = own.level() == ReadOptions.Level.KEYSPACE ? settings.reads() : own.replicas();
+        boolean asksMore = own.level() == ReadOptions.Level.ALL || replicas > settings.copies() / 2;
+        return asksMore && !settings.linearizable() ? own : ReadOptions.quorum();
     }
 
     private static <T> CompletableFuture<T> read(Call call, byte[] key, Function<ReadResult, T> form) {

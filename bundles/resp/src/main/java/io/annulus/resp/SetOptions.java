@@ -1,5 +1,7 @@
 package io.annulus.resp;
 
+import io.annulus.api.Expiry;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -8,9 +10,8 @@ import java.util.concurrent.TimeUnit;
  * The options of {@code SET}.
  *
  * @param operand the value of {@code IFEQ}
- * @param ttlMillis 0 for none
  */
-record SetOptions(Condition condition, byte[] operand, boolean returnsOld, long ttlMillis) {
+record SetOptions(Condition condition, byte[] operand, boolean returnsOld, Lifetime lifetime) {
     /** When to write, by the name of the option. */
     enum Condition {
         ALWAYS,
@@ -38,24 +39,37 @@ record SetOptions(Condition condition, byte[] operand, boolean returnsOld, long 
                     condition = next;
                     operand = next == Condition.IFEQ ? call.word(++i) : operand;
                 }
-                case "EX", "PX" -> {
+                case "EX", "PX", "EXAT", "PXAT", "KEEPTTL" -> {
                     if (!unit.isEmpty() && !unit.equals(option)) {
                         throw Refusal.syntax();
                     }
                     unit = option;
-                    time = call.word(++i);
+                    time = option.equals("KEEPTTL") ? time : call.word(++i);
                 }
                 case "GET" -> returnsOld = true;
-                case "KEEPTTL", "EXAT", "PXAT" ->
-                    throw Refusal.unsupported("SET " + option, "a write takes a relative TTL; use EX or PX");
                 default -> throw Refusal.syntax();
             }
         }
-        return new SetOptions(
-                condition,
-                operand,
-                returnsOld,
-                unit.isEmpty() ? 0 : positiveMillis(call, time, unit.equals("EX") ? 1000 : 1));
+        return new SetOptions(condition, operand, returnsOld, lifetime(call, unit, time));
+    }
+
+    private static Lifetime lifetime(Call call, String option, byte[] time) {
+        int unitMillis = option.startsWith("EX") ? 1000 : 1;
+        return switch (option) {
+            case "EX", "PX" -> Lifetime.ofTtl(positiveMillis(call, time, unitMillis));
+            case "EXAT", "PXAT" -> until(call, Words.integer(time), unitMillis);
+            case "KEEPTTL" -> Lifetime.KEPT;
+            default -> Lifetime.DEFAULT;
+        };
+    }
+
+    /** @param units since 1970 */
+    static Lifetime until(Call call, long units, int unitMillis) {
+        try {
+            return new Lifetime(0, Optional.of(Expiry.at(Instant.ofEpochMilli(Math.multiplyExact(units, unitMillis)))));
+        } catch (ArithmeticException | IllegalArgumentException outOfRange) {
+            throw invalidTime(call);
+        }
     }
 
     boolean allows(Optional<byte[]> current) {

@@ -6,13 +6,8 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.OverloadedException;
-import io.annulus.api.bulk.Cursor;
-import io.annulus.api.bulk.StoredRecord;
-import io.annulus.api.bulk.StoredValue;
 import java.util.ArrayDeque;
-import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -78,26 +73,9 @@ final class Store {
             CompletionStage<T> result = lanes.remove()
                     .thenCompose(free -> System.nanoTime() - deadlineNanos < 0
                             ? call(operation)
-                            : failedFuture(new Refusal(
-                                    "NOTAPPLIED The command timed out behind other scans and reads of TTLs. Retry.")));
+                            : failedFuture(new Refusal("NOTAPPLIED The command timed out behind other scans. Retry.")));
             lanes.add(result.handle((value, failure) -> true));
             return result;
         }
-    }
-
-    /** The live values of a key with their expiry, which only whole records have. */
-    CompletionStage<List<StoredValue>> stored(byte[] key) {
-        return stored(key, Cursor.around(key));
-    }
-
-    private CompletionStage<List<StoredValue>> stored(byte[] key, Cursor cursor) {
-        return scan(keys -> keys.records().read(cursor)).thenCompose(page -> {
-            for (StoredRecord record : page.items()) {
-                if (Arrays.equals(record.key(), key)) {
-                    return completedFuture(record.values());
-                }
-            }
-            return page.next().map(next -> stored(key, next)).orElse(completedFuture(List.of()));
-        });
     }
 }

@@ -39,50 +39,71 @@ final class WriteCommands {
     static CompletionStage<Reply> set(Call call) {
         SetOptions options = SetOptions.of(call);
         Optional<byte[]> value = Optional.of(call.word(2));
-        long ttlMillis = options.ttlMillis();
+        Lifetime lifetime = options.lifetime();
+        if (lifetime.equals(Lifetime.KEPT)) {
+            call.database().atomic(call);
+        }
         if (options.returnsOld()) {
-            return exchange(call, options::allows, value, ttlMillis);
+            return exchange(call, options::allows, value, lifetime);
         }
         Function<Boolean, Reply> reply = isApplied -> isApplied ? Reply.OK : Reply.NULL;
         return switch (options.condition()) {
-            case ALWAYS -> put(call, call.word(2), ttlMillis);
-            case NX -> swap(call, Expected.absent(), value, ttlMillis).thenApply(reply);
+            case ALWAYS -> put(call, call.word(2), lifetime);
+            case NX -> swap(call, Expected.absent(), value, lifetime).thenApply(reply);
             case IFEQ ->
-                swap(call, Expected.value(options.operand()), value, ttlMillis).thenApply(reply);
+                swap(call, Expected.value(options.operand()), value, lifetime).thenApply(reply);
             case XX ->
-                update(call, call.key(), options::allows, old -> value, ttlMillis)
+                update(call, call.key(), options::allows, old -> value, lifetime)
                         .thenApply(reply);
         };
     }
 
     static CompletionStage<Reply> setExpiring(Call call, int unitMillis) {
-        return put(call, call.word(3), SetOptions.positiveMillis(call, call.word(2), unitMillis));
+        return put(call, call.word(3), Lifetime.ofTtl(SetOptions.positiveMillis(call, call.word(2), unitMillis)));
     }
 
     static CompletionStage<Reply> setIfAbsent(Call call) {
-        return swap(call, Expected.absent(), Optional.of(call.word(2)), 0).thenApply(Reply::of);
+        return swap(call, Expected.absent(), Optional.of(call.word(2)), Lifetime.DEFAULT)
+                .thenApply(Reply::of);
     }
 
     static CompletionStage<Reply> getAndSet(Call call) {
-        return exchange(call, old -> true, Optional.of(call.word(2)), 0);
+        return exchange(call, old -> true, Optional.of(call.word(2)), Lifetime.DEFAULT);
     }
 
     static CompletionStage<Reply> getAndDelete(Call call) {
-        return exchange(call, Optional::isPresent, Optional.empty(), 0);
+        return exchange(call, Optional::isPresent, Optional.empty(), Lifetime.DEFAULT);
     }
 
     static CompletionStage<Reply> deleteIfEqual(Call call) {
-        return swap(call, Expected.value(call.word(2)), Optional.empty(), 0).thenApply(Reply::of);
+        return swap(call, Expected.value(call.word(2)), Optional.empty(), Lifetime.DEFAULT)
+                .thenApply(Reply::of);
     }
 
     static CompletionStage<Reply> expire(Call call, int unitMillis) {
+        long millis = Math.max(0, SetOptions.millis(call, timeOf(call), unitMillis));
+        return update(
+                        call,
+                        call.key(),
+                        Optional::isPresent,
+                        old -> old.filter(value -> millis > 0),
+                        Lifetime.ofTtl(millis))
+                .thenApply(Reply::of);
+    }
+
+    /** The store deletes the key if the time has passed. */
+    static CompletionStage<Reply> expireAt(Call call, int unitMillis) {
+        Lifetime lifetime = SetOptions.until(call, Math.max(1, Words.integer(timeOf(call))), unitMillis);
+        return update(call, call.key(), Optional::isPresent, old -> old, lifetime)
+                .thenApply(Reply::of);
+    }
+
+    private static byte[] timeOf(Call call) {
         if (call.words.size() > 3) {
             throw Refusal.unsupported(
                     call.command.name() + " " + Words.keyword(call.word(3)), "it takes only a key and a time");
         }
-        long millis = Math.max(0, SetOptions.millis(call, call.word(2), unitMillis));
-        return update(call, call.key(), Optional::isPresent, old -> old.filter(value -> millis > 0), millis)
-                .thenApply(Reply::of);
+        return call.word(2);
     }
 
     static CompletionStage<Reply> delete(Call call) {
@@ -111,24 +132,25 @@ final class WriteCommands {
     /** Without consensus, it also deletes a key that the read did not find, because that read may be stale. */
     private static CompletableFuture<Boolean> delete(Call call, byte[] key) {
         if (call.database().isLinearizable()) {
-            return update(call, key, Optional::isPresent, old -> Optional.empty(), 0);
+            return update(call, key, Optional::isPresent, old -> Optional.empty(), Lifetime.DEFAULT);
         }
         WriteOptions options = call.client.write.withContext(Context.CURRENT);
         return ReadCommands.exists(call, key)
                 .thenCompose(existed -> write(call, keys -> keys.delete(key, options), existed));
     }
 
-    private static CompletionStage<Reply> put(Call call, byte[] value, long ttlMillis) {
-        WriteOptions options = call.client.write.withContext(Context.CURRENT).withTtlMillis(ttlMillis);
-        return write(call, keys -> keys.put(call.key(), value, options), Reply.OK);
+    private static CompletionStage<Reply> put(Call call, byte[] value, Lifetime lifetime) {
+        WriteOptions options = lifetime.options(call).withContext(Context.CURRENT);
+        return write(call, keys -> lifetime.view(keys).put(call.key(), value, options), Reply.OK);
     }
 
-    private static CompletionStage<Boolean> swap(Call call, Expected expected, Optional<byte[]> value, long ttlMillis) {
-        WriteOptions options = call.client.write.withTtlMillis(ttlMillis);
+    private static CompletionStage<Boolean> swap(
+            Call call, Expected expected, Optional<byte[]> value, Lifetime lifetime) {
+        WriteOptions options = lifetime.options(call);
         return call.database()
                 .atomic(call)
                 .store()
-                .call(keys -> keys.compareAndSet(call.key(), expected, value, options))
+                .call(keys -> lifetime.view(keys).compareAndSet(call.key(), expected, value, options))
                 .thenApply(result -> {
                     call.note(result.receipt());
                     return result.applied();
@@ -137,13 +159,13 @@ final class WriteCommands {
 
     /** Replies with the old value, which is the input of the last call of the update's function. */
     private static CompletionStage<Reply> exchange(
-            Call call, Predicate<Optional<byte[]>> condition, Optional<byte[]> value, long ttlMillis) {
+            Call call, Predicate<Optional<byte[]>> condition, Optional<byte[]> value, Lifetime lifetime) {
         AtomicReference<Reply> reply = new AtomicReference<>();
         Predicate<Optional<byte[]>> remembering = old -> {
             reply.set(Reply.orNull(old.map(call::keepOnly)));
             return condition.test(old);
         };
-        return update(call, call.key(), remembering, old -> value, ttlMillis).thenApply(isApplied -> reply.get());
+        return update(call, call.key(), remembering, old -> value, lifetime).thenApply(isApplied -> reply.get());
     }
 
     private static CompletableFuture<Boolean> update(
@@ -151,7 +173,7 @@ final class WriteCommands {
             byte[] key,
             Predicate<Optional<byte[]>> condition,
             UnaryOperator<Optional<byte[]>> change,
-            long ttlMillis) {
+            Lifetime lifetime) {
         call.database().atomic(call);
         Merge merge = values -> {
             Optional<byte[]> old = values.stream().findFirst();
@@ -162,7 +184,7 @@ final class WriteCommands {
         };
         return write(
                         call,
-                        keys -> keys.update(key, merge, call.client.read, call.client.write.withTtlMillis(ttlMillis)),
+                        keys -> lifetime.view(keys).update(key, merge, call.client.read, lifetime.options(call)),
                         true)
                 .exceptionallyCompose(failure ->
                         Refusal.causeOf(failure) instanceof Unmet ? completedFuture(false) : failedFuture(failure));

@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import java.io.EOFException;
 import java.io.IOException;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,6 +79,34 @@ class CommandsTest extends OnOneNode {
         assertEquals(85, number("TTL n"), 16);
         client.expect("PERSIST n -> :1", "PERSIST n -> :0", "TTL n -> :-1", "SET n 5 PX 300 -> +OK");
         Nodes.await("a busy counter expires", () -> number("INCR n") == 1);
+    }
+
+    @Test
+    void anExpiryIsSetAndKeptToTheMillisecond() throws IOException {
+        Instant end = Instant.parse("2100-01-01T00:00:00.007Z");
+        client.expect(
+                "SET exact 1 PXAT " + end.toEpochMilli() + " -> +OK",
+                "INCR exact -> :2",
+                "SET exact 5 KEEPTTL -> +OK",
+                "SET exact 6 KEEPTTL GET -> 5",
+                "INCRBYFLOAT exact 1 -> 7");
+        assertEquals(
+                Optional.of(end),
+                node.keyspace(Nodes.DATABASES.get(0))
+                        .getTimed(bytes("exact"), ReadOptions.defaults())
+                        .toCompletableFuture()
+                        .join()
+                        .expiry());
+        client.expect(
+                "SET exact 1 KEEPTTL EX 5 -> -ERR syntax",
+                "SET exact 1 EXAT 0 -> -ERR invalid expire",
+                "EXPIREAT exact 9223372036854775807 -> -ERR invalid expire",
+                "EXPIREAT exact 4102444800 -> :1",
+                "GET exact -> 7",
+                "PEXPIREAT exact -1 -> :1",
+                "EXPIREAT exact 4102444800 -> :0",
+                "SELECT 1 -> +OK",
+                "SET exact 1 KEEPTTL -> -ERR This SET");
     }
 
     @Test

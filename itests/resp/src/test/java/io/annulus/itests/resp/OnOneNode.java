@@ -74,12 +74,7 @@ abstract class OnOneNode {
     }
 
     RawClient intercepted(Interceptor interceptor) throws IOException {
-        UnaryOperator<Keyspace> wrap = keyspace -> proxy(
-                Keyspace.class,
-                keyspace,
-                (method, real) -> method.getReturnType() == CompletionStage.class
-                        ? interceptor.call(method.getName(), () -> (CompletionStage<?>) real.get())
-                        : real.get());
+        UnaryOperator<Keyspace> wrap = keyspace -> intercepted(keyspace, interceptor);
         Annulus annulus = proxy(
                 Annulus.class,
                 node.annulus(),
@@ -88,6 +83,16 @@ abstract class OnOneNode {
                         : real.get());
         server = closing(Nodes.serve(annulus, Map.of("max.buffer.bytes", "16MiB")));
         return connect(server.port());
+    }
+
+    private static Keyspace intercepted(Keyspace keyspace, Interceptor interceptor) {
+        return proxy(Keyspace.class, keyspace, (method, real) -> {
+            if (method.getReturnType() == CompletionStage.class) {
+                return interceptor.call(method.getName(), () -> (CompletionStage<?>) real.get());
+            }
+            Object result = real.get();
+            return result instanceof Keyspace view ? intercepted(view, interceptor) : result;
+        });
     }
 
     private static <T> T proxy(Class<T> type, T target, BiFunction<Method, Supplier<Object>, Object> handler) {
