@@ -5,6 +5,7 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.ReadResult.Found;
 import io.annulus.api.Sibling;
+import io.annulus.api.TimedRead;
 import io.annulus.shell.Answers;
 import io.annulus.shell.Bytes;
 import io.annulus.shell.Levels;
@@ -16,6 +17,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
 import org.apache.karaf.shell.api.action.Option;
@@ -55,16 +57,32 @@ public final class GetCommand extends SessionAction {
             description = "Print the receipt, which lists the replicas that responded and the guarantee that was met.")
     boolean showReceipt;
 
+    @Option(
+            name = "--expiry",
+            description =
+                    "Print when the key expires. With --json, a key that expires gets the fields expiresMillis and"
+                            + " remainingMillis.")
+    boolean showExpiry;
+
     @Override
     void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {
         ReadOptions options = (replicas == null ? ReadOptions.defaults() : Levels.read(replicas))
                 .withTimeoutMillis(timeoutMillis(keyspace));
         options = session().map(options::withSession).orElse(options);
-        ReadResult result = Answers.await(keyspace.get(key, options), options.timeoutMillis());
+        Optional<TimedRead> timed = showExpiry
+                ? Optional.of(Answers.await(keyspace.getTimed(key, options), options.timeoutMillis()))
+                : Optional.empty();
+        ReadResult result = timed.isPresent()
+                ? timed.get().result()
+                : Answers.await(keyspace.get(key, options), options.timeoutMillis());
         if (json) {
-            out.println(Json.of(fields(key, result)));
+            Map<String, Object> fields = fields(key, result);
+            timed.flatMap(TimedRead::expiry).ifPresent(end -> fields.put("expiresMillis", end.toEpochMilli()));
+            timed.flatMap(TimedRead::remaining).ifPresent(left -> fields.put("remainingMillis", left.toMillis()));
+            out.println(Json.of(fields));
         } else {
             printText(out, result);
+            timed.filter(any -> result instanceof Found).ifPresent(read -> out.println("expires: " + expiry(read)));
         }
         if (!(result instanceof Found)) {
             answerNo();
@@ -90,6 +108,12 @@ public final class GetCommand extends SessionAction {
             out.println("receipt: " + Receipts.line(result.receipt()));
         }
         printSession(out);
+    }
+
+    private static String expiry(TimedRead read) {
+        return read.expiry()
+                .map(end -> end + " (in " + read.remaining().orElseThrow().toMillis() + " ms)")
+                .orElse("never");
     }
 
     private static String unmerged(ReadResult result) {

@@ -1,6 +1,7 @@
 package io.annulus.shell.command;
 
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
 import io.annulus.api.WriteOptions;
 import io.annulus.shell.Answers;
@@ -8,6 +9,8 @@ import io.annulus.shell.Bytes;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import java.io.PrintStream;
+import java.time.Instant;
+import java.time.format.DateTimeParseException;
 import java.util.Optional;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -30,6 +33,14 @@ public final class PutCommand extends WriteAction {
     String ttl;
 
     @Option(
+            name = "--expires",
+            description =
+                    "When the value expires: an instant such as 2030-01-01T00:00:00Z, never, or keep for the key's"
+                            + " current expiry. With keep, --ttl applies only if the key has no value.",
+            valueToShowInHelp = "")
+    String expires;
+
+    @Option(
             name = "--replace",
             description = "Read the key at quorum first and replace the versions that were"
                     + " read. A concurrently written value is kept as a sibling.")
@@ -45,7 +56,8 @@ public final class PutCommand extends WriteAction {
     String typedValue;
 
     @Override
-    void run(Node node, Keyspace keyspace, byte[] key, PrintStream out) throws Exception {
+    void run(Node node, Keyspace plain, byte[] key, PrintStream out) throws Exception {
+        Keyspace keyspace = expires == null ? plain : plain.withExpiry(expiry());
         byte[] value = Bytes.parse("value", typedValue, hex);
         WriteOptions options = options(keyspace, key);
         if (ttl != null) {
@@ -67,5 +79,20 @@ public final class PutCommand extends WriteAction {
             options = replacingWhatIsThere(keyspace, key, options);
         }
         print(out, key, "written", Answers.await(keyspace.put(key, value, options), options.timeoutMillis()));
+    }
+
+    private Expiry expiry() {
+        try {
+            return switch (expires) {
+                case "keep" -> Expiry.keep();
+                case "never" -> Expiry.never();
+                default -> Expiry.at(Instant.parse(expires));
+            };
+        } catch (DateTimeParseException e) {
+            throw new IllegalArgumentException(
+                    "--expires '" + expires
+                            + "' is invalid. Use an instant such as 2030-01-01T00:00:00Z, never or keep. Nothing was changed.",
+                    e);
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Context;
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -13,6 +14,7 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.Sibling;
+import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
@@ -23,8 +25,11 @@ import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
 import io.annulus.api.version.Dot;
 import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -43,6 +48,7 @@ final class FakeKeyspace implements Keyspace {
 
     final List<String> asked = new ArrayList<>();
     WriteOptions lastWrite;
+    Optional<Instant> expires = Optional.empty();
     int siblingsAfterWrite = 1;
     private final KeyspaceSettings settings;
     private final ReadResult result;
@@ -73,6 +79,21 @@ final class FakeKeyspace implements Keyspace {
         asked.add(
                 "get " + text(key) + " " + options.level() + " " + options.replicas() + " " + options.timeoutMillis());
         return CompletableFuture.completedFuture(result);
+    }
+
+    @Override
+    public CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options) {
+        return get(key, options)
+                .thenApply(found -> new TimedRead(
+                        found,
+                        expires.map(end -> Map.of(new Dot(10, 1), end)).orElse(Map.of()),
+                        expires.map(end -> Duration.between(Instant.ofEpochSecond(1), end))));
+    }
+
+    @Override
+    public Keyspace withExpiry(Expiry expiry) {
+        asked.add("expiry " + expiry);
+        return this;
     }
 
     @Override

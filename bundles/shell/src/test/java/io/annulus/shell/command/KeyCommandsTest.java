@@ -12,7 +12,9 @@ import io.annulus.shell.CommandException;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class KeyCommandsTest {
@@ -56,6 +58,33 @@ class KeyCommandsTest {
 
         assertEquals("(absent)\n", run(get("greeting"), FakeKeyspace.holding()));
         assertEquals("(deleted)\n", run(get("greeting"), deleted));
+    }
+
+    @Test
+    void getPrintsTheExpiryWhenAsked() throws Exception {
+        GetCommand get = get("greeting");
+        get.showExpiry = true;
+        FakeKeyspace keyspace = FakeKeyspace.holding("hello");
+        assertEquals("(absent)\n", run(get, FakeKeyspace.holding()));
+        assertEquals("hello\nexpires: never\n", run(get, keyspace));
+        keyspace.expires = Optional.of(Instant.ofEpochSecond(3));
+        assertEquals("hello\nexpires: 1970-01-01T00:00:03Z (in 2000 ms)\n", run(get, keyspace));
+        get.json = true;
+        assertTrue(run(get, keyspace).contains("\"expiresMillis\":3000,\"remainingMillis\":2000"));
+    }
+
+    @Test
+    void putTakesAnExpiry() throws Exception {
+        PutCommand put = put("greeting", "hello");
+        for (String typed : List.of("keep", "never", "2030-01-01T00:00:00Z")) {
+            FakeKeyspace keyspace = FakeKeyspace.holding();
+            put.expires = typed;
+            run(put, keyspace);
+            assertEquals(List.of("expiry " + typed, "put greeting=hello"), keyspace.asked);
+        }
+        put.expires = "soon";
+        Exception error = assertThrows(Exception.class, () -> run(put, FakeKeyspace.holding()));
+        assertTrue(error.getMessage().contains("--expires 'soon'"), error.getMessage());
     }
 
     @Test
