@@ -19,6 +19,7 @@ import io.annulus.api.type.MapView;
 import io.annulus.api.type.Reading;
 import io.annulus.api.type.Register;
 import io.annulus.api.type.SetView;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -57,6 +58,14 @@ public interface Keyspace {
      */
     default Keyspace withExpiry(Expiry expiry) {
         throw unsupported("writes with an expiry");
+    }
+
+    /**
+     * The cluster's time, by which values expire. It differs from this machine's clock if that is wrong. It asks no other node, and fails with an
+     * {@link UnavailableException} if the cluster has not confirmed this node's time.
+     */
+    default CompletionStage<Instant> confirmedTime() {
+        throw unsupported("confirmed time");
     }
 
     /** The argument of {@link #withExpiry}, if this is such a view. */

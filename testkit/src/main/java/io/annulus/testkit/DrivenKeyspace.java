@@ -41,6 +41,7 @@ import io.annulus.spi.health.MapObserver;
 import io.annulus.testkit.Operation.Request;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -91,6 +92,11 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
     @Override
     public Keyspace withExpiry(Expiry other) {
         return new DrivenKeyspace(driven, faults, node, number, settings, Optional.of(other));
+    }
+
+    @Override
+    public CompletionStage<Instant> confirmedTime() {
+        return asking(Keyspace::confirmedTime);
     }
 
     @Override

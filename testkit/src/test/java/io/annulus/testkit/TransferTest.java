@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -23,7 +24,6 @@ import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
 import io.annulus.api.transfer.Truncation;
-import io.annulus.simulator.SimulatedWorld;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.lang.reflect.Method;
@@ -31,11 +31,13 @@ import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
@@ -121,14 +123,11 @@ class TransferTest {
         Path file = export("causal");
         Records real = target.keyspace("causal").records();
         long keepMillis = real.tombstoneRetention().toMillis();
-        // The nodes have virtual clocks, which this sets past the limit after the import was admitted.
-        long behindMillis = System.currentTimeMillis() - SimulatedWorld.START_WALL_MILLIS;
+        // This ages the export past the limit after the import was admitted.
         Records aging = proxy(Records.class, (method, arguments) -> {
             if (method.getName().equals("join") && arguments.length == 2) {
-                arguments[1] = (long) arguments[1]
-                        - behindMillis
-                        - keepMillis
-                        - Duration.ofHours(1).toMillis();
+                arguments[1] =
+                        (long) arguments[1] - keepMillis - Duration.ofHours(1).toMillis();
             }
             return method.invoke(real, arguments);
         });
@@ -142,6 +141,26 @@ class TransferTest {
                 LimitExceededException.class,
                 () -> Import.run(keyspace, file, FileFormat.EXACT, Import.Existing.MERGE, Progress.NONE));
         assertEquals(Map.of("new", 2L), contents(target, "causal"));
+    }
+
+    /** The cluster's virtual time is far from this machine's. */
+    @ParameterizedTest
+    @ValueSource(strings = {"causal", "latest", "agreed"})
+    void aTransferKeepsExpiriesAndGoesByTheClustersTime(String name) throws IOException, InterruptedException {
+        Instant now = Stages.await(source.keyspace(name).confirmedTime());
+        map(source, name).with(Expiry.at(now.plusSeconds(600))).put("live", 1L);
+        map(source, name).with(Expiry.at(now.plusSeconds(5))).put("expired", 1L);
+        Path file = export(name);
+        map(target, name).put("expired", 2L);
+        target.advance(Duration.ofSeconds(20));
+
+        Import.Result result =
+                Import.run(target.keyspace(name), file, FileFormat.EXACT, Import.Existing.OVERWRITE, Progress.NONE);
+
+        assertEquals(1, result.keys());
+        assertEquals(0, result.origin().orElseThrow().startMillis() - now.toEpochMilli(), 1_000);
+        assertEquals(Map.of("live", 1L, "expired", 2L), contents(target, name));
+        assertEquals(Optional.of(now.plusSeconds(600)), map(target, name).expiryOf("live"));
     }
 
     private interface Calls {

@@ -32,7 +32,7 @@ public final class Export {
     private final Checkpoint checkpoint;
     private final Continuity continuity;
     private final KeySample sample = new KeySample();
-    private long startMillis = System.currentTimeMillis();
+    private long startMillis;
     private long keys;
     private boolean refusesDoubt;
     private boolean isResumable = true;
@@ -75,6 +75,7 @@ public final class Export {
             Keyspace keyspace, Path file, FileFormat format, Progress progress, boolean acceptsMissing)
             throws IOException, InterruptedException {
         Export work = new Export(keyspace, file, format, progress);
+        work.startMillis = Retries.nowMillis(progress, keyspace);
         try (PartialFile partial = new PartialFile(file)) {
             partial.lock();
             if (partial.size() > 0) {
@@ -146,12 +147,13 @@ public final class Export {
             throws IOException, InterruptedException {
         continuity.checkSameGeneration(whole);
         refusesDoubt = true;
+        startMillis = wholeStartMillis;
         isResumable = false;
         try (PartialFile partial = new PartialFile(file)) {
             partial.lock();
             partial.keep(0);
             format.begin(
-                    partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), wholeStartMillis));
+                    partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), startMillis));
             return write(partial, slice).keys();
         }
     }

@@ -9,7 +9,6 @@ import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
-import io.annulus.api.bulk.StoredValue;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.health.Blocking;
 import java.io.IOException;
@@ -67,6 +66,9 @@ public final class Import {
     private long keys;
     private boolean joins;
     private boolean savesProgress = true;
+
+    /** The cluster's time when the check met the first value with an expiry; 0 before. */
+    private long checkMillis;
 
     /** The wall time since which the file may have missed deletes that matter; {@link #ANY_AGE} if none does. */
     private long asOfMillis = ANY_AGE;
@@ -186,16 +188,16 @@ public final class Import {
             joins &= origin.filter(from -> from.mode().equals(mode)).isPresent();
             for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
                 StoredRecord record = next.get();
-                Optional<String> problem = Retries.call(
-                        progress, () -> problemOf(record, keyspace.settings()).or(() -> refusalOf(record)));
+                StoredRecord live = withoutExpired(record);
+                Optional<String> problem = Retries.call(progress, () -> problemOf(record, keyspace.settings())
+                        .or(() -> refusalOf(joins ? record : live)));
                 if (problem.isPresent()) {
                     throw new IOException("The key at " + source.place() + " " + problem.get());
                 }
                 records++;
                 keys += isImported(record) ? 1 : 0;
                 leases += isLease(record) ? 1 : 0;
-                expired +=
-                        record.values().stream().filter(value -> !isLive(value)).count();
+                expired += record.values().size() - live.values().size();
             }
             notes.addAll(source.notes());
         }
@@ -236,12 +238,25 @@ public final class Import {
                 .map(why -> "cannot be imported. " + why);
     }
 
-    private static boolean isLive(StoredValue value) {
-        return value.expiryMillis() == 0 || value.expiryMillis() > System.currentTimeMillis();
+    /** Only for checks and counts. The store judges each value again when it writes it. */
+    private StoredRecord withoutExpired(StoredRecord record) throws InterruptedException {
+        if (checkMillis == 0 && record.values().stream().anyMatch(value -> value.expiryMillis() != 0)) {
+            checkMillis = nowMillis();
+        }
+        return new StoredRecord(
+                record.key(),
+                record.record(),
+                record.values().stream()
+                        .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > checkMillis)
+                        .toList());
     }
 
-    private boolean isImported(StoredRecord record) {
-        return !isLease(record) && record.values().stream().anyMatch(Import::isLive);
+    private long nowMillis() throws InterruptedException {
+        return Retries.nowMillis(progress, keyspace);
+    }
+
+    private boolean isImported(StoredRecord record) throws InterruptedException {
+        return !isLease(record) && !withoutExpired(record).values().isEmpty();
     }
 
     /** Exports of earlier releases contain leases. */
@@ -274,7 +289,7 @@ public final class Import {
             return;
         }
         if (!anyMatch(keyspace, Cursor.start(), any -> true, progress)) {
-            asOfMillis = System.currentTimeMillis();
+            asOfMillis = nowMillis();
             return;
         }
         if (existing == Existing.REFUSE || !joins) {
@@ -291,7 +306,7 @@ public final class Import {
         }
         asOfMillis = origin.orElseThrow().startMillis();
         if (isTooOld()) {
-            Duration age = Duration.ofMillis(System.currentTimeMillis() - asOfMillis);
+            Duration age = Duration.ofMillis(nowMillis() - asOfMillis);
             throw notAdmitted(
                     "The export is " + age.toHours() + " hours old, but deletes are remembered for "
                             + retention.toHours()
@@ -303,9 +318,9 @@ public final class Import {
         return new IllegalStateException(why + " Nothing was changed. See the option --existing.");
     }
 
-    private boolean isTooOld() {
+    private boolean isTooOld() throws InterruptedException {
         Duration retention = keyspace.records().tombstoneRetention();
-        return !retention.isZero() && asOfMillis < System.currentTimeMillis() - retention.toMillis();
+        return !retention.isZero() && asOfMillis != ANY_AGE && asOfMillis < nowMillis() - retention.toMillis();
     }
 
     /** A key that comes again ends the batch, so that its later value wins. */

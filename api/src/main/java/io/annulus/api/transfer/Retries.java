@@ -48,6 +48,16 @@ final class Retries {
         return call(progress, () -> Blocking.await(keyspace.records().read(cursor)));
     }
 
+    /** The cluster's time. A decorator of the keyspace that was written for an earlier release has only this machine's. */
+    static long nowMillis(Progress progress, Keyspace keyspace) throws InterruptedException {
+        try {
+            return call(progress, () -> Blocking.await(keyspace.confirmedTime()))
+                    .toEpochMilli();
+        } catch (UnsupportedOperationException earlierRelease) {
+            return System.currentTimeMillis();
+        }
+    }
+
     /** Each try waits for the writes from before the first one. Pauses measure that age, because a test cluster's time is virtual. */
     static Set<NodeId> standIns(Progress progress, Keyspace keyspace, boolean acceptsMissing)
             throws InterruptedException {

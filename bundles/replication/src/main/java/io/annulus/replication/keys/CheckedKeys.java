@@ -32,10 +32,6 @@ public record CheckedKeys(Caller caller, ByKind<KeyProtocol> protocols) implemen
         return new CheckedKeys(caller.with(expiry), protocols);
     }
 
-    public CheckedKeys withoutDefaultTtl() {
-        return new CheckedKeys(caller.with(caller.access(), false), protocols);
-    }
-
     @Override
     public CompletionStage<TimedRead> getTimed(byte[] key, ReadOptions options) {
         return protocol().getTimed(caller, ownKey(key), Objects.requireNonNull(options, "options"));

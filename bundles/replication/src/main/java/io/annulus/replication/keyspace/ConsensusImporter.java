@@ -8,6 +8,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.bulk.Batches;
 import io.annulus.replication.context.Retention;
@@ -51,14 +52,24 @@ final class ConsensusImporter extends Importer {
     /** Ballots belong to their ring, so only the value can move. */
     @Override
     CompletionStage<Receipt> join(StoredRecord record, long asOfMillis) {
-        return live(record).stream()
+        CompletionStage<List<StoredValue>> admitted = asOfMillis == Long.MAX_VALUE
+                ? live(record)
+                : caller.confirmedTime().thenCompose(now -> {
+                    checkAge(asOfMillis, now.toEpochMilli());
+                    return live(record);
+                });
+        return admitted.thenCompose(values -> write(record, values, asOfMillis));
+    }
+
+    private CompletionStage<Receipt> write(StoredRecord record, List<StoredValue> live, long asOfMillis) {
+        return live.stream()
                 .findAny()
-                .map(value -> keys.withoutDefaultTtl()
+                .map(value -> writerOf(record, value)
                         .compareAndSet(
                                 record.key(),
                                 asOfMillis == Long.MAX_VALUE ? Expected.absent() : Expected.unwritten(),
                                 Optional.of(value.bytes()),
-                                WriteOptions.defaults().withTtlMillis(ttlOf(value)))
+                                WriteOptions.defaults())
                         .thenApply(ConditionalResult::receipt))
                 .orElseGet(() -> CompletableFuture.completedFuture(Receipt.none(0)));
     }

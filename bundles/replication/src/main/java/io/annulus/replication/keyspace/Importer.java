@@ -1,5 +1,6 @@
 package io.annulus.replication.keyspace;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.Receipt;
@@ -13,6 +14,7 @@ import io.annulus.replication.bulk.Batches;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.operation.Caller;
+import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -45,26 +47,27 @@ abstract class Importer {
 
     abstract CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record);
 
+    /** Expired values count too, because only the event loop knows the time. */
     Optional<String> refusalOfOverwrite(StoredRecord record) {
-        return limits().ofPuts(record.key(), live(record), wallMillis());
+        return limits().ofPuts(record.key(), valuesOf(record));
     }
 
     CompletionStage<Receipt> overwrite(StoredRecord record) {
-        CheckedKeys target = record.record().length == 0 ? keys : keys.withoutDefaultTtl();
-        List<StoredValue> values = inWriteOrder(live(record));
+        return live(record).thenCompose(values -> overwrite(record, inWriteOrder(values)));
+    }
+
+    private CompletionStage<Receipt> overwrite(StoredRecord record, List<StoredValue> values) {
         if (values.isEmpty()) {
             return CompletableFuture.completedStage(Receipt.none(0));
         }
-        refusalOfOverwrite(record).ifPresent(why -> {
+        limits().ofPuts(record.key(), values).ifPresent(why -> {
             throw new LimitExceededException("The key was not applied. " + why, Receipt.none(0));
         });
-        CompletionStage<WriteResult> last = target.put(
-                record.key(), values.get(0).bytes(), WriteOptions.overwriting().withTtlMillis(ttlOf(values.get(0))));
+        CompletionStage<WriteResult> last =
+                writerOf(record, values.get(0)).put(record.key(), values.get(0).bytes(), WriteOptions.overwriting());
         for (StoredValue sibling : values.subList(1, values.size())) {
-            last = last.thenCompose(before -> target.put(
-                            record.key(),
-                            sibling.bytes(),
-                            WriteOptions.defaults().withTtlMillis(ttlOf(sibling)))
+            last = last.thenCompose(before -> writerOf(record, sibling)
+                    .put(record.key(), sibling.bytes(), WriteOptions.defaults())
                     .exceptionally(failure -> {
                         throw new OutcomeUnknownException(
                                 "The key has only some of its siblings now. Write it again. Cause: "
@@ -92,20 +95,28 @@ abstract class Importer {
         return new RecordLimits(caller.settings(), caller.access().mostBytes());
     }
 
+    /** The values that have not expired. It needs a confirmed time only if one of them can. */
+    CompletionStage<List<StoredValue>> live(StoredRecord record) {
+        List<StoredValue> values = valuesOf(record);
+        if (values.stream().allMatch(value -> value.expiryMillis() == 0)) {
+            return CompletableFuture.completedStage(values);
+        }
+        return caller.confirmedTime().thenApply(now -> values.stream()
+                .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > now.toEpochMilli())
+                .toList());
+    }
+
+    /** Writes with a value's expiry. The default TTL applies only where the record itself is not known. */
+    CheckedKeys writerOf(StoredRecord record, StoredValue value) {
+        if (value.expiryMillis() != 0) {
+            return keys.with(Expiry.at(Instant.ofEpochMilli(value.expiryMillis())));
+        }
+        return record.record().length == 0 ? keys : keys.with(Expiry.never());
+    }
+
     /** Earlier releases also exported leases, which belong to their ring. */
-    List<StoredValue> live(StoredRecord record) {
-        return record.values().stream()
-                .filter(any -> !isLease(record))
-                .filter(value -> value.expiryMillis() == 0 || value.expiryMillis() > wallMillis())
-                .toList();
-    }
-
-    long ttlOf(StoredValue value) {
-        return value.expiryMillis() == 0 ? 0 : Math.max(1, value.expiryMillis() - wallMillis());
-    }
-
-    long wallMillis() {
-        return caller.node().runtime().time().wallMillis();
+    private List<StoredValue> valuesOf(StoredRecord record) {
+        return isLease(record) ? List.of() : record.values();
     }
 
     /** Puts a CRDT's whole state first, because only its size lets the deltas exceed the limit of siblings. */

@@ -115,7 +115,6 @@ public final class KeyspaceRecords implements Records {
         }));
         return importing(opened, (importer, record) -> {
             record.values().forEach(value -> caller.checks().checkSize(value.bytes(), WriteOptions.defaults()));
-            importer.checkAge(asOfMillis, importer.wallMillis());
             return importer.join(record, asOfMillis);
         });
     }

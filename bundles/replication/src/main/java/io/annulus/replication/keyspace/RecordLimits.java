@@ -1,11 +1,12 @@
 package io.annulus.replication.keyspace;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.KeyspaceSettings;
-import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
 import io.annulus.crdt.DeltaBudget;
 import io.annulus.replication.write.RecordComposer;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 
@@ -33,7 +34,7 @@ record RecordLimits(KeyspaceSettings settings, long clientBytes) {
         return ofOperation(bytes);
     }
 
-    Optional<String> ofPuts(byte[] key, List<StoredValue> live, long nowMillis) {
+    Optional<String> ofPuts(byte[] key, List<StoredValue> live) {
         List<byte[]> values = live.stream().map(StoredValue::bytes).toList();
         int most = settings.maxSiblings() + DeltaBudget.deltasAmong(values);
         if (values.size() > Math.max(1, most)) {
@@ -49,7 +50,7 @@ record RecordLimits(KeyspaceSettings settings, long clientBytes) {
         long expiryMillis =
                 live.stream().mapToLong(StoredValue::expiryMillis).max().orElse(0);
         try {
-            WriteOptions.defaults().withTtlMillis(Math.max(0, expiryMillis - nowMillis));
+            Expiry.at(Instant.ofEpochMilli(Math.max(1, expiryMillis)));
         } catch (IllegalArgumentException e) {
             return Optional.of(e.getMessage());
         }

@@ -44,6 +44,7 @@ import io.annulus.replication.operation.Caller;
 import io.annulus.replication.operation.InForce;
 import io.annulus.replication.update.Updates;
 import io.annulus.spi.health.MapObserver;
+import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -140,6 +141,11 @@ public final class StoreKeyspace implements Keyspace, MapObserver.Source {
     @Override
     public Keyspace withExpiry(Expiry expiry) {
         return new StoreKeyspace(this, Objects.requireNonNull(expiry, "expiry"));
+    }
+
+    @Override
+    public CompletionStage<Instant> confirmedTime() {
+        return caller.confirmedTime();
     }
 
     @Override

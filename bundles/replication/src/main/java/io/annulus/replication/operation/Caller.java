@@ -12,7 +12,9 @@ import io.annulus.replication.client.StoreStage;
 import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.operation.Operations.Body;
+import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
@@ -113,6 +115,20 @@ public record Caller(
 
     public <T> StoreStage<T> newStage() {
         return new StoreStage<>(access.callbacks());
+    }
+
+    /** The time by which values expire. */
+    public StoreStage<Instant> confirmedTime() {
+        return run(
+                Operation.GET,
+                0,
+                0,
+                (keyspace, leftMillis, done) -> TimeWait.then(
+                        node,
+                        true,
+                        leftMillis,
+                        done,
+                        () -> done.onResult(Instant.ofEpochMilli(node.time().millis()))));
     }
 
     /** Runs an operation on one key. A timeout of 0 stands for the keyspace's. */

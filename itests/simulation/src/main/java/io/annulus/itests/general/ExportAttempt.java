@@ -63,10 +63,11 @@ final class ExportAttempt implements FileFormat, Progress {
                         .thenApply(page -> shortened((Cursor) arguments[0], page));
             default -> throw new UnsupportedOperationException(method.getName());
         });
-        return proxy(
-                Keyspace.class,
-                (self, method, arguments) ->
-                        method.getName().equals("records") ? driven : method.invoke(call.keyspace(), arguments));
+        return proxy(Keyspace.class, (self, method, arguments) -> switch (method.getName()) {
+            case "records" -> driven;
+            case "confirmedTime" -> await("reads the time of", call.keyspace()::confirmedTime);
+            default -> method.invoke(call.keyspace(), arguments);
+        });
     }
 
     @Override
