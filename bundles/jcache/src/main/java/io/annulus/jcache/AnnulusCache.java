@@ -61,7 +61,7 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
         this.management = new Management(this, configuration, statistics);
         this.entries = new Entries<>(configuration, store, serializer, listeners, statistics);
         this.batches = new Batches<>(entries, entries.integration());
-        this.hibernate = new HibernatePuts(name, store.host());
+        this.hibernate = new HibernatePuts(name, store.machine());
         configuration.getCacheEntryListenerConfigurations().forEach(listeners::add);
         management.enableStatistics(configuration.isStatisticsEnabled());
         management.enableConfiguration(configuration.isManagementEnabled());

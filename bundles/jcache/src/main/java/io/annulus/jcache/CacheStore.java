@@ -47,13 +47,13 @@ final class CacheStore {
     private static final long MOST_TTL_MILLIS = TimeUnit.DAYS.toMillis(100L * 365);
 
     private final Keyspace keyspace;
-    private final Host host;
+    private final ClusterHost host;
     private final String cacheName;
     private final byte[] prefix;
 
     CacheStore(Keyspace keyspace, Host host, String scope, String name) {
         this.keyspace = keyspace;
-        this.host = host;
+        this.host = new ClusterHost(host, keyspace);
         this.cacheName = name;
         this.prefix = (scope + '\0' + name + '\0').getBytes(StandardCharsets.UTF_8);
         if (prefix.length > MOST_PREFIX_BYTES || name.indexOf('\0') >= 0) {
@@ -69,6 +69,11 @@ final class CacheStore {
 
     Host host() {
         return host;
+    }
+
+    /** The host with this machine's clock, which Hibernate uses for its timestamps. */
+    Host machine() {
+        return host.machine();
     }
 
     String cacheName() {
@@ -248,8 +253,11 @@ final class CacheStore {
                 .mapToObj(from -> all.subList(from, Math.min(all.size(), from + size)));
     }
 
-    private static <T> T await(Supplier<CompletionStage<T>> operation) {
-        return call(() -> Blocking.await(operation.get()));
+    private <T> T await(Supplier<CompletionStage<T>> operation) {
+        return call(() -> {
+            host.refresh();
+            return Blocking.await(operation.get());
+        });
     }
 
     private static <T> T call(Supplier<T> operation) {

@@ -8,6 +8,11 @@ interface Host {
     /** The wall time. */
     long millis();
 
+    /** A monotonic time. The default suits a clock that never jumps. */
+    default long uptimeMillis() {
+        return millis();
+    }
+
     /** A random number other than 0. */
     long newId();
 

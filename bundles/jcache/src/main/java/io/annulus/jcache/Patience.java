@@ -17,7 +17,7 @@ final class Patience {
     Patience(CacheStore store) {
         this.store = store;
         this.host = store.host();
-        this.startMillis = host.millis();
+        this.startMillis = host.uptimeMillis();
     }
 
     /** A read can disturb the holder's consensus round, so reads get rarer as the wait goes on. */
@@ -39,7 +39,7 @@ final class Patience {
     }
 
     private long waitedMillis() {
-        return host.millis() - startMillis;
+        return host.uptimeMillis() - startMillis;
     }
 
     private CacheException exhausted() {

@@ -31,6 +31,11 @@ final class SystemHost implements Host {
     }
 
     @Override
+    public long uptimeMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(System.nanoTime());
+    }
+
+    @Override
     public long newId() {
         return random.nextLong() | 1;
     }

@@ -93,7 +93,9 @@ final class CacheRing {
                         return CompletableFuture.failedFuture(killed());
                     }
                     conditionalWrites += method.getName().equals("compareAndSet") ? 1 : 0;
-                    CompletableFuture<?> call = host.joinable((CompletionStage<?>) method.invoke(real, arguments));
+                    CompletableFuture<?> call = method.getName().equals("confirmedTime")
+                            ? host.joinable(real.confirmedTime().thenApply(host::withSkips))
+                            : host.joinable((CompletionStage<?>) method.invoke(real, arguments));
                     calls.removeIf(CompletableFuture::isDone);
                     calls.add(call);
                     return call;

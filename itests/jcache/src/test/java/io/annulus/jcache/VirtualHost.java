@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.simulator.SimulatedWorld;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
@@ -18,6 +19,7 @@ final class VirtualHost implements Host {
     private final Semaphore worldRuns = new Semaphore(0);
     private final Thread driver = Thread.currentThread();
     private long skippedMillis;
+    private long wrongMillis;
 
     VirtualHost(SimulatedWorld world) {
         this.world = world;
@@ -26,7 +28,12 @@ final class VirtualHost implements Host {
 
     @Override
     public long millis() {
-        return SimulatedWorld.START_WALL_MILLIS + world.nanos() / 1_000_000 + skippedMillis;
+        return SimulatedWorld.START_WALL_MILLIS + uptimeMillis() + wrongMillis;
+    }
+
+    @Override
+    public long uptimeMillis() {
+        return world.nanos() / 1_000_000 + skippedMillis;
     }
 
     @Override
@@ -73,6 +80,15 @@ final class VirtualHost implements Host {
     /** Moves the caches' clock without the cost of simulating the time. */
     void skip(long millis) {
         skippedMillis += millis;
+    }
+
+    /** A node's time as the caches see it. */
+    Instant withSkips(Instant time) {
+        return time.plusMillis(skippedMillis);
+    }
+
+    void setClockWrongBy(long millis) {
+        wrongMillis = millis;
     }
 
     /** Starts a caller on a thread of its own. */

@@ -1,0 +1,82 @@
+package io.annulus.jcache;
+
+import io.annulus.api.Keyspace;
+import io.annulus.spi.health.Blocking;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+
+/** A host with the cluster's time, so that a machine with a wrong clock neither expires entries nor ends holds. Any thread. */
+final class ClusterHost implements Host {
+    private static final long REFRESH_MILLIS = 1_000;
+
+    /** The machine's clocks at a reading of the cluster's time, and how far that was ahead of the uptime. */
+    private record Reading(long uptimeMillis, long wallMillis, long offsetMillis) {}
+
+    private final Host machine;
+    private final Keyspace keyspace;
+
+    /** Written by callers, and read by them and the timers. */
+    private volatile Optional<Reading> last = Optional.empty();
+
+    ClusterHost(Host machine, Keyspace keyspace) {
+        this.machine = machine;
+        this.keyspace = keyspace;
+    }
+
+    /** Blocks to read the cluster's time, unless the last reading is recent by both clocks. The uptime misses a suspension. */
+    void refresh() {
+        long before = machine.uptimeMillis();
+        long wall = machine.millis();
+        if (last.filter(reading -> before - reading.uptimeMillis() < REFRESH_MILLIS
+                        && Math.abs(wall - reading.wallMillis()) < REFRESH_MILLIS)
+                .isPresent()) {
+            return;
+        }
+        long confirmed = confirmedMillis();
+        // The node has read its time at some point during the call. An offset that fits stays, so a slow call moves
+        // nothing.
+        long known = last.map(Reading::offsetMillis).orElse(wall - before);
+        long offset = Math.max(confirmed - machine.uptimeMillis(), Math.min(known, confirmed - before));
+        last = Optional.of(new Reading(before, wall, offset));
+    }
+
+    /** A decorator of the keyspace that was written for an earlier release has only this machine's time. */
+    private long confirmedMillis() {
+        try {
+            return Blocking.await(keyspace.confirmedTime()).toEpochMilli();
+        } catch (UnsupportedOperationException earlierRelease) {
+            return machine.millis();
+        }
+    }
+
+    /** Never blocks. Every operation reads its entry first, which calls {@link #refresh}. */
+    @Override
+    public long millis() {
+        return machine.uptimeMillis() + last.orElseThrow().offsetMillis();
+    }
+
+    @Override
+    public long uptimeMillis() {
+        return machine.uptimeMillis();
+    }
+
+    @Override
+    public long newId() {
+        return machine.newId();
+    }
+
+    @Override
+    public boolean await(CompletableFuture<?> signal, long millis) {
+        return machine.await(signal, millis);
+    }
+
+    @Override
+    public Future<?> schedule(long delayMillis, Runnable task) {
+        return machine.schedule(delayMillis, task);
+    }
+
+    Host machine() {
+        return machine;
+    }
+}
