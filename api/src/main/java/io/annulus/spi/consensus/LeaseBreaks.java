@@ -18,9 +18,6 @@ import java.util.stream.Stream;
  * {@code leases/stopped} is the epoch in which an operator last confirmed that the unreachable nodes are stopped.
  */
 public record LeaseBreaks(AgreedValues agreed) {
-    /** The agreed value of the series of backups, which a recorded restore ends too. */
-    public static final String BACKUP_SERIES = "backup";
-
     private static final String PREFIX = "lease-break/";
     private static final String RESTORED = "leases/restored";
     private static final String CLEAR = "leases/clear";

@@ -32,8 +32,7 @@ public record SettledArcs(Ring since) {
         return of(state)
                 .map(SettledArcs::since)
                 .filter(now -> now.epoch() == since.epoch()
-                        || since.featureLevel() >= FeatureLevel.THIRD
-                                && now.agreed().equals(since.agreed()))
+                        || since.featureLevel() >= FeatureLevel.THIRD && haveSameRules(now.agreed(), since.agreed()))
                 .isPresent();
     }
 
@@ -50,6 +49,11 @@ public record SettledArcs(Ring since) {
         Ring now = state.ring().orElseThrow();
         return token -> include(token, keyspace)
                 && (now == since || directories(now, token, keyspace).equals(directories(since, token, keyspace)));
+    }
+
+    /** Backups vote twice for each attempt, which may be more often than any round could bear. */
+    private static boolean haveSameRules(AgreedValues one, AgreedValues other) {
+        return one.equals(other) || one.without(BackupSeries.NAME).equals(other.without(BackupSeries.NAME));
     }
 
     /** A moving arc has two lists. Addresses and weights may change. */

@@ -3,6 +3,7 @@ package io.annulus.repair.backup;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.BackupSeries;
 import java.util.HexFormat;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
  * @param failure describes the last of those; otherwise a warning of the good one, or empty text
  */
 record Series(Claim last, boolean isRunning, Optional<Claim> good, long sinceMillis, int failures, String failure) {
-    static final String NAME = LeaseBreaks.BACKUP_SERIES;
+    static final String NAME = BackupSeries.NAME;
 
     private static final int MOST_FAILURE_CHARS = 600;
 

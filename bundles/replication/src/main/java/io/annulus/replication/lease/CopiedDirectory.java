@@ -9,6 +9,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.consensus.CopyMark;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.BackupSeries;
 import io.annulus.spi.ring.EpochFloor;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +41,7 @@ final class CopiedDirectory {
         this.system = storage.system();
         this.vote = vote;
         this.startNanos = node.now();
-        this.hasBackups = node.ring().agreed().get(LeaseBreaks.BACKUP_SERIES).isPresent();
+        this.hasBackups = node.ring().agreed().get(BackupSeries.NAME).isPresent();
         this.mark = CopyMark.of(
                 system,
                 storage.lineage().provenance(),

@@ -17,7 +17,9 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.ring.Token;
 import io.annulus.itests.simulation.StoreKind;
+import io.annulus.repair.RepairConfig;
 import io.annulus.repair.backup.disk.NodeBackups;
+import io.annulus.replication.TombstoneConfig;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.health.Blocking;
@@ -256,6 +258,14 @@ class BackupScenariosTest {
     }
 
     @Test
+    void tombstonesArePurgedAlthoughBackupsComeWithinEveryQuietTime() {
+        start(1, 10, new Upkeep(RepairConfig.defaults(), new TombstoneConfig(24_000, 12_000, 12_000), 0));
+        await(keyspace("default").put(new byte[1], new byte[1]));
+        assertEquals(1, deleteAll("default"));
+        until(() -> annulus(0).tombstones().forgotten() == 1);
+    }
+
+    @Test
     void aHungDiskIsReported() {
         start(1, 10);
         after.put("default readBeyondDoubt", () -> Coroutine.pause(Duration.ofMinutes(16)));
@@ -285,10 +295,14 @@ class BackupScenariosTest {
 
     /** @param everySeconds 0 for no backups */
     private void start(int count, int everySeconds) {
+        start(count, everySeconds, Upkeep.USUAL);
+    }
+
+    private void start(int count, int everySeconds, Upkeep upkeep) {
         StoreKind.MAP.useIn(world);
         nodes = world.addNodes(count).stream()
                 .map(machine -> new SimulatedAnnulus(
-                        machine, List.of(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)), services))
+                        machine, List.of(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)), services, upkeep))
                 .toList();
         nodes.forEach(node -> services.add(
                 node,
