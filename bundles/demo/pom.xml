@@ -14,6 +14,10 @@
 
   <dependencies>
     <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-support</artifactId>
+    </dependency>
+    <dependency>
       <groupId>org.apache.karaf.shell</groupId>
       <artifactId>org.apache.karaf.shell.core</artifactId>
     </dependency>

@@ -9,7 +9,7 @@ import java.util.Set;
  */
 public final class UnlistedCommands {
 
-    /** Every ACL file was shipped with these, so an operator who removed one of their lines wanted that command open. Frozen. */
+    /** Every ACL file was shipped with these, so an operator who removed one of their lines wanted its read-only calls open. Frozen. */
     public static final Set<String> OF_FIRST_RELEASE = Set.of("""
             clients cluster-key commit decommission delete demo doctor drain endpoints events explain flush get hints
             info job jobs join keyspace-alter keyspace-stats keyspaces latency maintenance members net outcome plan put
@@ -27,7 +27,7 @@ public final class UnlistedCommands {
         return !OF_FIRST_RELEASE.contains(command) && rules.stream().noneMatch(rule -> covers(rule.strip(), command));
     }
 
-    private static boolean covers(String rule, String command) {
+    static boolean covers(String rule, String command) {
         if (rule.equals(command) || rule.equals("*") || rule.startsWith(command + "[")) {
             return true;
         }

@@ -2,6 +2,7 @@ package io.annulus.demo.osgi;
 
 import io.annulus.demo.Demo;
 import io.annulus.demo.DemoException;
+import io.annulus.support.access.User;
 import java.io.IOException;
 import java.util.List;
 import org.apache.felix.service.command.Process;
@@ -61,6 +62,7 @@ public final class DemoCommand implements Action {
 
     @Override
     public Object execute() throws Exception {
+        User.refuseViewer("kv:demo");
         KarafInstances nodes = new KarafInstances(instances, features, isTerminal());
         Demo demo = new Demo(nodes, System.out);
         switch (what) {

@@ -1,44 +1,64 @@
 package io.annulus.shell.osgi;
 
+import io.annulus.shell.CommandCall;
 import io.annulus.shell.UnlistedCommands;
+import io.annulus.support.access.User;
 import java.io.IOException;
+import java.lang.reflect.Field;
 import java.util.Collections;
 import java.util.Dictionary;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
-import javax.security.auth.Subject;
+import java.util.TreeMap;
+import java.util.stream.Collectors;
+import org.apache.karaf.shell.api.action.Action;
+import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
+import org.apache.karaf.shell.api.action.Option;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.ServiceReference;
 import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 
-/** Applies {@link UnlistedCommands} to the user who runs a command. On the command's thread. */
+/** Applies {@link UnlistedCommands} and {@link CommandCall} to the user who runs a command. On the command's thread. */
 final class CommandGuard {
 
     private static final String ACL = "org.apache.karaf.command.acl.kv";
-    private static final String ROLE_PRINCIPAL = "org.apache.karaf.jaas.boot.principal.RolePrincipal";
-    private static final int JAVA_WITH_CURRENT_SUBJECT = 18;
 
     private CommandGuard() {}
 
     /** @throws SecurityException when the user may not run the command */
-    static void check(BundleContext context, Command command)
+    static void check(BundleContext context, Action action)
             throws IOException, InvalidSyntaxException, ReflectiveOperationException {
-        String name = command.name();
+        String name = action.getClass().getAnnotation(Command.class).name();
+        Optional<User> user = User.current();
+        if (user.isPresent() && user.get().has("admin")) {
+            return;
+        }
         boolean needsAdmin = !UnlistedCommands.OF_FIRST_RELEASE.contains(name)
                 && rules(context)
-                        .filter(rules -> UnlistedCommands.needsAdmin(name, Collections.list(rules.keys())))
+                        .filter(rules -> UnlistedCommands.needsAdmin(name, rules.keySet()))
                         .isPresent();
-        if (needsAdmin && !isAdmin()) {
+        if (needsAdmin) {
             throw new SecurityException("Insufficient credentials: kv:" + name + " needs the role admin, because etc/"
                     + ACL + ".cfg does not list it. To allow other roles, add the line '" + name
                     + " = admin, ROLE' there.");
         }
+        if (user.isPresent()) {
+            CommandCall call = new CommandCall(name, parameters(action));
+            if (!call.isReadOnly()
+                    && call.rolesForChange(rules(context).orElse(Map.of())).stream()
+                            .noneMatch(user.get()::has)) {
+                throw refusal(call);
+            }
+        }
     }
 
     /** Empty where the scope has no ACL at all: Karaf then guards none of its commands. */
-    private static Optional<Dictionary<String, Object>> rules(BundleContext context)
+    private static Optional<Map<String, String>> rules(BundleContext context)
             throws IOException, InvalidSyntaxException {
         ServiceReference<ConfigurationAdmin> reference = context.getServiceReference(ConfigurationAdmin.class);
         ConfigurationAdmin admin = reference == null ? null : context.getService(reference);
@@ -48,29 +68,45 @@ final class CommandGuard {
         }
         try {
             Configuration[] found = admin.listConfigurations("(service.pid=" + ACL + ")");
-            return found == null ? Optional.empty() : Optional.ofNullable(found[0].getProperties());
+            return found == null
+                    ? Optional.empty()
+                    : Optional.ofNullable(found[0].getProperties()).map(CommandGuard::lines);
         } finally {
             context.ungetService(reference);
         }
     }
 
-    private static boolean isAdmin() throws ReflectiveOperationException {
-        Subject user = currentSubject();
-        return user != null
-                && user.getPrincipals().stream()
-                        .anyMatch(principal -> principal.getClass().getName().equals(ROLE_PRINCIPAL)
-                                && principal.getName().equals("admin"));
+    private static Map<String, String> lines(Dictionary<String, Object> rules) {
+        return Collections.list(rules.keys()).stream()
+                .collect(Collectors.toMap(rule -> rule, rule -> rules.get(rule).toString()));
     }
 
-    /** By reflection, because the only way on Java 17 is deprecated for removal and its successor came with Java 18. */
-    private static Subject currentSubject() throws ReflectiveOperationException {
-        if (Runtime.version().feature() >= JAVA_WITH_CURRENT_SUBJECT) {
-            return (Subject) Subject.class.getMethod("current").invoke(null);
+    /** Taken from the parsed fields, so the spelling of an option makes no difference. */
+    private static Map<String, String> parameters(Action action) throws ReflectiveOperationException {
+        Action defaults = action.getClass().getConstructor().newInstance();
+        Map<String, String> given = new TreeMap<>();
+        for (Class<?> type = action.getClass(); type != null; type = type.getSuperclass()) {
+            for (Field field : type.getDeclaredFields()) {
+                Option option = field.getAnnotation(Option.class);
+                Argument argument = field.getAnnotation(Argument.class);
+                if (option == null && argument == null) {
+                    continue;
+                }
+                field.setAccessible(true);
+                if (!Objects.equals(field.get(action), field.get(defaults))) {
+                    given.put(option != null ? option.name() : argument.name(), String.valueOf(field.get(action)));
+                }
+            }
         }
-        Object access = Class.forName("java.security.AccessController")
-                .getMethod("getContext")
-                .invoke(null);
-        return (Subject)
-                Subject.class.getMethod("getSubject", access.getClass()).invoke(null, access);
+        return given;
+    }
+
+    private static SecurityException refusal(CommandCall call) {
+        List<String> restricted = call.restrictedParameters();
+        String typed = (call.command() + " " + String.join(" ", restricted)).strip();
+        String rule = call.command() + (restricted.isEmpty() ? "" : "[/.*" + String.join(".*", restricted) + ".*/]");
+        return new SecurityException("Insufficient credentials: kv:" + typed
+                + " needs the role admin, because this call can change state. Nothing was changed."
+                + " To allow a role other than viewer, set '" + rule + " = admin, ROLE' in etc/" + ACL + ".cfg.");
     }
 }

@@ -5,7 +5,6 @@ import io.annulus.shell.Node;
 import io.annulus.shell.TerminalStream;
 import java.io.PrintStream;
 import org.apache.karaf.shell.api.action.Action;
-import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.lifecycle.Reference;
 import org.apache.karaf.shell.api.console.Session;
 import org.osgi.framework.BundleContext;
@@ -33,7 +32,7 @@ public abstract class NodeAction implements Action {
      */
     @Override
     public final Object execute() throws Exception {
-        CommandGuard.check(context, getClass().getAnnotation(Command.class));
+        CommandGuard.check(context, this);
         try (ServiceNode node = new ServiceNode(context, session)) {
             runThroughRestarts(
                     node, new SessionConsole(session).isTerminal() ? new TerminalStream(System.out) : System.out);

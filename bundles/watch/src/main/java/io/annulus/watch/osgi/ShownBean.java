@@ -1,8 +1,11 @@
 package io.annulus.watch.osgi;
 
+import io.annulus.support.access.User;
 import java.lang.management.ManagementFactory;
 import javax.management.JMException;
+import javax.management.MBeanException;
 import javax.management.ObjectName;
+import javax.management.ReflectionException;
 import javax.management.StandardMBean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -22,7 +25,7 @@ record ShownBean(String name) implements AutoCloseable {
         ShownBean shown = new ShownBean("io.annulus:type=" + key);
         try {
             ManagementFactory.getPlatformMBeanServer()
-                    .registerMBean(new StandardMBean(bean, type, true), new ObjectName(shown.name));
+                    .registerMBean(new Guarded(bean, type), new ObjectName(shown.name));
         } catch (JMException e) {
             LOG.warn("Could not register MBean {}: {}", shown.name, e.toString());
         }
@@ -35,6 +38,21 @@ record ShownBean(String name) implements AutoCloseable {
             ManagementFactory.getPlatformMBeanServer().unregisterMBean(new ObjectName(name));
         } catch (JMException e) {
             LOG.debug("MBean {} was already unregistered.", name, e);
+        }
+    }
+
+    /** Refuses every operation to viewers, whatever the ACL file says. */
+    private static final class Guarded extends StandardMBean {
+
+        <T> Guarded(T bean, Class<T> type) {
+            super(bean, type, true);
+        }
+
+        @Override
+        public Object invoke(String operation, Object[] arguments, String[] signature)
+                throws MBeanException, ReflectionException {
+            User.refuseViewer("the MBean operation " + operation);
+            return super.invoke(operation, arguments, signature);
         }
     }
 }

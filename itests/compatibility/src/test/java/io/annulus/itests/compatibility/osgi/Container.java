@@ -19,6 +19,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Properties;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.stream.Stream;
 import org.apache.karaf.shell.api.console.Session;
@@ -26,6 +27,7 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.ServiceReference;
 import org.osgi.framework.ServiceRegistration;
+import org.osgi.service.cm.Configuration;
 import org.osgi.service.cm.ConfigurationAdmin;
 import org.osgi.service.event.Event;
 import org.osgi.service.event.EventAdmin;
@@ -43,6 +45,10 @@ public final class Container {
     /** An event that was posted to EventAdmin. */
     public record Posted(String topic, List<String> properties) {}
 
+    private interface Step {
+        void run() throws ReflectiveOperationException;
+    }
+
     private static final List<String> BUNDLES = List.of("io.annulus.watch", "io.annulus.health", "io.annulus.http");
 
     private final Overrides overrides;
@@ -50,7 +56,7 @@ public final class Container {
     private final List<Registration> registrations = new ArrayList<>();
     private final List<Posted> events = new CopyOnWriteArrayList<>();
     private final List<Element> inactive = new ArrayList<>();
-    private final Deque<Map.Entry<Object, String>> deactivations = new ArrayDeque<>();
+    private final Deque<Step> deactivations = new ArrayDeque<>();
 
     public Container(AnnulusNode node, Overrides overrides, Object... more)
             throws IOException, ReflectiveOperationException {
@@ -58,8 +64,7 @@ public final class Container {
         services.addAll(List.of(more));
         services.addAll(List.of(node.annulus(), node.topology(), node.regions(), context(), eventAdmin()));
         services.add(proxy(Session.class, (self, method, arguments) -> null));
-        // Without an ACL every user may run every command.
-        services.add(proxy(ConfigurationAdmin.class, (self, method, arguments) -> null));
+        services.add(withCommandAcl(new Properties()));
         // The properties of a component without a configuration.
         services.add(Map.of());
         services.addAll(Parts.of(node));
@@ -77,6 +82,15 @@ public final class Container {
             inactive.remove(next);
             activate(next);
         }
+    }
+
+    /** A Configuration Admin that has only the ACL file of the commands, and none while {@code rules} is empty. */
+    public static Object withCommandAcl(Properties rules) {
+        Configuration[] file = {proxy(Configuration.class, (self, method, arguments) -> rules)};
+        return proxy(
+                ConfigurationAdmin.class,
+                (self, method, arguments) ->
+                        String.valueOf(arguments[0]).contains("acl.kv") && !rules.isEmpty() ? file : null);
     }
 
     public <T> Optional<T> find(Class<T> type) {
@@ -98,8 +112,8 @@ public final class Container {
     }
 
     public void deactivate() throws ReflectiveOperationException {
-        for (Map.Entry<Object, String> component : deactivations) {
-            call(component.getKey(), component.getValue());
+        for (Step step : deactivations) {
+            step.run();
         }
     }
 
@@ -146,6 +160,7 @@ public final class Container {
             } else if (reference.getAttribute("interface").equals(Keyspace.class.getName())) {
                 Map<String, Object> keyspace = Map.of("kv.keyspace", "default");
                 call(component, reference.getAttribute("bind"), keyspace);
+                deactivations.push(() -> call(component, reference.getAttribute("unbind"), keyspace));
             }
         }
         for (Method method : type.getDeclaredMethods()) {
@@ -164,7 +179,7 @@ public final class Container {
         registrations.add(new Registration(component, properties));
         services.add(0, component);
         if (descriptor.hasAttribute("deactivate")) {
-            deactivations.push(Map.entry(component, descriptor.getAttribute("deactivate")));
+            deactivations.push(() -> call(component, descriptor.getAttribute("deactivate")));
         }
     }
 

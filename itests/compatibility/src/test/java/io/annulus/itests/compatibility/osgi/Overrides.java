@@ -2,9 +2,11 @@ package io.annulus.itests.compatibility.osgi;
 
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.UnaryOperator;
 
 /** Replaces single answers of a real node's services. Any thread. */
@@ -12,6 +14,16 @@ public final class Overrides {
 
     private final Map<String, Object> answers = new ConcurrentHashMap<>();
     private final Map<String, UnaryOperator<Object>> edits = new ConcurrentHashMap<>();
+    private final Consumer<Method> observer;
+
+    public Overrides() {
+        this(method -> {});
+    }
+
+    /** @param observer sees each call of a service, on the caller's thread */
+    public Overrides(Consumer<Method> observer) {
+        this.observer = observer;
+    }
 
     /** The method returns {@code answer} and no longer reaches the node. */
     public void answer(Class<?> service, String method, Object answer) {
@@ -37,6 +49,7 @@ public final class Overrides {
             return type.cast(real);
         }
         return proxy(type, (self, method, arguments) -> {
+            observer.accept(method);
             String name = type.getName() + "." + method.getName();
             Object answer = answers.get(name);
             if (answer != null) {
