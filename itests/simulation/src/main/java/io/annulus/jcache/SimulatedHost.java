@@ -33,6 +33,11 @@ public final class SimulatedHost implements Host {
     }
 
     @Override
+    public long uptimeMillis() {
+        return node.time().nanos() / 1_000_000;
+    }
+
+    @Override
     public long newId() {
         return random.nextLong() | 1;
     }

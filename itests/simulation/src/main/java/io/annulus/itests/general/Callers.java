@@ -85,7 +85,7 @@ final class Callers {
         if (result instanceof Optional<?> optional) {
             return optional.map(value -> wrap(value, lives));
         }
-        return Stream.of(Leases.class, Lease.class, Candidacy.class, Records.class)
+        return Stream.of(Keyspace.class, Leases.class, Lease.class, Candidacy.class, Records.class)
                 .filter(type -> type.isInstance(result))
                 .findFirst()
                 .<Object>map(type -> waiting(type, result, lives))

@@ -96,17 +96,13 @@ final class CrdtClients implements Workload {
     private void remove(Call call, Write element) {
         elements.remove(element);
         Write removal = stage.ledger.begin(call, element.key, Optional.empty(), Set.of(element.value.orElseThrow()));
-        int losses = call.region().losses;
-        if (losses > 0
-                || stage.ledger
-                        .facts(call, element.key)
-                        .noneMatch(fact -> fact.write() == element && fact.overlaps())) {
+        if (stage.ledger.facts(call, element.key).noneMatch(fact -> fact.write() == element && fact.overlaps())) {
             removal.replaces.clear();
         }
         send(call, removal, any -> setOf(call, element.key)
                 .remove(element.value.orElseThrow().getBytes(StandardCharsets.UTF_8))
                 .thenApply(result -> {
-                    removal.replaces.removeIf(all -> call.region().losses != losses);
+                    removal.replaces.removeIf(old -> !stage.checks.isOwed(stage.upsets.of(old)));
                     return result;
                 }));
     }

@@ -21,27 +21,30 @@ final class FlagClients implements Workload {
     public void step() {
         if (flags < MOST_FLAGS && stage.oneIn(4)) {
             Call.anywhere(stage, Space.CAUSAL::equals)
-                    .ifPresent(call -> toggle(call, new Key(Space.CAUSAL, "flag" + flags++), 1));
+                    .ifPresent(call -> toggle(call, new Key(Space.CAUSAL, "flag" + flags++), 1, call.start()));
         }
     }
 
-    private void toggle(Call call, Key key, int number) {
+    private void toggle(Call call, Key key, int number, long since) {
         call.send(
                 any -> number % 2 == 1
                         ? flag(call, key).enable()
                         : flag(call, key).disable(),
                 result -> call.next()
                         .filter(any -> Call.overlaps(result.receipt()))
-                        .ifPresent(next -> check(next, key, number)));
+                        .ifPresent(next -> check(next, key, number, since)));
     }
 
-    private void check(Call call, Key key, int number) {
+    private void check(Call call, Key key, int number, long since) {
         call.send(any -> flag(call, key).get(), isOn -> {
-            if (isOn != (number % 2 == 1) && call.isCurrent() && call.region().losses == 0) {
+            if (call.isCurrent()
+                    && stage.checks.isOwed(
+                            stage.upsets.since(since, call.region(), key).findFirst())
+                    && isOn != (number % 2 == 1)) {
                 stage.violation(
                         isOn ? "resurrected" : "lost", "a read at " + call + " misses switch " + number + " of " + key);
             }
-            call.next().filter(any -> number < SWITCHES).ifPresent(next -> toggle(next, key, number + 1));
+            call.next().filter(any -> number < SWITCHES).ifPresent(next -> toggle(next, key, number + 1, since));
         });
     }
 

@@ -1,8 +1,11 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.Expiry;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,7 +22,7 @@ final class MapRegister {
     static void operate(BlockingRegisters.Turn turn) {
         TypedMap<String, Long> map =
                 TypedMap.named(turn.keyspace, turn.name, Codecs.STRING, Codecs.LONG, Siblings.error());
-        switch (turn.call.stage().random.nextInt(12)) {
+        switch (turn.call.stage().random.nextInt(13)) {
             case 0 -> turn.write(turn.fresh, () -> map.put(KEY, turn.fresh));
             case 1 -> turn.write(turn.fresh, () -> map.putAll(Map.of(KEY, turn.fresh)));
             case 2 -> turn.write(null, () -> map.remove(KEY));
@@ -36,7 +39,25 @@ final class MapRegister {
                     map.forEach(found::put);
                     return found.get(KEY);
                 });
+            case 10 -> keepExpiry(turn, map);
             default -> turn.read(() -> map.get(KEY).orElse(null));
+        }
+    }
+
+    /** On an entry that nobody else writes, with an instant that no wrong clock reaches. */
+    private static void keepExpiry(BlockingRegisters.Turn turn, TypedMap<String, Long> map) {
+        if (turn.keyspace.featureLevel() < FeatureLevel.FOURTH) {
+            return;
+        }
+        String key = "expiring" + turn.fresh;
+        Instant instant = Instant.parse("2100-01-01T00:00:00Z").plusMillis(turn.fresh);
+        map.with(Expiry.at(instant)).put(key, turn.likely);
+        map.with(Expiry.keep()).compute(key, old -> Optional.of(turn.fresh));
+        Optional<Instant> kept = map.expiryOf(key);
+        if (turn.call.isCurrent() && !kept.equals(Optional.of(instant))) {
+            turn.call
+                    .stage()
+                    .violation("expiry", key + " of " + turn.name + " expires at " + kept + " instead of " + instant);
         }
     }
 }

@@ -117,7 +117,7 @@ final class OptionClients implements Workload {
                                 "an unchanged read",
                                 key,
                                 Call.texts(earlier.values()),
-                                fact -> fact.overlaps() && call.region().losses == 0)));
+                                fact -> fact.overlaps() && stage.checks.isOwed(stage.upsets.of(fact.write())))));
     }
 
     private int anyCount(Call call) {

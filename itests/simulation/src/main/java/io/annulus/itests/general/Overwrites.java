@@ -51,8 +51,8 @@ final class Overwrites {
 
         void acknowledge(Receipt receipt) {
             // A quorum that includes a node which has lost its data need not have seen them.
-            if (call.space().isCausal() && (receipt.fallbacks() > 0 || call.region().losses > 0)) {
-                write.replaces.clear();
+            if (call.space().isCausal()) {
+                write.replaces.removeIf(old -> receipt.fallbacks() > 0 || !stage.checks.isOwed(stage.upsets.of(old)));
             }
             stage.met.add(ingredient);
             stage.ledger.acknowledge(call, write, receipt);

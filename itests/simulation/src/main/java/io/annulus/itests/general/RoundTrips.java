@@ -1,5 +1,6 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -8,12 +9,12 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
-import io.annulus.simulator.Fault;
 import io.annulus.spi.health.Blocking;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.io.IOException;
@@ -28,6 +29,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CancellationException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
 
@@ -60,9 +62,7 @@ final class RoundTrips implements Procedure {
         String name = "trip" + trips++;
         Optional<SimulatedAnnulus> desk = region.desk();
         boolean isDone = desk.flatMap(SimulatedAnnulus::annulus)
-                .flatMap(annulus -> stage.command(
-                        "OPERATOR creates " + name,
-                        () -> annulus.createKeyspace(KeyspaceSettings.of(name, KeyspaceMode.CAUSAL, 3))))
+                .flatMap(annulus -> stage.command("OPERATOR creates " + name, () -> create(annulus, name)))
                 .flatMap(any -> desk.orElseThrow().keyspace(name))
                 .filter(keyspace -> travel(region, desk.orElseThrow(), keyspace))
                 .isPresent();
@@ -71,6 +71,14 @@ final class RoundTrips implements Procedure {
                 .filter(annulus -> annulus.keyspace(name).isPresent())
                 .ifPresent(annulus -> stage.command("OPERATOR drops " + name, () -> annulus.dropKeyspace(name)));
         return isDone;
+    }
+
+    private CompletionStage<Set<NodeId>> create(Annulus annulus, String name) {
+        return stage.oneIn(3)
+                ? annulus.createKeyspace(KeyspaceSettings.of(name, KeyspaceMode.CAUSAL, 3))
+                : annulus.createKeyspace(
+                        name,
+                        stage.oneIn(2) ? Map.of("reads", "1", "writes", "3") : Map.of("reads", "3", "writes", "1"));
     }
 
     private boolean travel(Region region, SimulatedAnnulus node, Keyspace keyspace) {
@@ -94,7 +102,8 @@ final class RoundTrips implements Procedure {
     }
 
     private void travel(Region region, Keyspace keyspace, Path file) throws IOException, InterruptedException {
-        int losses = region.isRepaired() ? region.losses : -1;
+        long start = stage.tick();
+        long startNanos = stage.world.nanos();
         new TreeSet<>(EXPORTED.keySet()).forEach(key -> put(keyspace, key, "old"));
         Export.run(keyspace, file, FileFormat.EXACT, BackupNodes.VIRTUAL);
         put(keyspace, "replaced", "new");
@@ -109,8 +118,11 @@ final class RoundTrips implements Procedure {
         stage.note("OPERATOR imported with " + way + ", and found " + found);
         // A clock that jumps makes the export look too old for a merge.
         boolean isAdmissionRight = isImported == (way != Import.Existing.REFUSE)
-                || way == Import.Existing.MERGE && stage.struck.contains(Fault.CLOCK_JUMP);
-        if (losses == region.losses
+                || way == Import.Existing.MERGE
+                        && !stage.checks.isOwed(Excuse.WRONG_CLOCK.when(stage.clocks
+                                .since(region.machines(), startNanos)
+                                .isWrong()));
+        if (stage.checks.isOwed(Excuse.LOST_NODE.when(!stage.upsets.isQuietSince(start)))
                 && !(isAdmissionRight && found.equals(way == Import.Existing.OVERWRITE ? EXPORTED : CHANGED))) {
             stage.violation(
                     "import", "an import with " + way + (isImported ? " ran" : " was refused") + " and left " + found);
@@ -150,11 +162,12 @@ final class RoundTrips implements Procedure {
     private static Map<String, Set<String>> contentOf(Keyspace keyspace) {
         Map<String, Set<String>> found = new TreeMap<>();
         for (Optional<Cursor> next = Optional.of(Cursor.start().keysOnly()); next.isPresent(); ) {
-            Chunk<Item> page = Blocking.await(keyspace.iterate(next.get(), ReadOptions.quorum()));
+            Chunk<Item> page = Blocking.await(keyspace.iterate(next.get(), ReadOptions.all()));
             page.items()
                     .forEach(item -> found.put(
                             Codecs.STRING.decode(item.key()),
-                            Call.texts(Blocking.await(keyspace.get(item.key())).values())));
+                            Call.texts(Blocking.await(keyspace.get(item.key(), ReadOptions.all()))
+                                    .values())));
             next = page.next();
         }
         return found;

@@ -157,12 +157,7 @@ final class Writes {
                                             options.writeId().orElseThrow().toString())),
                             fate -> {
                                 stage.note(call + " resolved " + write + ": " + fate);
-                                // Only one region's owners bar the write, and a lost disk takes its bar along.
-                                write.isRefused = fate == WriteFate.NOT_APPLIED
-                                        && call.isCurrent()
-                                        && call.region().losses == 0
-                                        && !stage.plan.has(Ingredient.DATA_LOSS)
-                                        && !stage.plan.has(Ingredient.RESTORE_RING);
+                                write.isBarred = fate == WriteFate.NOT_APPLIED && call.isCurrent();
                             });
                 });
     }
