@@ -3,7 +3,7 @@
  *
  * <p>Production and simulator implement the same interfaces; no protocol class reaches the world by another way.
  */
-@Version("0.2.0")
+@Version("0.3.0")
 package io.annulus.api.runtime;
 
 import org.osgi.annotation.versioning.Version;
