@@ -294,7 +294,7 @@ public final class GossipMembership implements Membership, Presence, TimeVoters,
                     view.silentMillis(),
                     view.member().generation());
             if (view.status() == MemberStatus.UP) {
-                timePoll.onUp(view.member().node());
+                timePoll.onUp(view.member());
             }
             for (MembershipListener listener : listeners) {
                 runtime.loop().execute(() -> {

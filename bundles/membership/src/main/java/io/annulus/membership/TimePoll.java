@@ -1,6 +1,7 @@
 package io.annulus.membership;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ClockReply;
@@ -40,6 +41,7 @@ final class TimePoll {
 
     private static final long VALID_MILLIS = 2_500;
     private static final long REPORT_MILLIS = 15_000;
+    private static final int MOST_EARLY_REQUESTS = 16;
 
     /** A reply, which was written at most {@code errorMillis} before or after {@code uptimeMillis}. */
     private record Heard(long clockMillis, OptionalLong confirmedMillis, long uptimeMillis, long errorMillis) {}
@@ -58,6 +60,7 @@ final class TimePoll {
 
     private List<RingMember> voters = List.of();
     private boolean sharesTime;
+    private int earlyRequests;
     private OptionalLong askingSinceMillis = OptionalLong.empty();
     private long lastAgreedMillis;
     private long wallAtStartMillis;
@@ -82,9 +85,12 @@ final class TimePoll {
         look();
     }
 
-    /** A voter that has just appeared may complete the majority. */
-    void onUp(NodeId node) {
-        if (!time.isConfirmed() && isVoter(node)) {
+    /** A voter that has just appeared may complete the majority. Without a ring any node may become a voter, so that the time comes with the ring. */
+    void onUp(Member member) {
+        if (voters.isEmpty() && earlyRequests < MOST_EARLY_REQUESTS) {
+            earlyRequests++;
+            messenger.send(member.endpoint(), new ClockRequest(firstId + uptimeMillis()));
+        } else if (!time.isConfirmed() && isVoter(member.node())) {
             look();
         }
     }
@@ -106,7 +112,7 @@ final class TimePoll {
     }
 
     void onReply(NodeId from, long clockMillis, OptionalLong confirmedMillis, long roundTripMillis) {
-        if (roundTripMillis < 0 || roundTripMillis > MOST_ROUND_TRIP_MILLIS || from.equals(self) || voters.isEmpty()) {
+        if (roundTripMillis < 0 || roundTripMillis > MOST_ROUND_TRIP_MILLIS || from.equals(self)) {
             return;
         }
         dropOutdated();

@@ -23,7 +23,10 @@ import io.annulus.api.map.TypedMap;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.type.Increment;
+import io.annulus.api.version.Dot;
+import io.annulus.api.version.Stamp;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.versioning.RecordVersioning;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -31,6 +34,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
@@ -112,6 +116,7 @@ final class SampleRecords {
             put(keyspace, prefix + "concurrent", bytes("first"), ALL);
             put(cluster.keyspace(2, name), prefix + "concurrent", bytes("second"), ALL);
         }
+        writeUnconfirmed(cluster.keyspace(1, CAUSAL), prefix);
         expect(CAUSAL, prefix + "concurrent", Entry.BYTES, "first | second");
         writeTyped(cluster.keyspace(1, CAUSAL), cluster.keyspace(2, CAUSAL), prefix);
         for (String name : UNREPLICATED) {
@@ -119,6 +124,20 @@ final class SampleRecords {
                 put(cluster.keyspace(1, name), prefix + i, text(i % 10 == 0 ? LARGE_BYTES : 400), ALL);
             }
         }
+    }
+
+    /** Records with bounds of their age, as a node without a confirmed time writes them. */
+    private void writeUnconfirmed(Keyspace keyspace, String prefix) {
+        RecordVersioning format = new RecordVersioning();
+        long millis = System.currentTimeMillis();
+        Stamp stamp = new Stamp(new Dot(7, 1), millis << 16, 0);
+        byte[] value = format.withEarliest(
+                format.delta(new byte[0], stamp, Optional.of(bytes("value"))), stamp.dot(), millis - 60_000);
+        byte[] key = expect(CAUSAL, prefix + "unconfirmed", Entry.BYTES, "value");
+        await(keyspace.records().join(List.of(Map.entry(key, format.unsealed(value)))))
+                .get(0)
+                .result()
+                .orElseThrow();
     }
 
     private void writeTyped(Keyspace here, Keyspace there, String prefix) {

@@ -21,8 +21,6 @@ class DecommissionTest {
     /** The node is a stand-in for some of the keys, and an owner of the others. It is down while the job streams. */
     @Test
     void writesThatOnlyTheLeavingNodeAcknowledgedOutliveIt() {
-        // The writes of a node whose clock was never confirmed would be held for an operator.
-        nodes.world.runFor(Duration.ofSeconds(15));
         Cancellable cut = nodes.world.network().isolate(nodes.node(4));
         nodes.world.runFor(Duration.ofSeconds(10));
         IntStream.range(0, 20).forEach(i -> nodes.put(4, "key" + i, "value", WriteOptions.acks(1)));

@@ -99,8 +99,7 @@ public final class DirectoryAge {
 
     public void start() {
         look();
-        isAliveWritten &= wasTimeConfirmed || !node.time().isConfirmed();
-        wasTimeConfirmed = node.time().isConfirmed();
+        storeFirstConfirmedTime();
         node.lookAtVoters();
         if (memberSinceMillis == NEVER && backMillis != NEVER) {
             learnPurges(isKnown -> noteMissedPurges());
@@ -117,6 +116,7 @@ public final class DirectoryAge {
 
     /** Must be called for every ring state, because a node may leave and join between two looks. */
     public void onRing() {
+        storeFirstConfirmedTime();
         Standing standing = standing();
         if (standing == Standing.OWNER && memberSinceMillis == NEVER) {
             memberSinceMillis = Math.min(backMillis, nowMillis());
@@ -239,10 +239,22 @@ public final class DirectoryAge {
         }
     }
 
+    /** The next incarnation may start out of touch, and then ages its writes from the stored time. */
+    private void storeFirstConfirmedTime() {
+        if (!wasTimeConfirmed && node.time().isConfirmed()) {
+            wasTimeConfirmed = true;
+            store();
+        }
+    }
+
     /** A failed write only makes the node outdated sooner after a restart. */
     private void writeAlive() {
         isAliveWritten = true;
         aliveMillis = nowMillis();
+        store();
+    }
+
+    private void store() {
         byte[] value = ByteBuffer.allocate(3 * Long.BYTES)
                 .putLong(aliveMillis)
                 .putLong(retention.idleMillis())

@@ -153,6 +153,23 @@ class ExpiryUnderWrongClocksTest {
     }
 
     @Test
+    void aFounderThatRestartsAloneAtOnceStillDeliversItsHints() {
+        store = new ScaleWorld(SEED, 5, StoreKind.MAP, ScaleWorld.configured(KeyspaceMode.CAUSAL, Map.of()));
+        store.world.network().isolate(store.node(1));
+        run(1);
+        boot(0, 1);
+        run(8);
+        store.each(20, number -> store.keyspace(1)
+                .put(ScaleWorld.key(number), KEY, WriteOptions.acks(1).withSloppy(true)));
+
+        store.world.network().heal();
+        run(15);
+
+        assertEquals(0, store.annulus(1).status().hints().records());
+        assertEquals(0, store.annulus(1).heldHints().records());
+    }
+
+    @Test
     void aConfirmedNodeKeepsItsTimeWhileItIsCutOff() {
         start("causal", 3, StoreKind.MAP);
         store.world.network().isolate(store.node(1));
