@@ -12,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 
 /** What members said of their part in a change of the ring, as long as that is fresh. Belongs to the event loop. */
 final class Reports {
@@ -52,24 +51,14 @@ final class Reports {
      * @throws IllegalStateException if one without a definition is not the same everywhere
      */
     static Map<String, KeyspaceQuorum> keyspaces(Map<RingMember, MoveReply> replies, EvenRing ring) {
-        Map<String, KeyspaceQuorum> keyspaces =
-                named(replies, ring.value().layout(), name -> RingKeyspaces.defines(ring, name));
-        RingKeyspaces.of(ring).forEach(defined -> keyspaces.put(defined.name(), RingKeyspaces.quorumOf(defined)));
-        return keyspaces;
-    }
-
-    static Map<String, KeyspaceQuorum> keyspaces(Map<RingMember, MoveReply> replies, Layout layout) {
-        return named(replies, layout, name -> false);
-    }
-
-    private static Map<String, KeyspaceQuorum> named(
-            Map<RingMember, MoveReply> replies, Layout layout, Predicate<String> isLeftOut) {
+        Layout layout = ring.value().layout();
         Map<String, KeyspaceQuorum> keyspaces = new TreeMap<>();
+        RingKeyspaces.of(ring).forEach(defined -> keyspaces.put(defined.name(), RingKeyspaces.quorumOf(defined)));
         Map<String, RingMember> sayers = new TreeMap<>();
         replies.forEach((member, reply) -> {
             List<KeyspaceQuorum> all = new ArrayList<>(reply.complete());
             all.addAll(reply.lacking());
-            all.removeIf(quorum -> isLeftOut.test(quorum.keyspace()));
+            all.removeIf(quorum -> RingKeyspaces.defines(ring, quorum.keyspace()));
             for (KeyspaceQuorum quorum : all) {
                 KeyspaceQuorum holding = layout.quorumOf(quorum);
                 KeyspaceQuorum other = keyspaces.putIfAbsent(quorum.keyspace(), holding);
