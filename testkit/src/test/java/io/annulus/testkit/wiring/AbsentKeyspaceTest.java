@@ -169,7 +169,9 @@ class AbsentKeyspaceTest {
         long hints = nodes.annulus(1).status().hints().records();
 
         nodes.edit("", periods, 1, 2);
-        nodes.seconds(3_700);
+        nodes.node(1).pause(Duration.ofHours(1));
+        nodes.node(2).pause(Duration.ofHours(1));
+        nodes.seconds(3_660);
 
         assertTrue(hints > 0);
         assertEquals(hints, nodes.annulus(1).status().hints().records());

@@ -30,6 +30,12 @@ final class Generations {
         return isDropped;
     }
 
+    /** Afterwards, only the nodes with its file serve the keyspace. */
+    void dropAndReuse(Region region, Space space) {
+        at(region, "drops " + space, annulus -> annulus.dropKeyspace(space.keyspace));
+        at(region, "reuses " + space, annulus -> annulus.reuseKeyspace(space.keyspace));
+    }
+
     /** Returns whether no keyspace was dropped. */
     boolean createDropped(Region region) {
         List<Space> dropped = stage.spaces.stream()

@@ -1,12 +1,136 @@
 package io.annulus.itests.general;
 
-/** Takes the file of a keyspace away, and brings it back. */
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ring.KeyspaceQuorum;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingChange;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+
+/**
+ * Takes the file of a keyspace away from some or all nodes, as when its bundle is not installed, and starts work on its data. The file comes back at
+ * the end of the step, or when the operator next restarts the node, so that other steps meet the absence too.
+ */
 final class KeyspaceAbsences implements Procedure {
 
-    KeyspaceAbsences(Stage stage, Clients clients, NodeWork nodes, RingWork rings, Weather weather) {}
+    private final Stage stage;
+    private final Clients clients;
+    private final NodeWork nodes;
+    private final RingWork rings;
+    private final Generations generations;
+    private final Set<SimulatedAnnulus> lacking = new HashSet<>();
+
+    KeyspaceAbsences(Stage stage, Clients clients, NodeWork nodes, RingWork rings, Weather weather) {
+        this.stage = stage;
+        this.clients = clients;
+        this.nodes = nodes;
+        this.rings = rings;
+        generations = new Generations(stage);
+    }
 
     @Override
     public boolean step(Region region) {
-        return false;
+        Space space = stage.anyOf(stage.spaces);
+        bringBackAndRead(region);
+        if (stage.oneIn(2)) {
+            recreate(region, space);
+            if (!stage.oneIn(3)) {
+                keepOneCopy(region, space);
+            }
+            clients.wake();
+            stage.pause(1_500, 2_500);
+        }
+        boolean isEverywhere = !stage.oneIn(3);
+        List<SimulatedAnnulus> chosen =
+                region.present().filter(any -> isEverywhere || stage.oneIn(2)).toList();
+        chosen.forEach(node -> restartWithout(region, node, space));
+        for (int tasks = 1 + stage.random.nextInt(2); tasks > 0; tasks--) {
+            work(region, space);
+            stage.pause(2_000, 6_000);
+        }
+        if (!stage.oneIn(3)) {
+            bringBackAndRead(region);
+        }
+        return !chosen.isEmpty();
+    }
+
+    @Override
+    public void tidyUp(Region region) {
+        for (SimulatedAnnulus node : region.nodes) {
+            if (node.node().isRunning() && region.absent.filter(node::equals).isEmpty() && lacking.remove(node)) {
+                stage.note("OPERATOR restarts " + node.node() + " with all files");
+                node.node().kill();
+                nodes.start(region, node);
+            }
+        }
+    }
+
+    void restartWithout(Region region, SimulatedAnnulus node, Space space) {
+        if (node.node().isRunning()) {
+            stage.note("OPERATOR restarts " + node.node() + " without the file of " + space);
+            lacking.add(node);
+            // A clean stop would wait for hints that the nodes without the file do not take.
+            node.node().kill();
+            Map<String, String> all = new TreeMap<>(region.settings.keys);
+            region.settings.keys.keySet().removeIf(key -> key.startsWith(space.setting("")));
+            nodes.start(region, node);
+            region.settings.keys.putAll(all);
+            stage.poll(node::serves, Duration.ofSeconds(8));
+        }
+    }
+
+    /** With more replicas, those that stay would hide what a job in a small ring leaves behind. */
+    private void keepOneCopy(Region region, Space space) {
+        if (region.isRepaired() && region.writtenOff.isEmpty()) {
+            region.lowestCopies = 1;
+            RingChange change = new RingChange.Alter(new KeyspaceQuorum(space.keyspace, 1, 1, 1));
+            region.desk()
+                    .flatMap(SimulatedAnnulus::topology)
+                    .ifPresent(topology -> stage.command(region + " commits " + change, () -> topology.discard()
+                            .thenCompose(any -> topology.add(change))
+                            .thenCompose(any -> topology.commit(false))));
+            stage.poll(() -> region.ring().flatMap(Ring::movement).isEmpty(), Duration.ofSeconds(6));
+        }
+    }
+
+    private void work(Region region, Space space) {
+        switch (stage.random.nextInt(8)) {
+            case 0, 1 -> rings.join(region);
+            case 2 -> rings.leave(region);
+            case 3, 4 -> rings.alter(region);
+            case 5 -> region.desk().ifPresent(this::repair);
+            case 6 -> generations.truncate(region, space);
+            default -> recreate(region, space);
+        }
+    }
+
+    private void repair(SimulatedAnnulus node) {
+        stage.note("OPERATOR repairs " + node.node());
+        node.node().loop().execute(() -> node.repairs().ifPresent(repairs -> repairs.compare(true)));
+    }
+
+    private void recreate(Region region, Space space) {
+        if (!nodes.hasWrongMode(region, space)) {
+            generations.dropAndReuse(region, space);
+        }
+    }
+
+    /** The final read would miss data that a job has left behind, because it asks all owners, after the handover. */
+    private void bringBackAndRead(Region region) {
+        if (region.nodes.stream().noneMatch(lacking::contains)) {
+            return;
+        }
+        tidyUp(region);
+        for (int round = 0; round < 3; round++) {
+            stage.pause(300, 600);
+            stage.ledger.keys().forEach(key -> Call.at(stage, region, key.space())
+                    .ifPresent(call ->
+                            Reads.read(call, "a read after an absence", key, ReadOptions.defaults(), seen -> {})));
+        }
     }
 }
