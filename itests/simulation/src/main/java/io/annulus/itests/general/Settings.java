@@ -97,9 +97,7 @@ final class Settings implements Seams {
         for (Map.Entry<String, String> key : keys.entrySet()) {
             configuration = configuration.with(key.getKey(), key.getValue());
         }
-        // Each registration checks the function's laws, which is too slow for every start of every seed.
-        boolean merges = keys.keySet().stream().anyMatch(key -> key.startsWith(Space.MERGED.setting("")));
-        return new Wiring(configuration, merges ? List.of(new Union()) : List.of(), listeners);
+        return new Wiring(configuration, List.of(new Union()), listeners);
     }
 
     private void checkDiscarded(DiscardedWrite write) {
