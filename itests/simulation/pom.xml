@@ -75,6 +75,18 @@
       <version>${slf4j.version}</version>
       <scope>runtime</scope>
     </dependency>
+    <!-- CoverageTest reads the bytecode of the simulations and the commands. -->
+    <dependency>
+      <groupId>org.ow2.asm</groupId>
+      <artifactId>asm-tree</artifactId>
+      <version>9.8</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-shell</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- The check of our own signature file runs the checker itself. -->
     <dependency>
       <groupId>de.thetaphi</groupId>
