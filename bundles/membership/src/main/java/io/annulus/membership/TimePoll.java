@@ -32,12 +32,12 @@ import java.util.function.Function;
 final class TimePoll {
 
     /** A reply that took longer says too little. */
-    static final long MOST_ROUND_TRIP_MILLIS = 2_000;
+    private static final long MOST_ROUND_TRIP_MILLIS = 2_000;
 
     private static final long INTERVAL_MILLIS = 500;
 
-    /** How long silent voters have to object before the clocks of the others decide. */
-    private static final long PATIENCE_MILLIS = 450;
+    /** How long silent voters have to object once a majority has replied. They are asked again within it. */
+    private static final long PATIENCE_MILLIS = 750;
 
     private static final long VALID_MILLIS = 2_500;
     private static final long REPORT_MILLIS = 15_000;
@@ -61,7 +61,8 @@ final class TimePoll {
     private List<RingMember> voters = List.of();
     private boolean sharesTime;
     private int earlyRequests;
-    private OptionalLong askingSinceMillis = OptionalLong.empty();
+    private boolean isAsking;
+    private OptionalLong majoritySinceMillis = OptionalLong.empty();
     private long lastAgreedMillis;
     private long wallAtStartMillis;
     private Cancellable timer = () -> {};
@@ -118,7 +119,7 @@ final class TimePoll {
         dropOutdated();
         long errorMillis = roundTripMillis / 2;
         heard.put(from, new Heard(clockMillis, confirmedMillis, uptimeMillis() - errorMillis, errorMillis));
-        if (askingSinceMillis.isPresent()) {
+        if (isAsking) {
             decide();
         }
     }
@@ -148,11 +149,11 @@ final class TimePoll {
         if (isOwnClockConfirmed()) {
             lastAgreedMillis = uptimeMillis();
         }
-        if (!isInDoubt()) {
-            askingSinceMillis = OptionalLong.empty();
+        isAsking = isInDoubt();
+        if (!isAsking) {
+            majoritySinceMillis = OptionalLong.empty();
             return;
         }
-        askingSinceMillis = OptionalLong.of(askingSinceMillis.orElse(uptimeMillis()));
         decide();
         ClockRequest request = new ClockRequest(firstId + uptimeMillis());
         voters.stream()
@@ -183,8 +184,13 @@ final class TimePoll {
     }
 
     private void decide() {
-        boolean isComplete = uptimeMillis() - askingSinceMillis.orElseThrow() >= PATIENCE_MILLIS
-                || voters.stream().map(RingMember::node).allMatch(node -> node.equals(self) || heard.containsKey(node));
+        long replied = voters.stream()
+                .map(RingMember::node)
+                .filter(node -> node.equals(self) || heard.containsKey(node))
+                .count();
+        long sinceMillis = majoritySinceMillis.orElse(uptimeMillis());
+        majoritySinceMillis = 2 * replied > voters.size() ? OptionalLong.of(sinceMillis) : OptionalLong.empty();
+        boolean isComplete = replied == voters.size() || uptimeMillis() - sinceMillis >= PATIENCE_MILLIS;
         vote().decide(ownReading(), readings(), isComplete).ifPresent(time::confirm);
     }
 
@@ -193,7 +199,7 @@ final class TimePoll {
         long wall = runtime.time().wallMillis() - uptimeMillis();
         if (Math.abs(wall - wallAtStartMillis) > Math.max(INTERVAL_MILLIS, time.toleranceMillis())) {
             wallAtStartMillis = wall;
-            askingSinceMillis = OptionalLong.empty();
+            majoritySinceMillis = OptionalLong.empty();
             heard.clear();
         }
         heard.values().removeIf(reply -> uptimeMillis() - reply.uptimeMillis > VALID_MILLIS);
@@ -223,7 +229,7 @@ final class TimePoll {
     }
 
     private TimeVote vote() {
-        return new TimeVote(voters.size(), time.toleranceMillis());
+        return new TimeVote(voters.size(), time.toleranceMillis(), sharesTime);
     }
 
     private boolean isVoter(NodeId node) {

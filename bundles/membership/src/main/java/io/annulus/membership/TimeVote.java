@@ -4,6 +4,7 @@ import io.annulus.support.peer.Majority;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -18,8 +19,9 @@ import java.util.stream.Stream;
  *
  * @param voters how many the ring has
  * @param toleranceMillis how far two times may differ and still agree
+ * @param sharesTimes whether nodes pass on their confirmed times; otherwise nobody could outvote an objection
  */
-record TimeVote(int voters, long toleranceMillis) {
+record TimeVote(int voters, long toleranceMillis, boolean sharesTimes) {
 
     /** The clocks of a majority may be this many tolerances apart, so that a ring without time synchronization still has a time. */
     private static final int MOST_SPREAD = 10;
@@ -36,59 +38,44 @@ record TimeVote(int voters, long toleranceMillis) {
      * @param isComplete whether every voter has replied or has had the time to
      */
     Optional<Long> decide(Reading own, List<Reading> others, boolean isComplete) {
-        List<Reading> votes = Stream.concat(Stream.of(own), others.stream())
-                .filter(Reading::isVoter)
-                .toList();
+        List<Reading> all = Stream.concat(Stream.of(own), others.stream()).toList();
+        List<Reading> votes = all.stream().filter(Reading::isVoter).toList();
+        // A single voter has only the other nodes to check it.
+        List<Reading> objectors = !sharesTimes ? List.of() : voters == 1 ? all : votes;
         List<Time> known = others.stream()
                 .flatMap(other -> other.confirmed.stream())
                 .sorted(Comparator.comparingLong(Time::millis))
                 .toList();
-        return ofMajority(votes.stream().map(Reading::clock))
-                .filter(time -> isComplete && votes.stream().noneMatch(vote -> objects(vote, time)))
-                .or(() -> ofMajority(votes.stream().flatMap(vote -> vote.confirmed.stream())))
+        return ofMajority(votes.stream().map(Reading::clock), MOST_SPREAD * toleranceMillis)
+                .filter(time -> isComplete && objectors.stream().noneMatch(node -> objects(node, time)))
+                .or(() -> ofMajority(votes.stream().flatMap(vote -> vote.confirmed.stream()), toleranceMillis))
                 .or(own::confirmed)
                 .or(() -> known.stream().skip(Math.max(0, known.size() - 1) / 2).findFirst())
-                .flatMap(time -> adopted(own, time, mostExact(time, known)));
-    }
-
-    /** A node prefers its own clock, and then the time that it has, as long as they agree with the decision. */
-    private Optional<Long> adopted(Reading own, Time decided, Time exact) {
-        Optional<Time> held = own.confirmed.filter(time -> agree(time, decided));
-        if (agree(own.clock, exact)) {
-            return Optional.of(own.clock.millis)
-                    .filter(any -> held.filter(time -> agree(time, own.clock)).isEmpty());
-        }
-        return Optional.of(exact.millis).filter(any -> held.isEmpty());
+                .map(time -> agree(own.clock, time) ? own.clock : time)
+                .filter(time -> own.confirmed.filter(held -> agree(held, time)).isEmpty())
+                .map(Time::millis);
     }
 
     boolean agree(Time one, Time other) {
         return Math.abs(one.millis - other.millis) <= toleranceMillis + one.errorMillis + other.errorMillis;
     }
 
-    private boolean objects(Reading vote, Time proposed) {
-        return vote.confirmed
-                .filter(held -> agree(held, vote.clock) && !agree(held, proposed))
+    private boolean objects(Reading node, Time proposed) {
+        return node.confirmed
+                .filter(held -> agree(held, node.clock) && !agree(held, proposed))
                 .isPresent();
     }
 
-    private Time mostExact(Time decided, List<Time> known) {
-        return Stream.concat(Stream.of(decided), known.stream().filter(time -> agree(time, decided)))
-                .min(Comparator.comparingLong(Time::errorMillis))
-                .orElseThrow();
-    }
-
     /** The median of the majority whose times are closest to each other. */
-    private Optional<Time> ofMajority(Stream<Time> times) {
+    private Optional<Time> ofMajority(Stream<Time> times, long mostSpreadMillis) {
         List<Time> sorted = times.sorted(Comparator.comparingLong(Time::millis)).toList();
-        int needed = Majority.of(voters);
-        return IntStream.rangeClosed(0, sorted.size() - needed)
-                .mapToObj(first -> {
-                    Time median = sorted.get(first + (needed - 1) / 2);
-                    long spread = sorted.get(first + needed - 1).millis - sorted.get(first).millis;
-                    return new Time(median.millis, Math.max(spread, median.errorMillis));
-                })
-                .min(Comparator.comparingLong(Time::errorMillis))
-                .filter(time ->
-                        time.errorMillis <= Math.max(TimePoll.MOST_ROUND_TRIP_MILLIS, MOST_SPREAD * toleranceMillis));
+        int last = Majority.of(voters) - 1;
+        ToLongFunction<List<Time>> spread = group -> group.get(last).millis - group.get(0).millis;
+        return IntStream.range(0, sorted.size() - last)
+                .mapToObj(first -> sorted.subList(first, first + last + 1))
+                .min(Comparator.comparingLong(spread))
+                .filter(group -> spread.applyAsLong(group)
+                        <= mostSpreadMillis + group.get(0).errorMillis + group.get(last).errorMillis)
+                .map(group -> group.get(last / 2));
     }
 }

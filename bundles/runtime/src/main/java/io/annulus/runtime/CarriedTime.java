@@ -1,29 +1,28 @@
 package io.annulus.runtime;
 
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.spi.time.ConfirmedTime;
 import java.util.concurrent.TimeUnit;
-import java.util.function.LongSupplier;
 
 /** Carries the confirmed time on the monotonic clock. Owned by the event loop. */
 final class CarriedTime implements ConfirmedTime {
 
     private final TimeSource time;
-    private final LongSupplier ownMillis;
+    private final HybridClock clock;
     private final long toleranceMillis;
     private long baseMillis;
     private long baseNanos;
 
-    /** How far the wall clock was ahead at the last confirmation, or 0. */
+    /** The least that the wall clock has been ahead since the last confirmation; negative if it is behind. */
     private long wallAheadMillis;
 
     private boolean wasConfirmed;
     private boolean isSoleVoter;
 
-    /** @param ownMillis the node's hybrid clock */
-    CarriedTime(TimeSource time, LongSupplier ownMillis, long toleranceMillis) {
+    CarriedTime(TimeSource time, HybridClock clock, long toleranceMillis) {
         this.time = time;
-        this.ownMillis = ownMillis;
+        this.clock = clock;
         this.toleranceMillis = toleranceMillis;
         this.baseNanos = time.nanos();
     }
@@ -31,25 +30,28 @@ final class CarriedTime implements ConfirmedTime {
     /** A wall clock that leaps ahead may mean that the machine was suspended, which the monotonic clock does not count. */
     @Override
     public boolean isConfirmed() {
-        return isSoleVoter || wasConfirmed && time.wallMillis() - carriedMillis() <= wallAheadMillis + toleranceMillis;
+        long aheadMillis = time.wallMillis() - carriedMillis();
+        boolean agrees = Math.abs(aheadMillis) <= toleranceMillis;
+        wallAheadMillis = agrees ? 0 : Math.min(wallAheadMillis, aheadMillis);
+        return followsOwnClock() || wasConfirmed && aheadMillis <= wallAheadMillis + toleranceMillis;
     }
 
     /** A clock that agrees is used as it is, so that applications on this machine see the same time. */
     @Override
     public long millis() {
-        long own = ownMillis.getAsLong();
+        long own = clock.millis();
         long carried = carriedMillis();
-        return isSoleVoter || wasConfirmed && Math.abs(own - carried) <= toleranceMillis ? own : carried;
+        return followsOwnClock() || wasConfirmed && Math.abs(own - carried) <= toleranceMillis ? own : carried;
     }
 
     @Override
     public long estimateMillis() {
-        return isConfirmed() ? millis() : Math.max(millis(), ownMillis.getAsLong());
+        return isConfirmed() ? millis() : Math.max(millis(), clock.millis());
     }
 
     @Override
     public long dropMillis() {
-        return Math.max(0, Math.min(millis(), time.wallMillis()));
+        return isSoleVoter && !clock.isTrusted() ? 0 : Math.max(0, Math.min(millis(), time.wallMillis()));
     }
 
     @Override
@@ -62,13 +64,13 @@ final class CarriedTime implements ConfirmedTime {
         wasConfirmed = true;
         baseMillis = millis;
         baseNanos = time.nanos();
-        wallAheadMillis = Math.max(0, time.wallMillis() - millis);
+        wallAheadMillis = time.wallMillis() - millis;
     }
 
     @Override
     public void setSoleVoter(boolean isSole) {
-        if (isSoleVoter) {
-            confirm(ownMillis.getAsLong());
+        if (followsOwnClock() && !isSole) {
+            confirm(clock.millis());
         }
         isSoleVoter = isSole;
     }
@@ -79,6 +81,11 @@ final class CarriedTime implements ConfirmedTime {
             baseMillis = millis;
             baseNanos = time.nanos();
         }
+    }
+
+    /** Nodes without a vote can still show that the only voter's clock is wrong. */
+    private boolean followsOwnClock() {
+        return isSoleVoter && (clock.isTrusted() || clock.isUndecided());
     }
 
     private long carriedMillis() {

@@ -57,7 +57,7 @@ public final class HybridLogicalClock implements HybridClock {
                     "the clock drift limit must not be negative, but is " + limitMillis + " ms");
         }
         this.limitMillis = limitMillis;
-        this.confirmed = new CarriedTime(time, this::millis, Math.max(LEAST_TOLERANCE_MILLIS, limitMillis));
+        this.confirmed = new CarriedTime(time, this, Math.max(LEAST_TOLERANCE_MILLIS, limitMillis));
         this.startNanos = time.nanos();
         follow();
     }

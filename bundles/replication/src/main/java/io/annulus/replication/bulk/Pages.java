@@ -50,11 +50,12 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
     public StoreStage<Page> scan(
             Caller caller, Cursor cursor, ReadOptions options, BiConsumer<PageScan, Cursor> start) {
         return caller.run(Operation.GET, ScanHandler.PAGE_BYTES, options.timeoutMillis(), (keyspace, left, done) -> {
+            long beganNanos = node.now();
             Completion<Chunk<PageScan.Scanned>> timed = Completion.of(
                     page -> TimeWait.then(
                             node,
                             page.items().stream().anyMatch(this::expires),
-                            left,
+                            left - node.millisSince(beganNanos),
                             done,
                             () -> done.onResult(new Page(
                                     page.items(), page.next(), node.time().millis()))),

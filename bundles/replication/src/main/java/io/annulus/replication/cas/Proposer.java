@@ -358,17 +358,18 @@ final class Proposer extends Underway {
 
     /** Without a confirmed time, no round may set or judge an expiry. Commands wait a moment for one, and are then refused. */
     private boolean hasTimeFor(List<AcceptorState> states) {
-        if (node.time().isConfirmed()
-                || states.stream().allMatch(each -> each.value().at(Long.MAX_VALUE) == each.value())
-                        && waiting.stream()
-                                .noneMatch(pending -> pending.command.lifetime().setsExpiry())) {
+        if (node.time().isConfirmed()) {
             return true;
         }
-        List.copyOf(waiting).stream()
+        boolean expires = states.stream().anyMatch(each -> each.value().at(Long.MAX_VALUE) != each.value());
+        List<Pending> blocked = waiting.stream()
+                .filter(pending -> expires || pending.command.lifetime().setsExpiry())
+                .toList();
+        blocked.stream()
                 .filter(pending -> pending.deadline.waitedMillis(node.now())
                         >= Math.min(TimeWait.MOST_MILLIS, pending.deadline.timeoutMillis() / 2))
                 .forEach(pending -> pending.giveUp(TimeWait.REASON, Receipt.none(0)));
-        return false;
+        return blocked.isEmpty();
     }
 
     /** Empty if one arrived corrupt. */

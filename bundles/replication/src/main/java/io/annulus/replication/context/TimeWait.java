@@ -10,8 +10,9 @@ public final class TimeWait {
     /** A node that reaches its ring has a time well within this. */
     public static final int MOST_MILLIS = 2_000;
 
-    public static final String REASON = "This node has no confirmed time, so it cannot tell when a value expires."
-            + " Use another node, or connect this one to most of the ring's voters and synchronize their clocks (see kv:doctor).";
+    public static final String REASON =
+            "This node has no confirmed time, so it cannot tell when a value expires or how old it is."
+                    + " Use another node, or connect this one to most of the ring's voters and synchronize their clocks (see kv:doctor).";
 
     private static final int LOOK_MILLIS = 10;
 
@@ -28,13 +29,16 @@ public final class TimeWait {
         if (!isNeeded || node.time().isConfirmed()) {
             next.run();
         } else if (waitMillis < LOOK_MILLIS || node.isClosed()) {
-            refuse(completion);
+            completion.onFailure(refusal());
         } else {
-            node.delay(LOOK_MILLIS, () -> then(node, true, waitMillis, completion, next), () -> refuse(completion));
+            node.delay(
+                    LOOK_MILLIS,
+                    () -> then(node, true, waitMillis, completion, next),
+                    () -> completion.onFailure(refusal()));
         }
     }
 
-    private static void refuse(Completion<?> completion) {
-        completion.onFailure(new UnavailableException(REASON + " The operation was not applied.", Receipt.none(0)));
+    public static UnavailableException refusal() {
+        return new UnavailableException(REASON + " The operation was not applied.", Receipt.none(0));
     }
 }

@@ -41,6 +41,7 @@ public record AwayKeys(NodeContext node, Reads reads, RecordFormat versioning) {
                     AnnulusException.Effect.NOT_APPLIED,
                     Receipt.none(0));
         }
+        long beganNanos = node.now();
         IntConsumer read = left -> reads.get(
                 keyspace,
                 new GetCommand(Token.of(command.key()), command.key(), ReadOptions.quorum(), left),
@@ -51,8 +52,8 @@ public record AwayKeys(NodeContext node, Reads reads, RecordFormat versioning) {
                             .value();
                     TimeWait.then(
                             node,
-                            value.expiryMillis() != 0,
-                            left,
+                            value.value().isPresent() && value.expiryMillis() != 0,
+                            leftMillis - node.millisSince(beganNanos),
                             done,
                             () -> done.onResult(new KeyOutcome(
                                     OptionalLong.empty(),

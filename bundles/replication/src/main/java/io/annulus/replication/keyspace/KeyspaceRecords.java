@@ -93,8 +93,10 @@ public final class KeyspaceRecords implements Records {
         return pages.scan(caller, cursor, ReadOptions.quorum(), start)
                 .mapped(page -> new Chunk<>(
                         page.records().stream()
-                                .map(each ->
-                                        open(each.key(), versioning.withoutExpired(each.record(), page.nowMillis())))
+                                .map(each -> open(
+                                        each.key(),
+                                        versioning.withoutBounds(
+                                                versioning.withoutExpired(each.record(), page.nowMillis()))))
                                 .filter(record -> !importers.of(caller).isLease(record))
                                 .toList(),
                         page.next()));

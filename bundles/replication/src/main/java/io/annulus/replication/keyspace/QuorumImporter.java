@@ -14,6 +14,7 @@ import io.annulus.crdt.FoldConflicts;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.write.PutCommand;
 import io.annulus.replication.write.Writes;
@@ -61,7 +62,10 @@ final class QuorumImporter extends Importer {
         NodeContext node = caller.node();
         return caller.run(Operation.PUT, record.length, 0, (keyspace, leftMillis, done) -> {
             Failures.requireMode(keyspace, RecordKinds.fits(keyspace.settings().kind(), versioning, record));
-            checkAge(asOfMillis, node.time().estimateMillis());
+            if (asOfMillis != Long.MAX_VALUE && !node.time().isConfirmed()) {
+                throw TimeWait.refusal();
+            }
+            checkAge(asOfMillis, node.time().millis());
             Token token = Token.of(key);
             PutCommand command = keyspace.rules().isBounded()
                     ? PutCommand.toAllOwners(token, key, leftMillis)

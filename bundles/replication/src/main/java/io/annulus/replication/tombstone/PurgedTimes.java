@@ -13,6 +13,7 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.replica.PastPurges;
 import io.annulus.spi.region.PurgedReply;
 import io.annulus.spi.region.PurgedRequest;
@@ -181,11 +182,13 @@ public final class PurgedTimes implements PastPurges.Times {
     }
 
     private void assumePurged() {
-        if (!times.containsKey(ASSUMED)) {
+        if (!node.time().isConfirmed() && !node.isClosed()) {
+            node.after(TimeWait.MOST_MILLIS, this::assumePurged);
+        } else if (!times.containsKey(ASSUMED)) {
             long keepMillis = retention.keepMillis() == 0
                     ? LEAST_KEEP_MILLIS
                     : Math.min(LEAST_KEEP_MILLIS, retention.keepMillis());
-            long millis = PurgedTime.covering(node.time().estimateMillis() - keepMillis, keepMillis);
+            long millis = PurgedTime.covering(node.time().millis() - keepMillis, keepMillis);
             for (KeyspaceState keyspace : node.keyspaces().all()) {
                 times.put(ASSUMED, millis);
                 times.put(ASSUMED + keyspace.wireName(), millis);

@@ -31,6 +31,11 @@ record WriteAges(NodeContext node, RecordFormat versioning, Retention retention)
         return Math.abs(HybridClock.millisOf(own) - millis) <= time.toleranceMillis() ? own : millis << COUNTER_BITS;
     }
 
+    /** The timestamp of a causal write with a write id. It is the id's, unless that is too late and the record cannot say so. */
+    long causalTimestampOfId(long fixed) {
+        return hasBounds() ? fixed : Math.min(fixed, causalTimestamp(fixed));
+    }
+
     /** Records the confirmed time beside a value whose timestamp is later. */
     byte[] ofValue(byte[] record, Stamp stamp) {
         ConfirmedTime time = node.time();

@@ -15,6 +15,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.itests.simulation.StoreKind;
 import java.time.Duration;
 import java.util.List;
@@ -170,6 +171,47 @@ class ExpiryUnderWrongClocksTest {
     }
 
     @Test
+    void aCorrectVoterMayObjectAfterTheWrongOnesHaveMet() {
+        start("causal", 3, StoreKind.MAP);
+        Cancellable right = store.world.network().isolate(store.node(0));
+        Cancellable wrong = store.world.network().isolate(store.node(1));
+        boot(2, 1, 2);
+        run(2);
+        wrong.cancel();
+        store.world.runFor(Duration.ofMillis(300));
+        right.cancel();
+        run(10);
+
+        assertEquals(List.of("a"), read(1));
+    }
+
+    @Test
+    void theOnlyVoterTakesTheTimeOfItsClients() {
+        start("causal", 1, StoreKind.MAP);
+        store.add();
+        store.add();
+        run(5);
+        boot(2, 0);
+        run(10);
+
+        assertEquals(List.of("a"), read(0));
+        assertEquals(List.of("a"), read(1));
+    }
+
+    /** A suspension shows only as a leap of the wall clock. */
+    @ParameterizedTest
+    @ValueSource(ints = {-2, 0, 2})
+    void aLeapAheadEndsTheConfirmation(int hours) {
+        start("causal", 3, StoreKind.MAP);
+        boot(hours, 1);
+        run(5);
+        store.world.network().isolate(store.node(1));
+        store.node(1).skewWall(Duration.ofHours(hours + 1));
+
+        assertRefused(store.keyspace(1).put(KEY, KEY, WriteOptions.acks(1).withTtlMillis(60_000)));
+    }
+
+    @Test
     void aConfirmedNodeKeepsItsTimeWhileItIsCutOff() {
         start("causal", 3, StoreKind.MAP);
         store.world.network().isolate(store.node(1));
@@ -189,7 +231,8 @@ class ExpiryUnderWrongClocksTest {
         }
         run(5);
 
-        IntStream.range(0, 3).forEach(node -> assertEquals(List.of("a"), read(node)));
+        assertEquals(remainingMillis(0), remainingMillis(1), 600);
+        assertEquals(remainingMillis(0), remainingMillis(2), 600);
     }
 
     @ParameterizedTest
