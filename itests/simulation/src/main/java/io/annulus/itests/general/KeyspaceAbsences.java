@@ -49,9 +49,13 @@ final class KeyspaceAbsences implements Procedure {
         List<SimulatedAnnulus> chosen =
                 region.present().filter(any -> isEverywhere || stage.oneIn(2)).toList();
         chosen.forEach(node -> restartWithout(region, node, space));
-        for (int tasks = 1 + stage.random.nextInt(2); tasks > 0; tasks--) {
+        if (stage.oneIn(2)) {
             work(region, space);
-            stage.pause(2_000, 6_000);
+            stage.pause(1_000, 4_000);
+        }
+        if (!stage.oneIn(4)) {
+            rings.join(region);
+            stage.pause(3_000, 6_000);
         }
         if (!stage.oneIn(3)) {
             bringBackAndRead(region);
@@ -99,12 +103,11 @@ final class KeyspaceAbsences implements Procedure {
     }
 
     private void work(Region region, Space space) {
-        switch (stage.random.nextInt(8)) {
-            case 0, 1 -> rings.join(region);
-            case 2 -> rings.leave(region);
-            case 3, 4 -> rings.alter(region);
-            case 5 -> region.desk().ifPresent(this::repair);
-            case 6 -> generations.truncate(region, space);
+        switch (stage.random.nextInt(6)) {
+            case 0 -> rings.leave(region);
+            case 1, 2 -> rings.alter(region);
+            case 3 -> region.desk().ifPresent(this::repair);
+            case 4 -> generations.truncate(region, space);
             default -> recreate(region, space);
         }
     }
