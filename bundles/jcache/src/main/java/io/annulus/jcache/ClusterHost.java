@@ -11,7 +11,7 @@ final class ClusterHost implements Host {
     private static final long REFRESH_MILLIS = 1_000;
 
     /** The machine's clocks at a reading of the cluster's time, and how far that was ahead of the uptime. */
-    private record Reading(long uptimeMillis, long wallMillis, long offsetMillis) {}
+    private record Reading(long uptimeMillis, long wallMillis, long confirmedMillis, long offsetMillis) {}
 
     private final Host machine;
     private final Keyspace keyspace;
@@ -38,7 +38,12 @@ final class ClusterHost implements Host {
         // nothing.
         long known = last.map(Reading::offsetMillis).orElse(wall - before);
         long offset = Math.max(confirmed - machine.uptimeMillis(), Math.min(known, confirmed - before));
-        last = Optional.of(new Reading(before, wall, offset));
+        // The virtual time of a test cluster hardly moves while its test sleeps, and entries must still expire.
+        boolean isPaused = last.filter(reading -> before - reading.uptimeMillis() >= REFRESH_MILLIS)
+                .map(reading -> confirmed - reading.confirmedMillis())
+                .filter(passed -> passed >= 0 && passed < REFRESH_MILLIS / 2)
+                .isPresent();
+        last = Optional.of(new Reading(before, wall, confirmed, isPaused ? known : offset));
     }
 
     /** A decorator of the keyspace that was written for an earlier release has only this machine's time. */
