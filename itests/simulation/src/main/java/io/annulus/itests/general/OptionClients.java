@@ -73,10 +73,14 @@ final class OptionClients implements Workload {
         });
     }
 
+    /** W is capped at the effective N, which a job may lower while a write is in flight. */
     private static boolean meets(Receipt receipt, WriteOptions options) {
         List<ReplicaAnswer> done =
                 receipt.replicas().stream().filter(ReplicaAnswer::isDone).toList();
-        return done.size() >= (options.level() == WriteOptions.Level.ALL ? receipt.copies() : options.acks())
+        return done.size()
+                        >= (options.level() == WriteOptions.Level.ALL
+                                ? receipt.copies()
+                                : Math.min(options.acks(), receipt.copies()))
                 && receipt.domains() >= options.spread().domains()
                 && done.stream()
                                 .filter(answer -> answer.durability().equals(Durability.SYNCED.name()))
