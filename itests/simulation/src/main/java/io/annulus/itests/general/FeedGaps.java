@@ -1,12 +1,14 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.ring.Ring;
 import io.annulus.simulator.Fault;
+import io.annulus.spi.ring.Generation;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
 
 /** Checks that each reason which a feed gives for a gap has a possible cause in the run. Restarts, network faults and moved directories are none. */
-record FeedGaps(Stage stage, Region region) {
+record FeedGaps(Stage stage, Region region, Space space) {
 
     /** The sentences of the reason that nothing explains. */
     List<String> unexplained(String reason) {
@@ -29,12 +31,9 @@ record FeedGaps(Stage stage, Region region) {
                 || stage.struck.contains(Fault.FULL_DISK)
                 || stage.struck.contains(Fault.FAILED_SYNC)
                 || mayHaveLostData()
-                || hasAny(
-                        Ingredient.EDIT_SETTING,
-                        Ingredient.KEYSPACE_SET,
-                        Ingredient.TRUNCATE,
-                        Ingredient.DROP_AND_CREATE,
-                        Ingredient.FAIL_OVER);
+                || rings().anyMatch(ring ->
+                        Generation.of(ring.agreed(), space.keyspace).epoch() > 0)
+                || hasAny(Ingredient.EDIT_SETTING, Ingredient.KEYSPACE_SET);
     }
 
     private boolean mayHaveLostData() {
@@ -43,11 +42,14 @@ record FeedGaps(Stage stage, Region region) {
 
     private boolean mayHaveMovedData() {
         return hasAny(Ingredient.RESTORE_RING, Ingredient.RECOVER)
-                || region.nodes.stream()
-                        .flatMap(node ->
-                                node.annulus().flatMap(annulus -> annulus.ring().ring()).stream())
-                        .anyMatch(ring -> ring.settledEpoch() > 0 || ring.movementEpoch() > 0)
+                || rings().anyMatch(ring -> ring.settledEpoch() > 0 || ring.movementEpoch() > 0)
                 || hasAny(Ingredient.JOIN, Ingredient.AUTO_JOIN);
+    }
+
+    private Stream<Ring> rings() {
+        return region.nodes.stream()
+                .flatMap(
+                        node -> node.annulus().flatMap(annulus -> annulus.ring().ring()).stream());
     }
 
     private boolean hasAny(Ingredient... ingredients) {

@@ -195,7 +195,7 @@ final class FeedReader implements Workload {
 
         private void noteGap(String reason) {
             stage.note("the feed has a gap: " + reason);
-            new FeedGaps(stage, region)
+            new FeedGaps(stage, region, space)
                     .unexplained(reason)
                     .forEach(part ->
                             stage.violation("feed", "nothing explains a gap in the feed of " + region + ": " + part));
