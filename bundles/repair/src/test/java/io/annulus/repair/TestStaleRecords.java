@@ -4,7 +4,9 @@ import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.Entry;
+import io.annulus.api.version.Versioned;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.version.RecordFormat;
@@ -17,11 +19,14 @@ record TestStaleRecords(Movers movers, EventLoop loop) implements StaleRecords {
 
     @Override
     public StaleCheck check() {
-        // With all records old or none, the check calls only methods of Versioning.
+        // With all records old or none, the check calls only methods of Versioning, and asks for ages.
         RecordFormat format = (RecordFormat) Proxy.newProxyInstance(
                 RecordFormat.class.getClassLoader(),
                 new Class<?>[] {RecordFormat.class},
                 (proxy, method, arguments) -> {
+                    if (method.getName().equals("earliestMillis")) {
+                        return HybridClock.millisOf(((Versioned) arguments[1]).timestamp());
+                    }
                     try {
                         return method.invoke(movers.versioning, arguments);
                     } catch (InvocationTargetException e) {

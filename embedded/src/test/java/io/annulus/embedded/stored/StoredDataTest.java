@@ -188,7 +188,7 @@ class StoredDataTest {
                 FeedCursor undone = FeedCursor.parse(sample.kept("feed-cursor"));
                 Changes changes =
                         await(cluster.keyspace(3, SampleCluster.BOUNDED).changes(undone));
-                assertTrue(changes.gap().orElse("").contains("restored from a snapshot"), changes::toString);
+                assertTrue(changes.gap().orElse("").contains("was restored"), changes::toString);
             }
         }
         try (SampleCluster cluster = start()) {

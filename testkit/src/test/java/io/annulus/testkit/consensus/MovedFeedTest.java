@@ -2,6 +2,7 @@ package io.annulus.testkit.consensus;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteOptions;
@@ -14,6 +15,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.CompletionException;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -93,6 +95,23 @@ class MovedFeedTest {
         put("b");
 
         assertOneGap(cursor);
+    }
+
+    @Test
+    void aNodeThatIsCutOffDoesNotTakeALaterRingForARestore() {
+        SimulatedAnnulus behind = cluster.members.get(2);
+        cluster.world.network().isolate(behind.node());
+        cluster.seconds(8);
+        at.annulus().orElseThrow().createKeyspace("other", Map.of());
+        cluster.seconds(3);
+        FeedCursor cursor = changes(FeedCursor.now()).next();
+        assertTrue(cursor.ringEpoch() > Cluster.ring(behind).epoch());
+
+        CompletionException refusal = assertThrows(
+                CompletionException.class,
+                () -> cluster.await(behind.keyspace("fed").orElseThrow().changes(cursor)));
+
+        assertTrue(refusal.getMessage().contains("Retry"), refusal::toString);
     }
 
     private void assertOneGap(FeedCursor cursor) {

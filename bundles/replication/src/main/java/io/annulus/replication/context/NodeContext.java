@@ -192,7 +192,7 @@ public final class NodeContext implements Peers {
     }
 
     /** Whether the voters that are out of reach could choose a later ring, or this node has not fetched their ring since that was so. */
-    private boolean isCutOff() {
+    public boolean isCutOff() {
         lookAtVoters();
         return wasCutOff;
     }

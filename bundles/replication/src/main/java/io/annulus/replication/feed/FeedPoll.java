@@ -107,16 +107,17 @@ final class FeedPoll extends Underway {
         }
     }
 
-    /** A ring that no running node has shown during the wait was undone by a restore, and this node would wait for it for ever. */
+    /** A ring that no running node has shown during the wait was undone by a restore, and this node would wait for it for ever. A node that is cut off cannot tell. */
     private void pollUnlessBehind(int leftMillis) {
         if (!isUnderway()) {
             return;
         }
         epoch = node.ring().epoch();
         boolean isBehind = epoch < cursor.ringEpoch()
-                && node.membership().members().stream()
-                        .anyMatch(view -> view.status() != MemberStatus.DOWN
-                                && view.member().ringEpoch() > epoch);
+                && (node.isCutOff()
+                        || node.membership().members().stream()
+                                .anyMatch(view -> view.status() != MemberStatus.DOWN
+                                        && view.member().ringEpoch() > epoch));
         if (isBehind) {
             node.ended(this);
             completion.onFailure(laterCursor());
