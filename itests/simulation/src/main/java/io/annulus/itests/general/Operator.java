@@ -41,7 +41,7 @@ final class Operator {
         decisions = new Decisions(stage);
         joins = new AutoJoins(stage, nodes, rings, weather);
         duringLeaps = new SimulatedRandom(stage.plan.seed()).fork("leaps");
-        procedures.put(Ingredient.WRONG_BOOT, new WrongBoots(stage, clients, nodes));
+        procedures.put(Ingredient.WRONG_BOOT, new WrongBoots(stage, clients, nodes, this::leap));
         procedures.put(Ingredient.ROUND_TRIP, new RoundTrips(stage));
         procedures.put(Ingredient.CHORES, new Chores(stage));
         procedures.put(Ingredient.KEYSPACE_AWAY, new KeyspaceAbsences(stage, clients, nodes, rings, weather));

@@ -14,7 +14,7 @@ import java.util.Set;
 
 /**
  * Starts one or two nodes with a wrong clock, cut off or among the others, and has clients use them. A node that was cut off may then go down with
- * values that nobody else has, which their clients delete elsewhere.
+ * values that nobody else has, which their clients delete elsewhere. It stays down, or is removed, until those deletes are purged.
  */
 final class WrongBoots implements Procedure {
 
@@ -23,10 +23,13 @@ final class WrongBoots implements Procedure {
     private final Stage stage;
     private final Clients clients;
     private final NodeWork nodes;
+    private final Runnable leap;
     private final Set<SimulatedNode> wrong = new LinkedHashSet<>();
     private int keys;
 
-    WrongBoots(Stage stage, Clients clients, NodeWork nodes) {
+    /** @param leap lets more than {@code tombstone.hours} pass */
+    WrongBoots(Stage stage, Clients clients, NodeWork nodes, Runnable leap) {
+        this.leap = leap;
         this.stage = stage;
         this.clients = clients;
         this.nodes = nodes;
@@ -66,6 +69,12 @@ final class WrongBoots implements Procedure {
         }
         cut.cancel();
         List.copyOf(deletes).forEach(Runnable::run);
+        if (region.absent.equals(Optional.of(first)) && stage.plan.has(Ingredient.PURGE)) {
+            if (stage.oneIn(2)) {
+                nodes.removeAbsent(region);
+            }
+            leap.run();
+        }
         return true;
     }
 
