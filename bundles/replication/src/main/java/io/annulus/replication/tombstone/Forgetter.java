@@ -210,11 +210,14 @@ public final class Forgetter {
     }
 
     private final class Progress implements ForgetRound.Teller {
+        private String ownProblem = "";
 
+        /** The last round's obstacle is shown until this one has found something or has ended. */
         @Override
         public void tell(int gone, long waiting, String problem) {
             forgotten += gone;
-            status = status(waiting, problem);
+            ownProblem = problem;
+            status = status(waiting, problem.isEmpty() && waiting + gone == 0 ? status.problem() : problem);
         }
 
         @Override
@@ -224,12 +227,14 @@ public final class Forgetter {
 
         @Override
         public void interrupted() {
+            status = status(0, ownProblem);
             judgeRetirements();
             begin(FIRST_PAUSE_MILLIS);
         }
 
         @Override
         public void ended(boolean isComplete) {
+            status = status(0, ownProblem);
             judgeRetirements();
             if (isComplete) {
                 incompleteSinceNanos = OptionalLong.empty();
