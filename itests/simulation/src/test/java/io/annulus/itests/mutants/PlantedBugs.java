@@ -46,7 +46,7 @@ final class PlantedBugs {
                 bug("ack before sync", "siblings", POWER, 5, StorageBugs::ackBeforeSync),
                 bug("log synced by a timer", "siblings", POWER, 20, StorageBugs::periodicSync),
                 bug("sync error swallowed", "siblings", BAD_DISK, 5, StorageBugs::syncErrorSwallowed),
-                bug("corrupt range reported as absent", "siblings", ROTTEN_DISK, 60, StorageBugs::absentForDamaged),
+                bug("corrupt range reported as absent", "receipt", ROTTEN_DISK, 20, StorageBugs::absentForDamaged),
                 bug(
                         "dots counted from what the disk shows",
                         "siblings",
@@ -123,7 +123,7 @@ final class PlantedBugs {
 
     private static List<PlantedBug> ofMovingRings() {
         return List.of(
-                bug("writes only to new owners", "siblings", MOVING, 5, RingBugs::newOwnersAlone),
+                bug("writes only to new owners", "receipt", MOVING, 5, RingBugs::newOwnersAlone),
                 // These two lose nothing for good, because former owners hand over what they hold before they drop it.
                 bug("writes only to old owners", "receipt", MOVING, 5, RingBugs::oldOwnersAlone),
                 bug("new owners that copied nothing", "receipt", MOVING, 5, RingBugs::nothingCopied),
