@@ -46,7 +46,7 @@ final class PlantedBugs {
                 bug("ack before sync", "siblings", POWER, 5, StorageBugs::ackBeforeSync),
                 bug("log synced by a timer", "siblings", POWER, 20, StorageBugs::periodicSync),
                 bug("sync error swallowed", "siblings", BAD_DISK, 5, StorageBugs::syncErrorSwallowed),
-                bug("corrupt range reported as absent", "receipt", ROTTEN_DISK, 20, StorageBugs::absentForDamaged),
+                bug("corrupt range reported as absent", "receipt", ROTTEN_DISK, 60, StorageBugs::absentForDamaged),
                 bug(
                         "dots counted from what the disk shows",
                         "siblings",
