@@ -37,7 +37,7 @@ public final class Expiry {
     }
 
     /**
-     * The value expires when the cluster's time reaches an instant, rounded down to milliseconds. If that has passed, the write acts as a delete.
+     * The value expires when the cluster's time reaches an instant, rounded down to milliseconds. If that has passed, the write only removes what it replaces.
      *
      * @throws IllegalArgumentException unless it is after the start of 1970 and before the year 10000
      */

@@ -204,6 +204,12 @@ final class ClockWatch {
         long offset = clock.offsetMillis();
         String differs =
                 "the clock of this machine is " + Math.abs(offset) + " ms " + (offset > 0 ? "behind" : "ahead of");
+        if (offset != 0 && clock.jumpMillis() == 0 && !clock.confirmed().isConfirmed()) {
+            return Optional.of(
+                    differs
+                            + " the clocks of the reachable nodes, which are too few to tell which is wrong; check them against"
+                            + " another machine. Until most voters agree, this node has no confirmed time and refuses values that expire");
+        }
         if (isContradicted()) {
             return Optional.of(
                     differs + " the clocks of most other nodes; correct it. Until then, other nodes assign the"

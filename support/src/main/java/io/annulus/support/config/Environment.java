@@ -46,6 +46,11 @@ public record Environment(Function<String, Optional<String>> variables) {
         return values;
     }
 
+    /** The environment variable that stands for a system property. */
+    public static String nameOf(String property) {
+        return property.toUpperCase(Locale.ROOT).replaceAll("[.~-]", "_");
+    }
+
     private Optional<Variable> find(String pid, Setting<?> setting, Values values, Map<String, ?> properties) {
         List<String> spellings = new ArrayList<>(properties.keySet());
         spellings.removeIf(key -> !values.schema().find(key).equals(Optional.of(setting)));
@@ -54,8 +59,7 @@ public record Environment(Function<String, Optional<String>> variables) {
         }
         for (String key : spellings) {
             String property = pid + "." + key;
-            Optional<String> name = Stream.of(
-                            "env:" + property.toUpperCase(Locale.ROOT).replaceAll("[.~-]", "_"), property)
+            Optional<String> name = Stream.of("env:" + nameOf(property), property)
                     .filter(each -> variables.apply(each).isPresent())
                     .findFirst();
             if (name.isPresent()) {

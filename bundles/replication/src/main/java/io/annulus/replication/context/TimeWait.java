@@ -12,7 +12,7 @@ public final class TimeWait {
 
     public static final String REASON =
             "This node has no confirmed time, so it cannot tell when a value expires or how old it is."
-                    + " Use another node, or connect this one to most of the ring's voters and synchronize their clocks (see kv:doctor).";
+                    + " Use another node, or connect this one to most of the ring's voters and synchronize their clocks.";
 
     private static final int LOOK_MILLIS = 10;
 

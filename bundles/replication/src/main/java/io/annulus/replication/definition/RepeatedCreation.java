@@ -27,9 +27,9 @@ record RepeatedCreation(Ring ring, String keyspace, Definition existing) {
                 .map(key -> key + " = " + (inForce.get(key).isEmpty() ? "(none)" : inForce.get(key)))
                 .collect(Collectors.joining(", "));
         if (!conflicts.isEmpty()) {
-            throw new IllegalStateException(
-                    "Keyspace '" + keyspace + "' already exists with " + conflicts
-                            + ". Nothing was changed. Change it with kv:keyspace-alter or kv:keyspace-set, or use another name.");
+            throw new IllegalStateException("Keyspace '" + keyspace + "' already exists with " + conflicts
+                    + ". Nothing was changed. Repeat the call with those settings, or use another name."
+                    + " kv:keyspace-alter and kv:keyspace-set change all settings but the mode.");
         }
         if (existing.defaults().isPresent()) {
             return existing;

@@ -14,8 +14,11 @@ import io.annulus.replication.context.Retention;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.List;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Tracks since when the tombstone purge has taken this node into account, and derives the horizon of its {@link StaleCheck} from that.
@@ -25,6 +28,7 @@ import java.util.function.Consumer;
  * period, and from format 9 i64 the confirmed time or its lower bound.
  */
 public final class DirectoryAge {
+    private static final Logger LOG = LoggerFactory.getLogger(DirectoryAge.class);
     private static final String ALIVE = "alive";
     private static final long NEVER = Long.MAX_VALUE;
 
@@ -243,6 +247,12 @@ public final class DirectoryAge {
     private void storeFirstConfirmedTime() {
         if (!wasTimeConfirmed && node.time().isConfirmed()) {
             wasTimeConfirmed = true;
+            if (node.time().millis() < aliveMillis - AWAY_MILLIS) {
+                LOG.warn(
+                        "The time is {}, but this node last ran at {}. Check the clocks, because values expire by them.",
+                        Instant.ofEpochMilli(node.time().millis()),
+                        Instant.ofEpochMilli(aliveMillis));
+            }
             store();
         }
     }

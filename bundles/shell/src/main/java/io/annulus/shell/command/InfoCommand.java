@@ -35,7 +35,7 @@ public final class InfoCommand extends ListAction {
 
     /** Whether others confirm this node's clock. */
     private enum Clock {
-        TRUSTED("agrees with the clocks of most other nodes"),
+        TRUSTED("confirmed; no majority of nodes contradicts it"),
         UNDECIDED("not yet confirmed by other nodes; until then this node refuses values that expire"),
         DISTRUSTED("differs from the clocks of most other nodes; this node does not"
                 + " timestamp last-write-wins writes until its time is corrected"),

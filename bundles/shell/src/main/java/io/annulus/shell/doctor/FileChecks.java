@@ -2,6 +2,7 @@ package io.annulus.shell.doctor;
 
 import io.annulus.shell.doctor.Check.Fault;
 import io.annulus.spi.config.SettingsNotices;
+import io.annulus.support.config.Environment;
 import io.annulus.support.config.Texts;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
@@ -18,7 +19,8 @@ final class FileChecks {
             new Check("invalid-values", FileChecks::invalidValues),
             new Check("unknown-keys", FileChecks::doubts),
             new Check("kept-values", FileChecks::keptValues),
-            new Check("unused-variables", FileChecks::unusedVariables),
+            new Check(
+                    "unused-variables", patient -> Stream.concat(unusedVariables(patient), mistypedVariables(patient))),
             new Check("unknown-files", FileChecks::unknownFiles),
             new Check("keyspace-files", FileChecks::keyspaceFiles),
             new Check("keyspace-refused", FileChecks::keyspaceRefused));
@@ -76,6 +78,29 @@ final class FileChecks {
                                 "the variable " + variable.name() + " is not applied",
                                 "its keyspace has no file on this node, and takes its settings from the cluster",
                                 "use kv:keyspace-set, or create etc/" + file.name())));
+    }
+
+    /** Only names that are close to a setting count, because Kubernetes also defines variables with the name of a service. */
+    private static Stream<Fault> mistypedVariables(Patient patient) {
+        List<String> applied = patient.files().stream()
+                .flatMap(file -> file.variables().stream())
+                .map(Environment.Variable::name)
+                .toList();
+        List<String> known = Schemas.ALL.stream()
+                .filter(schema -> !schema.isFactory())
+                .flatMap(schema -> schema.settings().stream()
+                        .map(setting -> Environment.nameOf(schema.pid() + "." + setting.key())))
+                .toList();
+        return patient.host().variableNames().stream()
+                .filter(name -> Schemas.ALL.stream()
+                        .anyMatch(schema ->
+                                !schema.isFactory() && name.startsWith(Environment.nameOf(schema.pid() + "."))))
+                .filter(name -> !applied.contains(name) && !known.contains(name))
+                .flatMap(name -> Texts.nearest(name, known).stream()
+                        .flatMap(meant -> Fault.warning(
+                                "the variable " + name + " names no setting",
+                                "the value that you meant to set is not applied",
+                                "rename it to " + meant + ", or remove it")));
     }
 
     private static Stream<ConfigurationFile> unread(Patient patient) {

@@ -19,6 +19,9 @@ public interface Host {
     /** A system property, or for {@code env:NAME} an environment variable. */
     Optional<String> variable(String name);
 
+    /** The names of the environment variables, sorted. */
+    List<String> variableNames();
+
     /** What the node's components report about their configurations. */
     List<SettingsNotices> settingsNotices();
 

@@ -52,6 +52,11 @@ public final class SystemHost implements Host {
     }
 
     @Override
+    public List<String> variableNames() {
+        return System.getenv().keySet().stream().sorted().toList();
+    }
+
+    @Override
     public Optional<byte[]> bytes(String path) {
         try (InputStream in = Files.newInputStream(Path.of(path))) {
             return Optional.of(in.readNBytes(ConfigFile.MAX_BYTES + 1));

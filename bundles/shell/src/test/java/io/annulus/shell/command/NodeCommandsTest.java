@@ -34,7 +34,7 @@ class NodeCommandsTest {
                 up       3 h 12 min, 1.0 MiB of 1.0 GiB heap in use
                 store    b in /data, started 1 time, 1.0 TiB free
                 ring     epoch 7, owner
-                clock    agrees with the clocks of most other nodes
+                clock    confirmed; no majority of nodes contradicts it
                 jobs     compaction of users, 30 of 70 entries
                 """, printed());
     }

@@ -340,6 +340,16 @@ class DoctorTest {
     }
 
     @Test
+    void aMistypedVariableIsReportedButNoForeignOne() {
+        List.of("ANNULUS_SERVICE_HOST", "ANNULUS_PORT", "ANNULUS_HOME", "ANNULUS_JAVA")
+                .forEach(name -> host.properties.put("env:" + name, "x"));
+        plant("unused-variables", () -> host.properties.put("env:ANNULUS_NODE_WIEGHT", "2"));
+
+        assertFound();
+        assertEquals(1, examine().size());
+    }
+
+    @Test
     void valuesAreReadAsTheNodeReadsThem() {
         host.texts.put(NODE, "\uFEFFNAME = n1\nhost = \"127.0.0.1\" # here\nport = ${env:PORT}\nweight = heavy\n");
         host.properties.put("env:PORT", "7_800");

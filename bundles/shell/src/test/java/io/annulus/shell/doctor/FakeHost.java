@@ -58,6 +58,15 @@ public final class FakeHost implements Host {
     }
 
     @Override
+    public List<String> variableNames() {
+        return properties.keySet().stream()
+                .filter(name -> name.startsWith("env:"))
+                .map(name -> name.substring(4))
+                .sorted()
+                .toList();
+    }
+
+    @Override
     public List<SettingsNotices> settingsNotices() {
         return notices;
     }

@@ -212,6 +212,20 @@ class ExpiryUnderWrongClocksTest {
     }
 
     @Test
+    void twoNodesThatStartWithDifferentClocksBlameNeither() {
+        start("causal", 3, StoreKind.MAP);
+        store.node(0).crash();
+        store.node(2).crash();
+        boot(2, 1);
+        run(5);
+        store.node(0).restart();
+        run(5);
+
+        assertTrue(reportsNoTime(0) && reportsNoTime(1));
+        assertFalse(store.annulus(0).diagnose().toString().contains("correct it"));
+    }
+
+    @Test
     void aConfirmedNodeKeepsItsTimeWhileItIsCutOff() {
         start("causal", 3, StoreKind.MAP);
         store.world.network().isolate(store.node(1));
