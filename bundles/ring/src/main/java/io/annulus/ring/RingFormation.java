@@ -93,7 +93,7 @@ final class RingFormation implements RingService {
 
     private final ForeignRings foreign = new ForeignRings();
 
-    /** The last ring that has given up this directory. It counts before it is stored, and even if its epoch is too low to be adopted. */
+    /** The last ring that has given up this directory, or was restored without it. It counts before it is stored, and even if its epoch is too low to be adopted. */
     private Optional<RingValue> excluding = Optional.empty();
 
     private Supplier<Optional<String>> voting = Optional::empty;
@@ -350,6 +350,12 @@ final class RingFormation implements RingService {
         if (value.epoch() <= Math.max(epoch(), persistingEpoch)) {
             return;
         }
+        if (latest().filter(own -> UndoneJoin.isShownBy(value, own, settings.node()))
+                .isPresent()) {
+            excluding = Optional.of(value);
+            evaluate();
+            return;
+        }
         latest = Optional.of(value);
         EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));
         byte[] bytes = RingCodec.encode(value);
@@ -450,7 +456,9 @@ final class RingFormation implements RingService {
     private void publishStanding(EvenRing used) {
         judgedViews = membership.members();
         if (excluding.isPresent() || excludesThisNode(used.value())) {
-            publish(new RingState(Optional.of(used), Standing.CONFLICT, LostDirectories.REFUSAL));
+            String why =
+                    excludesThisNode(excluding.orElse(used.value())) ? LostDirectories.REFUSAL : UndoneJoin.REFUSAL;
+            publish(new RingState(Optional.of(used), Standing.CONFLICT, why));
             return;
         }
         RingState judged = StandingCheck.judge(

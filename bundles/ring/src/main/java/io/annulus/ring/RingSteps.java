@@ -21,7 +21,7 @@ final class RingSteps {
     /** Most changes that may wait. */
     static final int MAX_WAITING = 256;
 
-    private static final int MAX_ENDED = 8;
+    static final int MAX_ENDED = 8;
 
     private RingSteps() {}
 
