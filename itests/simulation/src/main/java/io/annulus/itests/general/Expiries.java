@@ -47,6 +47,11 @@ final class Expiries {
 
     void watchClocks() {
         stage.world.after(LOOK, this::watchClocks);
+        readClocks();
+    }
+
+    /** A fault calls this too, because the only voter of a ring may follow a jump before the next look. */
+    void readClocks() {
         long error = stage.regions.stream().mapToLong(this::errorOf).max().orElse(0);
         if (error > 0) {
             errors.put(nowMillis(), error);

@@ -134,6 +134,7 @@ final class Weather {
 
     private void strike(Region region, Incident incident) {
         stage.note("FAULT " + incident.kind() + " " + incident.node());
+        stage.expiries.readClocks();
         KINDS.forEach((group, kinds) -> kinds.stream()
                 .filter(fault -> incident.kind().startsWith(fault.toString()))
                 .forEach(fault -> {
