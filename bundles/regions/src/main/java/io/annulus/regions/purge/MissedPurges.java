@@ -129,6 +129,7 @@ public final class MissedPurges {
                 continue;
             }
             dueNanos.putIfAbsent(name, steppedNanos);
+            noteEarlierPurges(name);
             if (canAdopt() && running.add(name)) {
                 due.get().confirmPurged(isKnown -> {
                     if (isKnown
@@ -144,6 +145,17 @@ public final class MissedPurges {
                     }
                 });
             }
+        }
+    }
+
+    /**
+     * A purge takes the quiet time, so those that the other region reports just after the keyspace was empty concern earlier deletes. That also
+     * holds for a time in the future, which a clock that was ahead has left behind.
+     */
+    private void noteEarlierPurges(String name) {
+        long ageMillis = local.wallMillis() - LinkChanges.emptyMillis(local.agreed(), name);
+        if (ageMillis >= 0 && ageMillis < host.quietMillis() / 2) {
+            checkedMillis.put(name, theirMillis(name));
         }
     }
 

@@ -5,6 +5,7 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.region.OtherRegions;
+import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
@@ -53,7 +54,14 @@ final class LinkedPurge {
             List<Tombstone> tombstones,
             long youngestMillis,
             Consumer<List<Tombstone>> receiver) {
-        long millis = purged.covering(youngestMillis);
+        if (!tombstones.isEmpty() && isLinked(keyspace) && purged.isAheadOfRegions(keyspace)) {
+            problems.accept("linked keyspace '" + keyspace.name() + "' was purged up to "
+                    + Instant.ofEpochMilli(purged.announcedMillis(keyspace))
+                    + " under clocks that were ahead, and waits until half of tombstone.hours after that");
+            receiver.accept(List.of());
+            return;
+        }
+        long millis = isLinked(keyspace) ? purged.covering(youngestMillis) : purged.next(keyspace, youngestMillis);
         ask(
                 keyspace,
                 tombstones,

@@ -120,6 +120,18 @@ public final class PurgedTimes implements PastPurges.Times {
         return PurgedTime.covering(tombstoneMillis, retention.keepMillis());
     }
 
+    /** The time for a purge without other regions. One that a wrong clock has put ahead must still rise, or a detached region would not notice the purge. */
+    long next(KeyspaceState keyspace, long tombstoneMillis) {
+        long known = announcedMillis(keyspace);
+        long dueMillis = covering(covering(PurgeScan.oldMillis(node, retention)));
+        return known > dueMillis ? known + 1 : covering(tombstoneMillis);
+    }
+
+    /** Whether the time is further ahead than regions can raise it together. */
+    boolean isAheadOfRegions(KeyspaceState keyspace) {
+        return announcedMillis(keyspace) > node.time().millis() - retention.keepMillis() / 2;
+    }
+
     /** @param receiver gets whether a majority has stored the time; true below feature level 3 */
     public void announce(KeyspaceState keyspace, long millis, Consumer<Boolean> receiver) {
         String name = keyspace.wireName();

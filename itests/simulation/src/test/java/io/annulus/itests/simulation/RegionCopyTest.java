@@ -11,6 +11,7 @@ import io.annulus.api.region.RegionLink.Direction;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.runtime.Completion;
 import io.annulus.itests.simulation.LinkedRings.Region;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -56,6 +57,25 @@ class RegionCopyTest {
 
         assertHas(west.failToCatchUp(east), "has deleted and purged");
         assertRefillRemoves("gone");
+    }
+
+    @Test
+    void anEmptyCopyFollowsAHomeThatHasPurgedUnderAClockThatWasAhead() {
+        link(1, true);
+        east.detach(west);
+        east.node(0).skewWall(Duration.ofHours(5));
+        east.purge("gone");
+        east.node(0).skewWall(Duration.ZERO);
+        rings.seconds(5);
+        east.accept(east.linkTo(west).with(Direction.SEND));
+        assertRefillRemoves("gone");
+        rings.seconds(10);
+
+        east.detach(west);
+        east.purge("kept");
+        east.accept(east.linkTo(west).with(Direction.SEND));
+
+        assertHas(west.failToCatchUp(east), STRAY);
     }
 
     @Test
