@@ -231,7 +231,7 @@ public final class Shipper {
         return new Progress(
                 local.epoch(),
                 isSending ? lagOf(first) : Progress.NOT_SENDING,
-                isComplete(syncs.areSynced(keyspace.isEmpty() ? keyspaces() : List.of(keyspace))),
+                isComplete(syncs.areSynced(keyspace.isEmpty() ? keyspaces() : List.of(keyspace))) && !isBeingRebuilt(),
                 isSyncingFirst,
                 status,
                 new Unsent(backlogMillis(), ownsNothing() ? 0 : ledger.remoteId(), unlogged.periods()));
@@ -334,6 +334,14 @@ public final class Shipper {
 
     private List<String> keyspaces() {
         return channel.link().sent();
+    }
+
+    /** Such a member sends nothing yet, but it counts among the old owners, so it may be the only one to have acknowledged a write. */
+    private boolean isBeingRebuilt() {
+        return local.standing() == Standing.JOINING
+                && local.ring()
+                        .filter(ring -> ring.members().stream().anyMatch(local::isSelf))
+                        .isPresent();
     }
 
     private boolean ownsNothing() {
