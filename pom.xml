@@ -31,8 +31,8 @@
   <modules>
     <module>bom</module>
     <module>api</module>
-    <module>support</module>
-    <module>crdt</module>
+    <module>internal/support</module>
+    <module>internal/crdt</module>
     <module>bundles/runtime</module>
     <module>bundles/membership</module>
     <module>bundles/ring</module>
@@ -50,11 +50,11 @@
     <module>bundles/jcache</module>
     <module>bundles/resp</module>
     <module>bundles/camel</module>
-    <module>isolation</module>
+    <module>internal/isolation</module>
     <module>aeron-transport</module>
     <module>storage-engine</module>
-    <module>simulator</module>
-    <module>testkit</module>
+    <module>testing/simulator</module>
+    <module>testing/testkit</module>
     <module>examples/page-views</module>
     <module>examples/single-job</module>
     <module>examples/shopping-cart</module>
@@ -72,7 +72,7 @@
     <module>itests/frameworks</module>
     <module>features</module>
     <module>kar</module>
-    <module>pax-exam</module>
+    <module>testing/pax-exam</module>
     <module>itests/compatibility</module>
     <module>karaf-assembly</module>
     <module>itests/karaf</module>

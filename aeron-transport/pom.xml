@@ -75,7 +75,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- Private copies of the libraries: unpacked here, then rewritten and relocated; see isolation/README.md. -->
+        <!-- Private copies of the libraries: unpacked here, then rewritten and relocated; see internal/isolation/README.md. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -70,7 +70,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- A private copy of JCTools: unpacked here, then relocated; see isolation/README.md. -->
+        <!-- A private copy of JCTools: unpacked here, then relocated; see internal/isolation/README.md. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>

@@ -81,7 +81,7 @@ class WiringDriftTest {
         Set<String> embedded = wiring(List.of("embedded"), file -> true);
         assertEquals(Set.of(), missing(karaf, embedded), "not wired in embedded nodes");
 
-        Set<String> testKit = wiring(List.of("testkit"), file -> true);
+        Set<String> testKit = wiring(List.of("testing/testkit"), file -> true);
         assertEquals(new TreeSet<>(NOT_SIMULATED), missing(karaf, testKit), "not wired in the test kit");
     }
 
@@ -90,7 +90,7 @@ class WiringDriftTest {
     void everySettingIsReadByCodeThatAllWiringsShare() throws IOException {
         Set<String> read =
                 references(NODE_MODULES, file -> !file.contains("/osgi/") && !file.contains("/support/"), line -> true);
-        read.addAll(references(List.of("support"), file -> !file.contains("/keys/"), line -> true));
+        read.addAll(references(List.of("internal/support"), file -> !file.contains("/keys/"), line -> true));
         read.addAll(references(List.of("embedded"), file -> true, line -> line.contains("TransportKeys.KEY_FILE")));
 
         for (Schema schema : Schemas.OF_A_NODE) {

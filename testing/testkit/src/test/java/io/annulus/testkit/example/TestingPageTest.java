@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 /** The page on testing shows the example as it is. */
 class TestingPageTest {
 
-    private static final Path ROOT = Path.of("..");
+    private static final Path ROOT = Path.of("../..");
     private static final Pattern QUOTE = Pattern.compile("<!-- file: (\\S+) -->\n```java\n(.*?)```\n", Pattern.DOTALL);
 
     @Test
