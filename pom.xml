@@ -62,6 +62,7 @@
     <module>examples/camel-route</module>
     <module>examples/features</module>
     <module>embedded</module>
+    <module>testing/rig</module>
     <module>spring-boot-starter</module>
     <module>benchmarks</module>
     <module>itests/simulation</module>
@@ -326,6 +327,21 @@
         <groupId>io.annulus</groupId>
         <artifactId>annulus-benchmarks</artifactId>
         <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-rig</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>info.picocli</groupId>
+        <artifactId>picocli</artifactId>
+        <version>4.7.7</version>
+      </dependency>
+      <dependency>
+        <groupId>org.hdrhistogram</groupId>
+        <artifactId>HdrHistogram</artifactId>
+        <version>2.2.2</version>
       </dependency>
       <dependency>
         <groupId>io.annulus</groupId>
@@ -687,6 +703,8 @@
                 <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/resp/**</exclude>
                 <exclude>io/annulus/http/server/**</exclude>
+                <exclude>io/annulus/rig/process/**</exclude>
+                <exclude>io/annulus/rig/load/**</exclude>
                 <exclude>io/annulus/benchmarks/**</exclude>
                 <exclude>io/annulus/launcher/**</exclude>
                 <exclude>io/annulus/embedded/**</exclude>

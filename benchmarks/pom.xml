@@ -21,6 +21,14 @@
       <groupId>io.annulus</groupId>
       <artifactId>annulus-simulator</artifactId>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-rig</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>info.picocli</groupId>
+      <artifactId>picocli</artifactId>
+    </dependency>
     <!-- For the checks of kv:doctor, which need no Karaf. -->
     <dependency>
       <groupId>io.annulus</groupId>
@@ -67,7 +75,6 @@
     <dependency>
       <groupId>org.hdrhistogram</groupId>
       <artifactId>HdrHistogram</artifactId>
-      <version>2.2.2</version>
     </dependency>
     <dependency>
       <groupId>site.ycsb</groupId>
