@@ -1,0 +1,2 @@
+/** Expiry, the purge of tombstones and the retirement of origins, on whole simulated nodes. */
+package io.annulus.itests.scenario.purge;

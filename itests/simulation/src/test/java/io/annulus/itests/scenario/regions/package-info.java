@@ -1,0 +1,2 @@
+/** Replication between regions, on whole simulated nodes. */
+package io.annulus.itests.scenario.regions;
