@@ -188,7 +188,7 @@ public final class TestHost implements RegionHost, LinkedKeyspace, Backlog {
 
     @Override
     public long quietMillis() {
-        throw new UnsupportedOperationException();
+        return keepMillis / 10;
     }
 
     @Override

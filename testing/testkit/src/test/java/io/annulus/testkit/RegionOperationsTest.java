@@ -1,6 +1,7 @@
 package io.annulus.testkit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -40,6 +41,23 @@ class RegionOperationsTest extends RegionsFixture {
         assertEquals(Set.of("tea"), get(west, "carts", "a"));
         assertEquals(Set.of("milk"), get(east, "carts", "b"));
         assertEquals(lastSync, status("east").lastSyncMillis());
+    }
+
+    @Test
+    void aLinkThatWorksOnlyForMomentsIsAProblem() {
+        regions.link("east", "west", "carts");
+        assertFalse(isReportedAfter(true, 40));
+        assertFalse(isReportedAfter(false, 4));
+        assertTrue(isReportedAfter(true, 30));
+        assertFalse(isReportedAfter(false, 20));
+        assertFalse(isReportedAfter(true, 40));
+    }
+
+    private boolean isReportedAfter(boolean isPaused, int seconds) {
+        join(regions.service("west").pause("east", isPaused));
+        east.advance(Duration.ofSeconds(seconds));
+        return east.nodes().all().get(0).annulus().orElseThrow().diagnose().stream()
+                .anyMatch(problem -> problem.message().contains("is held up"));
     }
 
     @Test

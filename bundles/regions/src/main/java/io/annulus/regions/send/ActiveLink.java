@@ -28,6 +28,9 @@ public final class ActiveLink {
     private static final long TOLERATED_MILLIS = 60_000;
     private static final long TOLERATED_LAG_MILLIS = 300_000;
 
+    /** A link that fails again sooner has not recovered. A full sync that starts again, for example, takes a moment to meet the same refusal. */
+    private static final long RECOVERY_MILLIS = 10_000;
+
     private final LocalRing local;
     private final RegionHost host;
     private final Outlet outlet;
@@ -42,6 +45,7 @@ public final class ActiveLink {
 
     private Optional<Shipper> shipper = Optional.empty();
     private long wellNanos;
+    private long failedNanos;
     private long senderId;
 
     /** Since when this node has been an owner and the link has been {@link #intactLink}. A restore of the region restarts every owner. */
@@ -67,6 +71,7 @@ public final class ActiveLink {
         this.shippers = shippers;
         this.lostSender = lostSender;
         this.wellNanos = local.now();
+        this.failedNanos = local.now();
         this.intactNanos = local.now();
         this.intactLink = channel.link();
     }
@@ -116,7 +121,11 @@ public final class ActiveLink {
         missed.tick(this::catchUps);
         List.copyOf(catchUps.values()).forEach(CatchUps::tick);
         LinkStatus status = status().on(channel.link().settings());
-        wellNanos = status.problem().isEmpty() ? local.now() : wellNanos;
+        if (!status.problem().isEmpty()) {
+            failedNanos = local.now();
+        } else if (local.millisSince(failedNanos) > RECOVERY_MILLIS) {
+            wellNanos = local.now();
+        }
         return status;
     }
 
@@ -211,7 +220,7 @@ public final class ActiveLink {
                     Problem.REGIONS,
                     "The link to region " + region + " holds back last-write-wins keyspaces: " + clocks.get() + "."));
         }
-        if (local.millisSince(wellNanos) > TOLERATED_MILLIS) {
+        if (!status.problem().isEmpty() && local.millisSince(wellNanos) > TOLERATED_MILLIS) {
             return Optional.of(Problem.degraded(
                     Problem.REGIONS,
                     "The link to region " + region + " is held up: " + status.problem()

@@ -93,9 +93,9 @@ final class Health {
                                                 member.node().equals(Region.idOf(node)) && member.weight() > 0));
     }
 
-    /** A link that was added again between two looks, or has connected and then had a keyspace refused, has a new failure, whose grace begins again. */
+    /** A link that was added again between two looks has a new failure, whose grace begins again. */
     private static State heldUp(Region other) {
-        Map<Object, List<Object>> failures = new HashMap<>();
+        Map<Object, Long> ids = new HashMap<>();
         return new State(
                 "has a link to " + other + " that is held up",
                 Duration.ofSeconds(70),
@@ -110,9 +110,7 @@ final class Health {
                             .filter(link ->
                                     link.state() == LinkStatus.State.REFUSED || link.state() == LinkStatus.State.DOWN)
                             .toList();
-                    List<Object> failure = List.of(
-                            id, held.stream().anyMatch(link -> link.problem().contains("is not replicated")));
-                    return Objects.equals(failures.put(node.node(), failure), failure) && !held.isEmpty();
+                    return Objects.equals(ids.put(node.node(), id), id) && !held.isEmpty();
                 },
                 problem(Problem.REGIONS, "region " + other));
     }
