@@ -67,6 +67,11 @@ public final class Marks {
         return issued.getOrDefault(hash(witness), 0L);
     }
 
+    /** The highest mark issued to any witness; 0 if there is none. */
+    public long highestIssued() {
+        return issued.values().stream().reduce(0L, Math::max);
+    }
+
     /** The highest mark received from a directory; 0 if there is none. */
     public long receivedFrom(long storeId) {
         return received.getOrDefault(storeId, 0L);

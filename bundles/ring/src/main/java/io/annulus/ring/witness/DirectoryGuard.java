@@ -121,12 +121,16 @@ public final class DirectoryGuard implements DirectoryCheck {
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
         if (provenance == Provenance.DECLARED_LATEST) {
+            long erasedMark = marks.current().highestIssued();
             marks.set(
                     lineage.current().restoredWithAll()
                             ? Marks.restored(storage.identity().origin())
                             : marks.current().resetting());
             if (canReclaim) {
                 runAs(first.namedIds().get(0), provenance);
+            }
+            if (lineage.current().restoredWithAll()) {
+                witnesses.issueAbove(erasedMark);
             }
         } else if (provenance == Provenance.COPIED && canReclaim && first.isAlone()) {
             // MOVED, because the ring may have grown since the copy was made.

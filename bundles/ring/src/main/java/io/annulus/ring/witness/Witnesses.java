@@ -27,6 +27,9 @@ final class Witnesses {
     /** Each new mark costs its witness a synced write. */
     private static final int MARKS_A_ROUND = 2;
 
+    /** Marks that are ahead of the time rise by one in each round. A witness's snapshot may be so many rounds later than this node's. */
+    private static final int SNAPSHOT_ROUNDS = 1_000;
+
     private final NodeRuntime runtime;
     private final Messenger messenger;
     private final Membership membership;
@@ -37,6 +40,7 @@ final class Witnesses {
     private boolean written;
     private long roundNanos;
     private long epoch;
+    private long leastMark;
 
     Witnesses(
             NodeRuntime runtime,
@@ -69,6 +73,11 @@ final class Witnesses {
             }
         }
         all = chosen;
+    }
+
+    /** A restore has erased the marks up to this one. A witness that is later restored alone still holds them, so new ones must be higher. */
+    void issueAbove(long erasedMark) {
+        leastMark = erasedMark + SNAPSHOT_ROUNDS;
     }
 
     void onMember(MemberView view) {
@@ -162,7 +171,7 @@ final class Witnesses {
             }
         }
         if (next.isResetting() && all.stream().allMatch(witness -> witness.firstMark > 0)) {
-            next = next.reset(runtime.time().wallMillis());
+            next = next.reset(Math.max(runtime.time().wallMillis(), markOfNow()));
         }
         marks.set(next);
     }
@@ -170,10 +179,14 @@ final class Witnesses {
     /** Marks follow the clock where they can, so that two forks of one directory do not issue the same number. */
     private Marks issue(Witness witness, Marks before) {
         NodeId node = witness.member.node();
-        long mark = Math.max(runtime.time().wallMillis(), Math.max(witness.mark, before.issuedTo(node)) + 1);
+        long mark = Math.max(markOfNow(), Math.max(witness.mark, before.issuedTo(node)) + 1);
         witness.firstMark = witness.firstMark == 0 ? mark : witness.firstMark;
         witness.isBehind = false;
         return before.withIssued(node, mark);
+    }
+
+    private long markOfNow() {
+        return Math.max(leastMark, runtime.clock().confirmed().estimateMillis());
     }
 
     /** Sends the marks that have become durable. */
