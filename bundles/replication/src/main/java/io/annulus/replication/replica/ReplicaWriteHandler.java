@@ -1,5 +1,6 @@
 package io.annulus.replication.replica;
 
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.ReplicaStatus;
@@ -168,9 +169,19 @@ final class ReplicaWriteHandler {
         if (!taken || request.ringEpoch() < epoch && mayBeLeftover(keyspace.get(), request, token)) {
             return Optional.of(ReplicaStatus.WRONG_EPOCH);
         }
-        return request.hintFor().isEmpty() || local.isSound(request.record())
-                ? Optional.empty()
-                : Optional.of(ReplicaStatus.CORRUPT);
+        if (request.hintFor().isPresent() && !local.isSound(request.record())) {
+            return Optional.of(ReplicaStatus.CORRUPT);
+        }
+        return looksTooYoung(keyspace.get(), request) ? Optional.of(ReplicaStatus.OVERLOADED) : Optional.empty();
+    }
+
+    /** An earlier release gives a value no bound of its age. If that value reaches no owner, it could return after its delete was purged. */
+    private boolean looksTooYoung(KeyspaceState keyspace, WriteRequest request) {
+        return request.hintFor().isPresent()
+                && request.hintFor().get().ofAll()
+                && node.ring().featureLevel() < FeatureLevel.FOURTH
+                && keyspace.settings().mode() == KeyspaceMode.CAUSAL
+                && local.isAhead(request.record());
     }
 
     /** A node that has left is switched off after its handover, so a coordinator that has missed that must not rely on it. */

@@ -194,7 +194,10 @@ public final class PurgedTimes implements PastPurges.Times {
     }
 
     private void assumePurged() {
-        if (!node.time().isConfirmed() && !node.isClosed()) {
+        if (node.isClosed()) {
+            return;
+        }
+        if (!node.time().isConfirmed()) {
             node.after(TimeWait.MOST_MILLIS, this::assumePurged);
         } else if (!times.containsKey(ASSUMED)) {
             long keepMillis = retention.keepMillis() == 0
