@@ -11,13 +11,14 @@ import io.annulus.api.message.Gossip;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.spi.membership.Presence;
-import io.annulus.spi.time.TimeVoters;
+import io.annulus.spi.ring.RingFollower;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -33,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * Membership by gossip: runs the protocol's rounds, and shows others what it knows. Created, used and closed on the event loop;
  * only {@link #self}, {@link #members} and {@link #problems} are for any thread. Listeners are called in turns of their own.
  */
-public final class GossipMembership implements Membership, Presence, TimeVoters, AutoCloseable {
+public final class GossipMembership implements Membership, Presence, RingFollower, AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(GossipMembership.class);
     private static final Comparator<MemberView> BY_NAME =
@@ -42,6 +43,7 @@ public final class GossipMembership implements Membership, Presence, TimeVoters,
 
     private final GossipConfig config;
     private final NodeRuntime runtime;
+    private final SeedList seeds;
     private final GossipProtocol protocol;
     private final List<MembershipListener> listeners = new ArrayList<>();
     private final ClockWatch clocks;
@@ -84,9 +86,9 @@ public final class GossipMembership implements Membership, Presence, TimeVoters,
                 0,
                 0,
                 0);
-        SeedList seeds = new SeedList(messenger.local(), settings.founders(), runtime.names());
         Reports reports = new Reports();
         timePoll = new TimePoll(runtime, messenger, identity.node(), this::member);
+        seeds = new SeedList(messenger.local(), settings.founders(), runtime.names());
         protocol = new GossipProtocol(config, runtime, messenger, first, seeds, reports);
         publish();
         clocks =
@@ -154,9 +156,13 @@ public final class GossipMembership implements Membership, Presence, TimeVoters,
     }
 
     @Override
-    public void confirmTimeWith(Ring ring) {
+    public void follow(Ring ring) {
         if (!closed) {
             timePoll.onRing(ring);
+            seeds.alsoSeek(() -> ring.members().stream()
+                    .filter(owner -> member(owner.node()).isEmpty())
+                    .map(RingMember::endpoint)
+                    .toList());
         }
     }
 

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -40,6 +41,8 @@ final class SeedList {
     private final Map<String, String> failures = new TreeMap<>();
 
     private final Set<String> asked = new HashSet<>();
+    private Supplier<List<Endpoint>> unheard = List::of;
+    private List<Endpoint> recalled = List.of();
     private List<Endpoint> endpoints;
     private Optional<String> problem;
 
@@ -66,8 +69,17 @@ final class SeedList {
         return endpoints;
     }
 
+    /** Adds the ring's members that gossip does not know. After all seeds have moved, only the ring tells them where the others are. */
+    void alsoSeek(Supplier<List<Endpoint>> members) {
+        unheard = members;
+    }
+
     /** Looks up names where it is time to. */
     void round(long round) {
+        if (round % RETRY_ROUNDS == 0) {
+            recalled = unheard.get();
+            collect();
+        }
         if (!hosts.isEmpty() && round % (failures.isEmpty() ? LOOKUP_ROUNDS : RETRY_ROUNDS) == 1) {
             hosts.forEach(this::lookUp);
         }
@@ -91,11 +103,16 @@ final class SeedList {
         asked.remove(host);
         addresses.put(host, found.stream().sorted().toList());
         failure.ifPresentOrElse(text -> failures.put(host, text), () -> failures.remove(host));
+        collect();
+        problem = findProblem();
+    }
+
+    private void collect() {
         Set<Endpoint> all = new LinkedHashSet<>(written);
         written.forEach(
                 seed -> addressesOf(seed.host()).forEach(address -> all.add(new Endpoint(address, seed.port()))));
+        all.addAll(recalled);
         endpoints = List.copyOf(all);
-        problem = findProblem();
     }
 
     private List<String> addressesOf(String host) {

@@ -17,6 +17,7 @@ import io.annulus.membership.TimeVote.Time;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.time.ConfirmedClockReply;
 import io.annulus.spi.time.ConfirmedTime;
+import io.annulus.support.peer.Majority;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -169,14 +170,14 @@ final class TimePoll {
         if (!isOwnClockConfirmed()) {
             return true;
         }
-        long agreeing = isVoter(self) ? 1 : 0;
+        int agreeing = isVoter(self) ? 1 : 0;
         boolean isContradicted = false;
         for (Reading other : readings()) {
             boolean agrees = vote().agree(other.confirmed().orElse(other.clock()), new Time(time.millis(), 0));
             agreeing += agrees && other.isVoter() ? 1 : 0;
             isContradicted |= !agrees;
         }
-        return isContradicted && 2 * agreeing <= voters.size();
+        return isContradicted && !Majority.isReached(agreeing, voters.size());
     }
 
     private boolean isOwnClockConfirmed() {
@@ -184,12 +185,13 @@ final class TimePoll {
     }
 
     private void decide() {
-        long replied = voters.stream()
+        int replied = (int) voters.stream()
                 .map(RingMember::node)
                 .filter(node -> node.equals(self) || heard.containsKey(node))
                 .count();
         long sinceMillis = majoritySinceMillis.orElse(uptimeMillis());
-        majoritySinceMillis = 2 * replied > voters.size() ? OptionalLong.of(sinceMillis) : OptionalLong.empty();
+        majoritySinceMillis =
+                Majority.isReached(replied, voters.size()) ? OptionalLong.of(sinceMillis) : OptionalLong.empty();
         boolean isComplete = replied == voters.size() || uptimeMillis() - sinceMillis >= PATIENCE_MILLIS;
         vote().decide(ownReading(), readings(), isComplete).ifPresent(time::confirm);
     }

@@ -29,7 +29,7 @@ import io.annulus.api.storage.SystemStore;
 import io.annulus.ring.witness.DirectoryGuard;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Amendment;
-import io.annulus.spi.time.TimeVoters;
+import io.annulus.spi.ring.RingFollower;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -406,8 +406,8 @@ final class RingFormation implements RingService {
         membership.announceRing(next.epoch(), next.hash());
         membership.noteSoleMember(
                 next.members().stream().allMatch(member -> member.node().equals(settings.node())));
-        if (membership instanceof TimeVoters time) {
-            time.confirmTimeWith(next);
+        if (membership instanceof RingFollower follower) {
+            follower.follow(next);
         }
         publishStanding(next);
         spreadWord();

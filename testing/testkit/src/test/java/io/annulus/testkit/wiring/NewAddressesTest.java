@@ -11,6 +11,7 @@ import io.annulus.simulator.SimulatedWorld;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -68,6 +69,25 @@ class NewAddressesTest {
                         .equals(moved));
 
         assertEquals("value", nodes.get(1, "key"));
+    }
+
+    @Test
+    void theOnlySeedFindsTheOtherMembersAfterItHasMoved() {
+        WholeNodes nodes = new WholeNodes(1, 1, Seams.NONE);
+        nodes.add();
+        nodes.awaitAllUp();
+        nodes.await(nodes.topology(1).add(new RingChange.Join(nodes.member(2))));
+        nodes.await(nodes.topology(1).commit(false));
+        nodes.awaitAllUp();
+        Endpoint moved = SimulatedWorld.endpoint(11);
+
+        nodes.node(1).kill();
+        nodes.node(1).moveTo(moved, List.of(moved));
+        nodes.node(1).restart();
+        nodes.awaitAllUp();
+
+        nodes.put(1, "key", "value", WriteOptions.all());
+        assertEquals("value", nodes.get(2, "key"));
     }
 
     /** The coordinator still has the old address, where it believes the node up. */
