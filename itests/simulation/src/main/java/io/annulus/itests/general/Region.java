@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedRandom;
 import io.annulus.spi.ring.Generation;
@@ -95,10 +96,13 @@ final class Region {
             settings.keys.put("join.settle.seconds", Integer.toString(stage.anyOf(List.of(1, 2, 5))));
             settings.automatic.addAll(machines.subList(0, founders));
         }
-        nodes = machines.stream()
-                .map(node ->
-                        new SimulatedAnnulus(node, settings.wiring(node), seams.under(settings), settings.upkeep()))
-                .toList();
+        nodes = SimulatedRing.of(founders)
+                .in(stage.world, name)
+                .wiring(settings::wiring)
+                .seams(seams.under(settings))
+                .upkeep(settings.upkeep())
+                .bootOn(machines)
+                .nodes();
     }
 
     List<SimulatedNode> machines() {

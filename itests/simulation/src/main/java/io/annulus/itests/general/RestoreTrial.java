@@ -6,7 +6,7 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.transfer.FileFormat;
-import io.annulus.itests.simulation.StoreKind;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedRandom;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.health.Blocking;
@@ -35,11 +35,14 @@ final class RestoreTrial {
     /** @return what went wrong */
     static Optional<String> run(SimulatedRandom random, Path folder) {
         SimulatedWorld world = new SimulatedWorld(random.nextLong());
-        StoreKind.MAP.useIn(world);
+
         try (BackupNodes services = new BackupNodes()) {
-            List<SimulatedAnnulus> nodes = world.addNodes(1 + random.nextInt(3)).stream()
-                    .map(machine -> new SimulatedAnnulus(machine, List.of(), services))
-                    .toList();
+            List<SimulatedAnnulus> nodes = SimulatedRing.of(1 + random.nextInt(3))
+                    .in(world, "n")
+                    .keyspaces()
+                    .seams(services)
+                    .boot()
+                    .nodes();
             SimulatedAnnulus first = nodes.get(0);
             SimulatedAnnulus last = nodes.get(nodes.size() - 1);
             AtomicInteger callsLeft = new AtomicInteger(1 + random.nextInt(40));

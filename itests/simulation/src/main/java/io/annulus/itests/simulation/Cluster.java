@@ -12,6 +12,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.version.Dot;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.simulator.workload.Gateway;
 import io.annulus.simulator.workload.WorkloadPlan;
@@ -65,9 +66,14 @@ final class Cluster implements Gateway {
         Seams seams = new IssuedDots(config.seams().dotsReserved())
                 .under(config.seams())
                 .under(timestamps.listening());
-        nodes = world.addRing(prefix, config.nodes(), config.spares()).stream()
-                .map(node -> new SimulatedAnnulus(node, wiring, seams, upkeep))
-                .toList();
+        nodes = SimulatedRing.of(config.nodes())
+                .in(world, prefix)
+                .spares(config.spares())
+                .wiring(node -> wiring)
+                .seams(seams)
+                .upkeep(upkeep)
+                .boot()
+                .nodes();
     }
 
     /** Whether deletes are forgotten during the run: where owners compare, since one that missed a delete must get it,

@@ -27,9 +27,9 @@ final class Uses {
 
     private record Body(ClassNode type, MethodNode method) {}
 
-    /** Code that runs on top of the API, and the way by which the test kit gets a keyspace. */
+    /** Code that runs on top of the API, and the way by which the rig and the test kit get a keyspace. */
     private static final Pattern LIBRARY =
-            Pattern.compile("io/annulus/(api/.*|repair/backup/.*|testkit/wiring/SimulatedAnnulus)");
+            Pattern.compile("io/annulus/(api/.*|repair/backup/.*|rig/sim/.*|testkit/wiring/SimulatedAnnulus)");
 
     private final Bytecode code = new Bytecode();
     private final String prefix;
