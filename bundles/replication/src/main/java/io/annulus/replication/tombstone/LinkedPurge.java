@@ -61,7 +61,7 @@ final class LinkedPurge {
             receiver.accept(List.of());
             return;
         }
-        long millis = isLinked(keyspace) ? purged.covering(youngestMillis) : purged.next(keyspace, youngestMillis);
+        long millis = purged.next(keyspace, youngestMillis);
         ask(
                 keyspace,
                 tombstones,

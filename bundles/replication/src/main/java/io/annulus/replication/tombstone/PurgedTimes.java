@@ -67,6 +67,9 @@ public final class PurgedTimes implements PastPurges.Times {
     /** What a majority has stored at this node's request. */
     private final Map<String, Long> announced = new HashMap<>();
 
+    /** When this node has last seen each time rise. */
+    private final Map<String, Long> risenNanos = new HashMap<>();
+
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
     private String stored;
     private OptionalLong confirmedNanos = OptionalLong.empty();
@@ -115,16 +118,17 @@ public final class PurgedTimes implements PastPurges.Times {
                 .reduce(0, Math::max);
     }
 
-    /** See {@link PurgedTime#covering}. */
-    long covering(long tombstoneMillis) {
-        return PurgedTime.covering(tombstoneMillis, retention.keepMillis());
-    }
-
-    /** The time for a purge without other regions. One that a wrong clock has put ahead must still rise, or a detached region would not notice the purge. */
+    /**
+     * The time for a purge. It must have risen since the deletes, or a region that was detached before them would not notice the purge. Covering
+     * them is not enough for that if a wrong clock has put the time ahead.
+     */
     long next(KeyspaceState keyspace, long tombstoneMillis) {
-        long known = announcedMillis(keyspace);
-        long dueMillis = covering(covering(PurgeScan.oldMillis(node, retention)));
-        return known > dueMillis ? known + 1 : covering(tombstoneMillis);
+        String name = keyspace.wireName();
+        long keepMillis = retention.keepMillis();
+        boolean hasRisen = risenNanos.containsKey(name)
+                && node.now() - risenNanos.get(name) < TimeUnit.MILLISECONDS.toNanos(keepMillis / 2);
+        return Math.max(
+                PurgedTime.covering(tombstoneMillis, keepMillis), announcedMillis(keyspace) + (hasRisen ? 0 : 1));
     }
 
     /** Whether the time is further ahead than regions can raise it together. */
@@ -139,7 +143,7 @@ public final class PurgedTimes implements PastPurges.Times {
             receiver.accept(true);
             return;
         }
-        times.merge(name, millis, Math::max);
+        raise(name, millis);
         exchange(node.ring().presentAndFutureMembers(), replies -> {
             boolean isMajority = node.ring().isMajority(replies);
             if (isMajority) {
@@ -260,11 +264,20 @@ public final class PurgedTimes implements PastPurges.Times {
     }
 
     private void learn(List<PurgedTime> others) {
-        others.forEach(time -> times.merge(time.keyspace(), time.millis(), Math::max));
+        others.forEach(time -> raise(time.keyspace(), time.millis()));
+    }
+
+    /** The first time that a new node learns may be old, so it does not count as a rise. */
+    private void raise(String name, long millis) {
+        if (times.getOrDefault(name, millis) < millis) {
+            risenNanos.put(name, node.now());
+        }
+        times.merge(name, millis, Math::max);
     }
 
     private void store(Consumer<Boolean> receiver) {
         times.keySet().removeIf(name -> Generation.hasEnded(node.ring().agreed(), name.replace(ASSUMED, "")));
+        risenNanos.keySet().retainAll(times.keySet());
         String text = times.entrySet().stream()
                 .map(time -> time.getValue() + " " + time.getKey())
                 .collect(Collectors.joining("\n"));

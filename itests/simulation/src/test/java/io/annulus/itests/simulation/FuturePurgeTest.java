@@ -1,0 +1,41 @@
+package io.annulus.itests.simulation;
+
+import static io.annulus.itests.simulation.LinkedRings.assertHas;
+
+import io.annulus.api.region.RegionLink;
+import io.annulus.itests.simulation.LinkedRings.Region;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A purge under clocks that were ahead has left a time that already covers later deletes. */
+class FuturePurgeTest {
+    private final LinkedRings rings = new LinkedRings();
+
+    /** The later delete comes just before that time. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 0", "false, 62"})
+    void aDetachedRegionNoticesALaterPurge(boolean hasThirdRegion, int secondsLater) {
+        Region east = rings.region("east", 1);
+        Region west = rings.region("west", 1);
+        rings.link(east, west, RegionLink.Direction.SEND);
+        if (hasThirdRegion) {
+            rings.link(east, rings.region("north", 1), RegionLink.Direction.SEND);
+        }
+        east.put("kept", "old");
+        rings.world.nodes().forEach(node -> node.skewWall(Duration.ofSeconds(100)));
+        rings.seconds(8);
+        east.put("early", "old");
+        east.purge("early");
+        rings.world.nodes().forEach(node -> node.skewWall(Duration.ZERO));
+        rings.seconds(8);
+        east.detach(west);
+        rings.seconds(secondsLater);
+        east.purge("kept");
+
+        east.add(east.linkTo(west).with(RegionLink.Direction.SEND));
+        rings.seconds(5);
+
+        assertHas(west.failToCatchUp(east), "has deleted and purged without this region");
+    }
+}
