@@ -1,22 +1,25 @@
 package io.annulus.itests.general;
 
-import java.util.ArrayDeque;
+import io.annulus.simulator.history.Answer;
+import io.annulus.simulator.history.Answer.Ending;
+import io.annulus.simulator.history.Function;
+import io.annulus.simulator.history.History;
+import io.annulus.simulator.history.Invocation;
+import io.annulus.simulator.history.Level;
+import io.annulus.simulator.history.Mode;
+import io.annulus.simulator.history.Operation;
+import io.annulus.simulator.history.Setting;
+import io.annulus.simulator.judge.LinearizableJudge;
 import java.util.ArrayList;
-import java.util.BitSet;
-import java.util.Deque;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
-import java.util.Set;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
- * The operations on one key, and a search for an order in which they are linearizable (Wing and Gong, with Lowe's memoization). Every
- * written value is unique. The search knows nothing about versions, which are checked against the values separately.
+ * The operations on one key, which must be linearizable. Every written value is unique. {@link LinearizableJudge} knows nothing about versions, so they
+ * are checked against the values here.
  */
 public final class ConditionalHistory {
     /** The value of a key that has none. */
@@ -24,6 +27,8 @@ public final class ConditionalHistory {
 
     /** The condition of an unconditional write. */
     public static final long ANY = -1;
+
+    private static final Level ANY_LEVEL = new Level(1, 1, false);
 
     /** One call. It stays unknown until it is marked otherwise. */
     public static final class Call {
@@ -41,6 +46,19 @@ public final class ConditionalHistory {
             this.written = written;
         }
 
+        private Operation operation(int index) {
+            Function function =
+                    saw.isPresent() ? Function.GET : expected == ANY && !isRefused ? Function.PUT : Function.CAS;
+            Invocation asked = new Invocation(
+                    start, "call " + start, "", function, "", text(written), text(expected), "", ANY_LEVEL, false);
+            Ending ending = end == Long.MAX_VALUE ? Ending.INFO : isRefused ? Ending.FAIL : Ending.OK;
+            List<String> read = text(saw.orElse(ABSENT)).stream().toList();
+            OptionalLong none = OptionalLong.empty();
+            Answer answer = new Answer(
+                    end, ending, read, none, none, "", Optional.empty(), Optional.empty(), isRefused ? "mismatch" : "");
+            return new Operation(index, asked, Optional.of(answer));
+        }
+
         @Override
         public String toString() {
             return start + ".." + (end == Long.MAX_VALUE ? "?" : end)
@@ -49,8 +67,6 @@ public final class ConditionalHistory {
                             : " " + expected + (isRefused ? " refused" : "->" + written));
         }
     }
-
-    private record Position(BitSet done, long value) {}
 
     private final List<Call> calls = new ArrayList<>();
     private final Map<Long, Long> valuesByVersion = new HashMap<>();
@@ -119,11 +135,13 @@ public final class ConditionalHistory {
     }
 
     public List<String> violations() {
-        List<Call> relevant = relevant();
-        return isLinearizable(relevant)
-                ? violations
-                : Stream.concat(violations.stream(), Stream.of("not linearizable: " + relevant))
-                        .toList();
+        List<Call> relevant = calls.stream().filter(call -> !call.isVoid).toList();
+        List<Operation> operations = new ArrayList<>();
+        relevant.forEach(call -> operations.add(call.operation(operations.size())));
+        History history = new History(Setting.of(Mode.REGISTER), operations, List.of(), List.of());
+        List<String> all = new ArrayList<>(violations);
+        new LinearizableJudge().judge(history).forEach(found -> all.add(found.text() + ". Calls: " + relevant));
+        return all;
     }
 
     private void note(long version, long value) {
@@ -133,49 +151,7 @@ public final class ConditionalHistory {
         }
     }
 
-    /** An unknown write of a value that nobody saw or expected can be placed after everything else, unless it may have caused a refusal. */
-    private List<Call> relevant() {
-        Set<Long> noticed = new HashSet<>(Set.of(ABSENT));
-        calls.forEach(call -> noticed.add(call.saw.orElse(call.expected)));
-        long lastRefusal = calls.stream()
-                .filter(call -> call.isRefused)
-                .mapToLong(call -> call.end)
-                .max()
-                .orElse(0);
-        return calls.stream()
-                .filter(call -> !call.isVoid
-                        && (call.end != Long.MAX_VALUE || noticed.contains(call.written) || call.start < lastRefusal))
-                .toList();
-    }
-
-    private static boolean isLinearizable(List<Call> calls) {
-        Deque<Position> open = new ArrayDeque<>(List.of(new Position(new BitSet(), ABSENT)));
-        Set<Position> seen = new HashSet<>(open);
-        while (!open.isEmpty()) {
-            Position at = open.pop();
-            long firstEnd = IntStream.range(0, calls.size())
-                    .filter(i -> !at.done().get(i))
-                    .mapToLong(i -> calls.get(i).end)
-                    .min()
-                    .orElse(Long.MAX_VALUE);
-            if (firstEnd == Long.MAX_VALUE) {
-                return true;
-            }
-            for (int i = at.done().nextClearBit(0);
-                    i < calls.size() && calls.get(i).start < firstEnd;
-                    i = at.done().nextClearBit(i + 1)) {
-                Call call = calls.get(i);
-                if (call.saw.isPresent()
-                        ? call.saw.getAsLong() == at.value()
-                        : call.expected == ANY || (call.expected == at.value()) != call.isRefused) {
-                    BitSet done = (BitSet) at.done().clone();
-                    done.set(i);
-                    Optional.of(new Position(done, call.saw.isPresent() || call.isRefused ? at.value() : call.written))
-                            .filter(seen::add)
-                            .ifPresent(open::push);
-                }
-            }
-        }
-        return false;
+    private static Optional<String> text(long value) {
+        return value == ABSENT ? Optional.empty() : Optional.of(Long.toString(value));
     }
 }
