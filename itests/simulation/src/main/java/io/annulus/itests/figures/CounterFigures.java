@@ -7,17 +7,13 @@ import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.type.Counter;
 import io.annulus.api.type.Increment;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedRandom;
 import io.annulus.simulator.SimulatedWorld;
-import io.annulus.testkit.wiring.Seams;
-import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.BooleanSupplier;
 
 /** Whether a counter is exact where clients are told of timeouts and submit their increments again. */
 final class CounterFigures implements Measurement {
@@ -51,7 +47,7 @@ final class CounterFigures implements Measurement {
 
         private final SimulatedWorld world;
         private final SimulatedRandom random;
-        private final List<SimulatedAnnulus> nodes;
+        private final SimulatedRing store;
         private int begun;
         private int done;
         private int retries;
@@ -60,24 +56,26 @@ final class CounterFigures implements Measurement {
             world = new SimulatedWorld(seed);
             random = world.random().fork("counters");
             KeyspaceSettings settings = KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 3);
-            nodes = world.addNodes(3).stream()
-                    .map(node -> new SimulatedAnnulus(node, List.of(settings), Seams.NONE))
-                    .toList();
+            store = SimulatedRing.of(3)
+                    .in(world, "n")
+                    .keyspaces(settings)
+                    .limit(LIMIT)
+                    .poll(Duration.ZERO)
+                    .boot();
         }
 
         private void run() {
-            await("a ring", () -> nodes.stream()
-                    .allMatch(node -> node.serves() && node.keyspace(KEYSPACE).isPresent()));
+            store.untilAll("a ring", store::serves);
             for (int client = 0; client < CLIENTS; client++) {
                 new Client(random.nextLong()).next();
             }
             cutOff();
-            await("all increments", () -> done == INCREMENTS);
+            store.until("all increments", () -> done == INCREMENTS);
             world.network().heal();
         }
 
         private void cutOff() {
-            List<SimulatedNode> all = nodes.stream().map(SimulatedAnnulus::node).toList();
+            List<SimulatedNode> all = world.nodes();
             SimulatedNode one = all.get(random.nextInt(all.size()));
             world.network().heal();
             world.network()
@@ -91,26 +89,14 @@ final class CounterFigures implements Measurement {
         }
 
         private long total() {
-            CompletableFuture<Long> total = keyspace()
+            return store.await(keyspace()
                     .counter(KEY)
                     .with(ReadOptions.quorum(), WriteOptions.defaults())
-                    .get()
-                    .toCompletableFuture();
-            await("the total", total::isDone);
-            return total.getNow(null);
+                    .get());
         }
 
         private Keyspace keyspace() {
-            Optional<Keyspace> keyspace =
-                    nodes.get(random.nextInt(nodes.size())).keyspace(KEYSPACE);
-            return keyspace.orElseThrow(() -> new IllegalStateException("A running node is not serving."));
-        }
-
-        private void await(String what, BooleanSupplier condition) {
-            if (!world.runUntil(condition, LIMIT)) {
-                throw new IllegalStateException("Timed out after " + LIMIT + " waiting for " + what + "; " + done
-                        + " increments completed (seed " + world.seed() + ").");
-            }
+            return store.keyspace(1 + random.nextInt(3));
         }
 
         /** Numbers its increments, and submits each until it hears that it is done. */

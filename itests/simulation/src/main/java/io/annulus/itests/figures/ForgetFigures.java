@@ -6,18 +6,15 @@ import io.annulus.itests.simulation.ClusterRun;
 import io.annulus.itests.simulation.Drawing;
 import io.annulus.itests.simulation.RunConfig;
 import io.annulus.itests.simulation.RunResult;
-import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.FaultPlan;
 import io.annulus.simulator.history.Function;
-import io.annulus.testkit.wiring.Seams;
-import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.testkit.wiring.Upkeep;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
-import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
 /** Whether deletes are forgotten, and what they deleted never comes back. */
@@ -28,8 +25,6 @@ final class ForgetFigures implements Measurement {
 
     /** Clients hurry, so that there is a delete in every few milliseconds. */
     private static final Duration THINK = Duration.ofMillis(8);
-
-    private static final Duration LIMIT = Duration.ofMinutes(1);
 
     @Override
     public String name() {
@@ -77,36 +72,21 @@ final class ForgetFigures implements Measurement {
     private static Figure healthy(long seed) {
         TombstoneConfig tombstones = new TombstoneConfig(30_000, 10_000, 15_000);
         Upkeep upkeep = new Upkeep(RepairConfig.defaults().comparingIn(COMPARED_SECONDS), tombstones, 0);
-        StoreWorld store = new StoreWorld(seed, 3, Seams.NONE, upkeep, StoreKind.MAP);
-        Keyspace keyspace =
-                store.nodes().get(0).keyspace(StoreWorld.KEYSPACE.name()).orElseThrow();
+        SimulatedRing store = MeasuredRings.small(seed, 3).upkeep(upkeep).start();
+        Keyspace keyspace = store.keyspace(1);
         for (int i = 0; i < KEYS; i++) {
             byte[] key = ("key" + i).getBytes(StandardCharsets.UTF_8);
-            await(store, keyspace.put(key, new byte[1]).toCompletableFuture());
-            await(
-                    store,
-                    keyspace.get(key)
-                            .thenCompose(seen -> keyspace.delete(key, WriteOptions.replacing(seen.context())))
-                            .toCompletableFuture());
+            store.await(keyspace.put(key, new byte[1]));
+            store.await(keyspace.get(key)
+                    .thenCompose(seen -> keyspace.delete(key, WriteOptions.replacing(seen.context()))));
         }
-        store.world().runFor(Duration.ofSeconds(2 * COMPARED_SECONDS));
+        store.world.runFor(Duration.ofSeconds(2 * COMPARED_SECONDS));
         long forgotten =
-                store.nodes().stream().mapToLong(ForgetFigures::forgotten).sum();
+                store.stores().mapToLong(node -> node.tombstones().forgotten()).sum();
         return new Figure(
                 "tombstones of " + KEYS + " deleted keys purged after two anti-entropy rounds on healthy nodes",
                 "all",
                 String.valueOf(forgotten),
                 forgotten == KEYS);
-    }
-
-    private static long forgotten(SimulatedAnnulus node) {
-        return node.annulus().orElseThrow().tombstones().forgotten();
-    }
-
-    private static void await(StoreWorld store, CompletableFuture<?> future) {
-        if (!store.world().runUntil(future::isDone, LIMIT)) {
-            throw new IllegalStateException("No result after " + LIMIT + ".");
-        }
-        future.join();
     }
 }

@@ -1,26 +1,21 @@
 package io.annulus.itests.figures;
 
-import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.repair.Repairs;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.Messenger;
 import io.annulus.api.storage.Job;
 import io.annulus.itests.simulation.StoreKind;
-import io.annulus.repair.RepairConfig;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedStore.Damage;
-import io.annulus.simulator.SimulatedWorld;
 import io.annulus.storage.testkit.LsmStore;
-import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import io.annulus.testkit.wiring.Upkeep;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 
 /** What becomes of data while disks rot, a node is cut off, or all lose their power. */
@@ -50,28 +45,25 @@ final class HealingFigures implements Measurement {
 
     /** Flips bits of sorted tables, one at a time, and has all read. */
     private static Figure flippedBits(long seed) {
-        StoreWorld store = new StoreWorld(seed, 3, Seams.NONE, RepairConfig.defaults(), StoreKind.LSM);
+        SimulatedRing store = MeasuredRings.small(seed, 3)
+                .upkeep(Upkeep.USUAL)
+                .storage(StoreKind.LSM::useIn)
+                .start();
         for (int i = 0; i < FLIP_KEYS; i++) {
-            await(store.world(), put(store, 0, "key" + i));
+            store.await(put(store, 0, "key" + i));
         }
-        store.world().runFor(Duration.ofSeconds(30));
-        SimulatedAnnulus damaged = store.nodes().get(1);
+        store.seconds(30);
+        SimulatedNode damaged = store.node(2);
         int healed = 0;
         for (int flip = 0; flip < FLIPS; flip++) {
-            ((LsmStore) damaged.node().store()).files().damage(Damage.FLIPPED_BIT, path -> path.endsWith(".sst"));
+            ((LsmStore) damaged.store()).files().damage(Damage.FLIPPED_BIT, path -> path.endsWith(".sst"));
             Job[] scrub = new Job[1];
-            damaged.node()
-                    .run(() -> scrub[0] = damaged.node().storage().integrity().verify(PACE));
-            store.world().runUntil(() -> scrub[0].state().isEnd(), SCRUB_LIMIT);
+            damaged.run(() -> scrub[0] = damaged.storage().integrity().verify(PACE));
+            store.within(SCRUB_LIMIT, () -> scrub[0].state().isEnd());
             boolean isFound = scrub[0].state() == Job.State.FAILED;
-            boolean isWhole = store.world()
-                    .runUntil(
-                            () -> damaged.node()
-                                    .storage()
-                                    .integrity()
-                                    .quarantined()
-                                    .isEmpty(),
-                            SCRUB_LIMIT);
+            boolean isWhole = store.within(
+                    SCRUB_LIMIT,
+                    () -> damaged.storage().integrity().quarantined().isEmpty());
             healed += isFound && isWhole ? 1 : 0;
         }
         return new Figure(
@@ -85,28 +77,21 @@ final class HealingFigures implements Measurement {
     /** One node of three is cut off while the others go on, and comes back. */
     private static Figure partition(long seed) {
         RepairTraffic traffic = new RepairTraffic();
-        Seams counting = new Seams() {
-            @Override
-            public Messenger messenger(SimulatedNode node, Messenger real) {
-                return traffic.counting(real);
-            }
-        };
-        StoreWorld store =
-                new StoreWorld(seed, 3, counting, RepairConfig.defaults().comparingIn(0), StoreKind.MAP);
-        SimulatedNode away = store.nodes().get(0).node();
-        Cancellable cut = store.world().network().isolate(away);
+        SimulatedRing store = MeasuredRings.small(seed, 3)
+                .messenger((node, real) -> traffic.counting(real))
+                .start();
+        Cancellable cut = store.isolate(1);
         int written = 0;
-        long end = store.world().nanos() + PARTITION.toNanos();
-        for (; store.world().nanos() < end; written++) {
+        long end = store.world.nanos() + PARTITION.toNanos();
+        for (; store.world.nanos() < end; written++) {
             put(store, 1 + written % 2, "key" + written);
-            store.world().runFor(Duration.ofSeconds(1).dividedBy(PER_SECOND));
+            store.world.runFor(Duration.ofSeconds(1).dividedBy(PER_SECOND));
         }
         long bytes = traffic.bytes() / written;
         traffic.reset();
         cut.cancel();
-        store.world()
-                .runUntil(() -> hints(store) == 0 && store.nodes().stream().allMatch(HealingFigures::seesAll), LIMIT);
-        long copied = compare(store, store.nodes().get(0));
+        store.within(LIMIT, () -> hints(store) == 0 && store.nodes().stream().allMatch(HealingFigures::seesAll));
+        long copied = store.repair(1).records();
         double times = (double) traffic.bytes() / (bytes * written);
         return new Figure(
                 "bytes sent to catch up a node after a " + PARTITION.toHours()
@@ -123,17 +108,18 @@ final class HealingFigures implements Measurement {
 
     /** All nodes lose their power at once, in the midst of writes. */
     private static Figure powerCuts(long seed) {
-        StoreWorld store = new StoreWorld(seed, 3, Seams.NONE, RepairConfig.defaults(), StoreKind.LSM);
+        SimulatedRing store = MeasuredRings.small(seed, 3)
+                .upkeep(Upkeep.USUAL)
+                .storage(StoreKind.LSM::useIn)
+                .start();
         int acknowledged = 0;
         for (int outage = 0; outage < OUTAGES; outage++) {
             for (int i = 0; i < OUTAGE_KEYS; i++) {
-                await(store.world(), put(store, i % 3, "key" + acknowledged));
+                store.await(put(store, i % 3, "key" + acknowledged));
                 acknowledged++;
             }
             put(store, 0, "unfinished" + outage);
-            store.nodes().forEach(node -> node.node().crash());
-            store.nodes().forEach(node -> node.node().restart());
-            store.awaitReady();
+            store.powerCycleAll();
         }
         int lost = lost(store, acknowledged);
         return new Figure(
@@ -143,48 +129,26 @@ final class HealingFigures implements Measurement {
                 lost == 0);
     }
 
-    private static CompletionStage<?> put(StoreWorld store, int node, String key) {
-        return keyspace(store, node)
+    private static CompletionStage<?> put(SimulatedRing store, int node, String key) {
+        return store.keyspace(1 + node)
                 .put(key.getBytes(StandardCharsets.UTF_8), new byte[VALUE_BYTES], WriteOptions.acks(2));
     }
 
-    private static int lost(StoreWorld store, int keys) {
+    private static int lost(SimulatedRing store, int keys) {
         int lost = 0;
         for (int i = 0; i < keys; i++) {
             CompletionStage<ReadResult> read =
-                    keyspace(store, i % 3).get(("key" + i).getBytes(StandardCharsets.UTF_8), ReadOptions.quorum());
-            lost += await(store.world(), read) instanceof ReadResult.Found ? 0 : 1;
+                    store.keyspace(1 + i % 3).get(("key" + i).getBytes(StandardCharsets.UTF_8), ReadOptions.quorum());
+            lost += store.await(read) instanceof ReadResult.Found ? 0 : 1;
         }
         return lost;
     }
 
-    private static Keyspace keyspace(StoreWorld store, int node) {
-        return store.nodes().get(node).keyspace(StoreWorld.KEYSPACE.name()).orElseThrow();
-    }
-
-    /** Records that a node lacked. */
-    private static long compare(StoreWorld store, SimulatedAnnulus node) {
-        Repairs repairs = node.repairs().orElseThrow();
-        node.node().run(() -> repairs.compare(true));
-        store.world().runUntil(() -> repairs.status().requested().orElseThrow().over(), LIMIT);
-        return repairs.status().requested().orElseThrow().records();
-    }
-
-    private static long hints(StoreWorld store) {
-        return store.nodes().stream()
-                .mapToLong(node -> node.annulus().orElseThrow().status().hints().records())
-                .sum();
+    private static long hints(SimulatedRing store) {
+        return store.stores().mapToLong(node -> node.status().hints().records()).sum();
     }
 
     private static boolean seesAll(SimulatedAnnulus node) {
         return node.annulus().orElseThrow().status().membersUp() == 3;
-    }
-
-    private static <T> T await(SimulatedWorld world, CompletionStage<T> stage) {
-        CompletableFuture<T> future = stage.toCompletableFuture();
-        if (!world.runUntil(future::isDone, LIMIT)) {
-            throw new IllegalStateException("No result after " + LIMIT + ".");
-        }
-        return future.join();
     }
 }

@@ -1,9 +1,9 @@
 package io.annulus.itests.figures;
 
 import io.annulus.api.LoadStatus;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.Latency;
 import io.annulus.simulator.SimulatedNode;
-import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.List;
@@ -26,13 +26,13 @@ final class LatencyFigures implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        StoreWorld store = new StoreWorld(seed, NODES, Seams.NONE);
+        SimulatedRing store = MeasuredRings.small(seed, NODES).start();
         List<SimulatedAnnulus> clients = store.nodes().subList(1, NODES);
-        SteadyLoad healthy = new SteadyLoad(store.world(), clients, "healthy").run(PER_SECOND, DURATION);
+        SteadyLoad healthy = new SteadyLoad(store.world, clients, "healthy").run(PER_SECOND, DURATION);
         long reads = sum(clients, true);
         long extra = sum(clients, false);
-        slowDown(store, store.nodes().get(0).node());
-        SteadyLoad slow = new SteadyLoad(store.world(), clients, "slow").run(PER_SECOND, DURATION);
+        slowDown(store, store.node(1));
+        SteadyLoad slow = new SteadyLoad(store.world, clients, "slow").run(PER_SECOND, DURATION);
         double share = (double) (sum(clients, false) - extra) / (sum(clients, true) - reads);
         return List.of(
                 times("reads", healthy.slowestReads(), slow.slowestReads()),
@@ -44,11 +44,11 @@ final class LatencyFigures implements Measurement {
                         share <= MOST_EXTRA));
     }
 
-    private static void slowDown(StoreWorld store, SimulatedNode slow) {
+    private static void slowDown(SimulatedRing store, SimulatedNode slow) {
         for (SimulatedAnnulus other : store.nodes()) {
             if (other.node() != slow) {
-                store.world().network().alter(slow, other.node(), settings -> settings.with(SLOW));
-                store.world().network().alter(other.node(), slow, settings -> settings.with(SLOW));
+                store.world.network().alter(slow, other.node(), settings -> settings.with(SLOW));
+                store.world.network().alter(other.node(), slow, settings -> settings.with(SLOW));
             }
         }
     }

@@ -2,9 +2,7 @@ package io.annulus.itests.figures;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
-import io.annulus.api.runtime.Messenger;
-import io.annulus.simulator.SimulatedNode;
-import io.annulus.testkit.wiring.Seams;
+import io.annulus.rig.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.Comparator;
 import java.util.List;
@@ -36,7 +34,7 @@ final class OverloadFigures implements Measurement {
                 .max(Comparator.comparingInt(Map.Entry::getValue))
                 .orElseThrow()
                 .getKey();
-        StoreWorld store = busyStore(seed);
+        SimulatedRing store = busyStore(seed);
         SteadyLoad overload = load(store, TIMES * capacity);
         double share = (double) overload.succeeded() / done.get(capacity);
         long applied = applied(store, overload.refusedKeys());
@@ -50,27 +48,21 @@ final class OverloadFigures implements Measurement {
                 new Figure("rejected writes that were applied", "0", Long.toString(applied), applied == 0));
     }
 
-    private static SteadyLoad load(StoreWorld store, int perSecond) {
-        return new SteadyLoad(store.world(), store.nodes(), "key").run(perSecond, DURATION);
+    private static SteadyLoad load(SimulatedRing store, int perSecond) {
+        return new SteadyLoad(store.world, store.nodes(), "key").run(perSecond, DURATION);
     }
 
-    private static StoreWorld busyStore(long seed) {
-        return new StoreWorld(seed, NODES, new Seams() {
-            @Override
-            public Messenger messenger(SimulatedNode node, Messenger real) {
-                return new BusyMessenger(node, real, COST_NANOS);
-            }
-        });
+    private static SimulatedRing busyStore(long seed) {
+        return MeasuredRings.busy(seed, NODES, COST_NANOS).start();
     }
 
-    private static long applied(StoreWorld store, List<byte[]> keys) {
-        Keyspace keyspace =
-                store.nodes().get(0).keyspace(StoreWorld.KEYSPACE.name()).orElseThrow();
+    private static long applied(SimulatedRing store, List<byte[]> keys) {
+        Keyspace keyspace = store.keyspace(1);
         long applied = 0;
         for (byte[] key : keys.subList(0, Math.min(SAMPLE, keys.size()))) {
             boolean[] absent = new boolean[1];
             keyspace.get(key).thenAccept(result -> absent[0] = result instanceof ReadResult.Absent);
-            store.world().runFor(Duration.ofMillis(20));
+            store.world.runFor(Duration.ofMillis(20));
             applied += absent[0] ? 0 : 1;
         }
         return applied;

@@ -1,7 +1,6 @@
 package io.annulus.itests.figures;
 
 import io.annulus.api.repair.RepairRound;
-import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
@@ -9,15 +8,13 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.itests.simulation.ForwardingVersioning;
-import io.annulus.itests.simulation.StoreKind;
-import io.annulus.repair.RepairConfig;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.versioning.RecordVersioning;
 import java.nio.charset.StandardCharsets;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -30,13 +27,12 @@ final class RepairFigures implements Measurement {
     private static final int AT_ONCE = 10_000;
     private static final int MOST_BYTES_IN_STEP = 100_000;
     private static final int MOST_BYTES_FOR_ONE = 1_000_000;
-    private static final Duration LIMIT = Duration.ofMinutes(10);
     private static final byte[] NO_CONTEXT = new byte[0];
 
     private final RecordFormat versioning = new RecordVersioning();
     private final RepairTraffic traffic = new RepairTraffic();
     private long hashed;
-    private StoreWorld store;
+    private SimulatedRing store;
 
     @Override
     public String name() {
@@ -45,12 +41,12 @@ final class RepairFigures implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        store = new StoreWorld(seed, 3, new Listening(), RepairConfig.defaults().comparingIn(0), StoreKind.MAP);
+        store = MeasuredRings.small(seed, 3).seams(new Listening()).start();
         fill();
-        compare();
+        store.repair(1);
         traffic.reset();
         hashed = 0;
-        RepairRound inStep = compare();
+        RepairRound inStep = store.repair(1);
         Figure verified = new Figure(
                 "bytes that a node exchanges with two others to verify that " + KEYS + " keys are in sync",
                 "under 100 kB, without reading them",
@@ -61,12 +57,12 @@ final class RepairFigures implements Measurement {
 
     private Figure oneDiffers() {
         byte[] key = "another".getBytes(StandardCharsets.UTF_8);
-        put(store.nodes().get(1), key, new Stamp(new Dot(2, 1), 1, 0));
-        store.world().runFor(Duration.ofSeconds(1));
+        put(store.at(2), key, new Stamp(new Dot(2, 1), 1, 0));
+        store.seconds(1);
         traffic.reset();
-        RepairRound round = compare();
-        SimulatedNode first = store.nodes().get(0).node();
-        boolean healed = first.disk().synced(StoreWorld.KEYSPACE.name(), Token.of(key), key).length > 0;
+        RepairRound round = store.repair(1);
+        SimulatedNode first = store.node(1);
+        boolean healed = first.disk().synced(MeasuredRings.FIGURES.name(), Token.of(key), key).length > 0;
         return new Figure(
                 "the same when one of the keys exists only on another node",
                 "found and copied, under 1 MB",
@@ -80,36 +76,20 @@ final class RepairFigures implements Measurement {
             Stamp stamp = new Stamp(new Dot(1, number + 1), number + 1, 0);
             store.nodes().forEach(node -> put(node, key, stamp));
             if (number % AT_ONCE == 0) {
-                store.world().runFor(Duration.ofSeconds(1));
+                store.seconds(1);
             }
         }
-        store.world().runFor(Duration.ofSeconds(1));
+        store.seconds(1);
     }
 
     private void put(SimulatedAnnulus node, byte[] key, Stamp stamp) {
         byte[] record = versioning.delta(NO_CONTEXT, stamp, Optional.of(new byte[VALUE_BYTES]));
         node.node().run(() -> {
-            Table table = node.node().storage().openTable(StoreWorld.KEYSPACE.table(versioning));
+            Table table = node.node().storage().openTable(MeasuredRings.FIGURES.table(versioning));
             table.append(Token.of(key), key, record, Completion.of(done -> {}, failure -> {
                 throw new IllegalStateException(failure);
             }));
         });
-    }
-
-    /** Has the first node compare all that it holds. */
-    private RepairRound compare() {
-        SimulatedAnnulus first = store.nodes().get(0);
-        Repairs repairs = first.repairs().orElseThrow();
-        first.node().run(() -> repairs.compare(true));
-        boolean isOver = store.world().runUntil(() -> requested(repairs).over(), LIMIT);
-        if (!isOver) {
-            throw new IllegalStateException("Anti-entropy did not finish within " + LIMIT + ": " + requested(repairs));
-        }
-        return requested(repairs);
-    }
-
-    private static RepairRound requested(Repairs repairs) {
-        return repairs.status().requested().orElseThrow();
     }
 
     private String kilobytes() {

@@ -1,8 +1,7 @@
 package io.annulus.itests.figures;
 
-import io.annulus.api.runtime.Messenger;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
-import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +18,7 @@ final class ReturnFigures implements Measurement {
     private static final Duration AFTERWARDS = Duration.ofMinutes(3);
     private static final double MOST_TIMES = 1.5;
 
-    private StoreWorld store;
+    private SimulatedRing store;
     private long drainedNanos;
 
     @Override
@@ -29,19 +28,14 @@ final class ReturnFigures implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        store = new StoreWorld(seed, NODES, new Seams() {
-            @Override
-            public Messenger messenger(SimulatedNode node, Messenger real) {
-                return new BusyMessenger(node, real, COST_NANOS);
-            }
-        });
-        SimulatedNode lost = store.nodes().get(0).node();
+        store = MeasuredRings.busy(seed, NODES, COST_NANOS).start();
+        SimulatedNode lost = store.node(1);
         SteadyLoad healthy = load("healthy", USUAL);
         lost.crash();
         load("outage", OUTAGE);
         long owed = hints();
         lost.restart();
-        long begin = store.world().nanos();
+        long begin = store.world.nanos();
         drainedNanos = 0;
         lookForTheEnd();
         SteadyLoad returned = load("returned", AFTERWARDS);
@@ -59,14 +53,14 @@ final class ReturnFigures implements Measurement {
     }
 
     private SteadyLoad load(String name, Duration duration) {
-        return new SteadyLoad(store.world(), store.nodes().subList(1, NODES), name).run(PER_SECOND, duration);
+        return new SteadyLoad(store.world, store.nodes().subList(1, NODES), name).run(PER_SECOND, duration);
     }
 
     private void lookForTheEnd() {
         if (hints() == 0) {
-            drainedNanos = store.world().nanos();
+            drainedNanos = store.world.nanos();
         } else {
-            store.world().after(Duration.ofMillis(250), this::lookForTheEnd);
+            store.world.after(Duration.ofMillis(250), this::lookForTheEnd);
         }
     }
 

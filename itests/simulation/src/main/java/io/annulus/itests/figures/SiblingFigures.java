@@ -3,16 +3,15 @@ package io.annulus.itests.figures;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.rig.sim.TestData;
 import io.annulus.simulator.SimulatedRandom;
-import io.annulus.testkit.wiring.Seams;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 
 /**
  * Whether siblings are just the values that nobody has replaced. In each round some of many writers read one key and overwrite what they
@@ -26,7 +25,7 @@ final class SiblingFigures implements Measurement {
     private static final byte[] KEY = "shared".getBytes(StandardCharsets.UTF_8);
     private static final Duration LIMIT = Duration.ofSeconds(30);
 
-    private StoreWorld store;
+    private SimulatedRing store;
     private SimulatedRandom random;
     private final Set<String> alive = new HashSet<>();
     private final Set<String> replaced = new HashSet<>();
@@ -41,14 +40,14 @@ final class SiblingFigures implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        store = new StoreWorld(seed, 3, Seams.NONE);
-        random = store.world().random().fork("writers");
+        store = MeasuredRings.small(seed, 3).start();
+        random = store.world.random().fork("writers");
         int wrong = 0;
         int most = 0;
         for (int round = 0; round < ROUNDS; round++) {
             open = 1 + random.nextInt(WRITERS);
             for (int writer = open; writer > 0; writer--) {
-                store.world().after(Duration.ofMillis(random.nextInt(ROUND_MILLIS)), this::readAndOverwrite);
+                store.world.after(Duration.ofMillis(random.nextInt(ROUND_MILLIS)), this::readAndOverwrite);
             }
             await(() -> open == 0);
             alive.removeAll(replaced);
@@ -70,7 +69,7 @@ final class SiblingFigures implements Measurement {
         String value = "value-" + ++number;
         keyspace().get(KEY).whenComplete((seen, cause) -> {
             if (isDone(cause)) {
-                store.world().after(Duration.ofMillis(random.nextInt(ROUND_MILLIS)), () -> overwrite(value, seen));
+                store.world.after(Duration.ofMillis(random.nextInt(ROUND_MILLIS)), () -> overwrite(value, seen));
             }
         });
     }
@@ -92,31 +91,22 @@ final class SiblingFigures implements Measurement {
     }
 
     private Keyspace keyspace() {
-        return store.nodes()
-                .get(random.nextInt(store.nodes().size()))
-                .keyspace(StoreWorld.KEYSPACE.name())
-                .orElseThrow();
+        return store.keyspace(1 + random.nextInt(store.nodes().size()));
     }
 
     private Set<String> siblings() {
-        CompletableFuture<ReadResult> last = keyspace().get(KEY).toCompletableFuture();
-        await(last::isDone);
-        return texts(last.join());
+        return texts(store.await(keyspace().get(KEY)));
     }
 
     private static Set<String> texts(ReadResult seen) {
-        return seen.values().stream()
-                .map(value -> new String(value, StandardCharsets.UTF_8))
-                .collect(Collectors.toSet());
+        return Set.copyOf(TestData.texts(seen.values()));
     }
 
     private void await(BooleanSupplier condition) {
-        boolean met = store.world().runUntil(() -> failure != null || condition.getAsBoolean(), LIMIT);
+        boolean met = store.world.runUntil(() -> failure != null || condition.getAsBoolean(), LIMIT);
         if (!met || failure != null) {
             throw new IllegalStateException(
-                    "An operation failed on a healthy cluster (seed "
-                            + store.world().seed() + ").",
-                    failure);
+                    "An operation failed on a healthy cluster (seed " + store.world.seed() + ").", failure);
         }
     }
 }

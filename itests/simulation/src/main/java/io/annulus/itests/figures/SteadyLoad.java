@@ -57,7 +57,7 @@ final class SteadyLoad {
 
     private void next() {
         Keyspace keyspace = through.get(begun / 2 % through.size())
-                .keyspace(StoreWorld.KEYSPACE.name())
+                .keyspace(MeasuredRings.FIGURES.name())
                 .orElseThrow();
         boolean read = begun % 2 == 1 && !written.isEmpty();
         begun++;

@@ -3,14 +3,11 @@ package io.annulus.itests.figures;
 import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
-import io.annulus.api.runtime.Messenger;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioning;
 import io.annulus.itests.simulation.StoreKind;
-import io.annulus.repair.RepairConfig;
-import io.annulus.simulator.SimulatedNode;
-import io.annulus.testkit.wiring.Seams;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.versioning.RecordVersioning;
 import java.nio.charset.StandardCharsets;
@@ -38,23 +35,18 @@ final class UpkeepFigures implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        Seams busyNodes = new Seams() {
-            @Override
-            public Messenger messenger(SimulatedNode node, Messenger real) {
-                return new BusyMessenger(node, real, COST_NANOS);
-            }
-        };
-        RepairConfig alone = RepairConfig.defaults().comparingIn(0);
-        StoreWorld store = new StoreWorld(seed, NODES, busyNodes, alone, StoreKind.LSM);
+        SimulatedRing store = MeasuredRings.busy(seed, NODES, COST_NANOS)
+                .storage(StoreKind.LSM::useIn)
+                .start();
         fill(store);
-        SteadyLoad calm = new SteadyLoad(store.world(), store.nodes(), "calm").run(PER_SECOND, DURATION);
-        SimulatedAnnulus behind = store.nodes().get(0);
+        SteadyLoad calm = new SteadyLoad(store.world, store.nodes(), "calm").run(PER_SECOND, DURATION);
+        SimulatedAnnulus behind = store.at(1);
         Repairs repairs = behind.repairs().orElseThrow();
         behind.node().run(() -> {
             repairs.compare(true);
             behind.node().storage().integrity().verify(PACE);
         });
-        SteadyLoad busy = new SteadyLoad(store.world(), store.nodes(), "busy").run(PER_SECOND, DURATION);
+        SteadyLoad busy = new SteadyLoad(store.world, store.nodes(), "busy").run(PER_SECOND, DURATION);
         long records = repairs.status().requested().orElseThrow().records();
         return List.of(
                 times("reads", calm.slowestReads(), busy.slowestReads(), records),
@@ -62,7 +54,7 @@ final class UpkeepFigures implements Measurement {
     }
 
     /** Records that all owners hold but the first node. */
-    private static void fill(StoreWorld store) {
+    private static void fill(SimulatedRing store) {
         Versioning versioning = new RecordVersioning();
         for (int i = 0; i < MISSED; i++) {
             byte[] key = ("missed" + i).getBytes(StandardCharsets.UTF_8);
@@ -71,16 +63,16 @@ final class UpkeepFigures implements Measurement {
             for (SimulatedAnnulus node : store.nodes().subList(1, NODES)) {
                 node.node().run(() -> node.node()
                         .storage()
-                        .openTable(StoreWorld.KEYSPACE.table(versioning))
+                        .openTable(MeasuredRings.FIGURES.table(versioning))
                         .append(Token.of(key), key, record, Completion.of(done -> {}, failure -> {
                             throw new IllegalStateException(failure);
                         })));
             }
             if (i % 50 == 0) {
-                store.world().runFor(Duration.ofMillis(100));
+                store.world.runFor(Duration.ofMillis(100));
             }
         }
-        store.world().runFor(Duration.ofSeconds(1));
+        store.seconds(1);
     }
 
     private static Figure times(String what, double calm, double busy, long records) {

@@ -1,5 +1,7 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.value;
+
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.repair.RepairRound;
@@ -12,14 +14,15 @@ import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
 import io.annulus.itests.simulation.StoreKind;
-import io.annulus.versioning.RecordVersioning;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.rig.sim.TestData;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 
@@ -48,48 +51,48 @@ public record ArcDoubling(int size) implements Measurement {
             throw new IllegalArgumentException(
                     "A join to " + size + " members doubles no arcs. Use a power of two from 4.");
         }
-        ScaleWorld store = new ScaleWorld(
-                seed,
-                size,
-                StoreKind.LSM,
-                ScaleWorld.configured(
-                        KeyspaceMode.LAST_WRITE_WINS, Map.of("compare.seconds", "0", "scrub.seconds", "0")));
-        RingMember joining = store.add();
+        SimulatedRing store = MeasuredRings.atScale(seed, size, KeyspaceMode.LAST_WRITE_WINS)
+                .storage(StoreKind.LSM::useIn)
+                .set("compare.seconds", "0")
+                .set("scrub.seconds", "0")
+                .start();
+        RingMember joining = MeasuredRings.addSpare(store);
         List<byte[]> keys = IntStream.range(0, KEYS_PER_NODE * size)
-                .mapToObj(ScaleWorld::key)
-                .filter(key -> Collections.min(store.owners(key)) < sampled())
+                .mapToObj(TestData::key)
+                .filter(key -> Collections.min(store.owners(key)) <= sampled())
                 .toList();
-        store.each(keys.size(), i -> store.keyspace((int) i % sampled())
-                .put(keys.get((int) i), ScaleWorld.value(i, VALUE_BYTES), WriteOptions.all()));
+        store.each(keys.size(), i -> store.keyspace(1 + (int) i % sampled())
+                .put(keys.get((int) i), value(i, VALUE_BYTES), WriteOptions.all()));
         store.world.runFor(FLUSH);
-        store.awaitUp();
-        int arcs = 1 << store.ring().arcBits();
+        store.awaitAllUp();
+        int arcs = 1 << store.ring(1).arcBits();
         store.change(new RingChange.Join(joining));
         awaitHandover(store);
         long[] heldBytes = new long[size + 1];
         byte[] any = keys.get(0);
         int recordBytes =
-                any.length + store.stored(store.owners(any).get(0), any).orElseThrow().length;
-        keys.forEach(key -> store.owners(key).forEach(owner -> heldBytes[owner] += recordBytes));
+                any.length + store.table(store.owners(any).get(0)).read(any).orElseThrow().length;
+        keys.forEach(key -> store.owners(key).forEach(owner -> heldBytes[owner - 1] += recordBytes));
         List<byte[]> lost = keys.stream()
-                .filter(key -> store.owners(key).get(0) < sampled())
+                .filter(key -> store.owners(key).get(0) <= sampled())
                 .limit(sampled() / 2)
                 .toList();
         store.each(lost.size(), i -> lose(store, lost.get((int) i)));
 
-        long[] before =
-                IntStream.range(0, sampled()).mapToLong(store::repairReads).toArray();
+        long[] before = IntStream.rangeClosed(1, sampled())
+                .mapToLong(i -> MeasuredRings.repairReads(store, i))
+                .toArray();
         long incomplete = compare(store).stream()
                 .filter(round -> round.compared() < round.total())
                 .count();
         double percent = IntStream.range(0, sampled())
-                .mapToDouble(i -> 100.0 * (store.repairReads(i) - before[i]) / heldBytes[i])
+                .mapToDouble(i -> 100.0 * (MeasuredRings.repairReads(store, i + 1) - before[i]) / heldBytes[i])
                 .max()
                 .orElseThrow();
         long repaired = lost.stream()
                 .filter(key -> store.holds(store.owners(key).get(0), key))
                 .count();
-        int arcsNow = 1 << store.ring().arcBits();
+        int arcsNow = 1 << store.ring(1).arcBits();
         return List.of(new Figure(
                 String.format(
                         Locale.ROOT,
@@ -114,21 +117,19 @@ public record ArcDoubling(int size) implements Measurement {
     }
 
     /** The handover reads the arcs that moved, and would repair some of the losses. */
-    private static void awaitHandover(ScaleWorld store) {
-        store.world.runFor(Duration.ofSeconds(2));
-        if (!store.until(Duration.ofMinutes(5), () -> store.nodes.stream()
-                .allMatch(node -> node.repairs().orElseThrow().cleanup().pending() == 0))) {
-            throw new IllegalStateException(
-                    "Former owners still hold the arcs that moved (seed " + store.world.seed() + ").");
-        }
+    private static void awaitHandover(SimulatedRing store) {
+        store.seconds(2);
+        store.untilAll(
+                "former owners to drop the arcs that moved",
+                i -> store.repairs(i).cleanup().pending() == 0);
     }
 
     /** Removes a record from its first owner, and has that written to an SSTable. */
-    private static CompletableFuture<Boolean> lose(ScaleWorld store, byte[] key) {
+    private static CompletableFuture<Boolean> lose(SimulatedRing store, byte[] key) {
         int owner = store.owners(key).get(0);
         CompletableFuture<Boolean> done = new CompletableFuture<>();
         StorageEngine storage = store.node(owner).storage();
-        Table table = storage.openTable(store.keyspace(owner).settings().table(new RecordVersioning()));
+        Table table = store.table(owner).open();
         Completion<Durability> flush = Completion.of(
                 removed -> storage.flushNow()
                         .onEnd(Completion.of(any -> done.complete(true), done::completeExceptionally)),
@@ -137,13 +138,12 @@ public record ArcDoubling(int size) implements Measurement {
         return done;
     }
 
-    private List<RepairRound> compare(ScaleWorld store) {
-        store.nodes.subList(0, sampled()).forEach(node -> node.node()
-                .run(() -> node.repairs().orElseThrow().compare(true)));
-        List<Repairs> all = store.nodes.subList(0, sampled()).stream()
-                .map(node -> node.repairs().orElseThrow())
-                .toList();
-        store.until(Duration.ofMinutes(5), () -> all.stream()
+    private List<RepairRound> compare(SimulatedRing store) {
+        IntStream.rangeClosed(1, sampled())
+                .forEach(i -> store.node(i).run(() -> store.repairs(i).compare(true)));
+        List<Repairs> all =
+                IntStream.rangeClosed(1, sampled()).mapToObj(store::repairs).toList();
+        store.within(Duration.ofMinutes(5), () -> all.stream()
                 .allMatch(repairs ->
                         repairs.status().requested().filter(RepairRound::over).isPresent()));
         return all.stream()

@@ -1,15 +1,17 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.KeyspaceMode;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.workload.HotKeyCallers;
 import io.annulus.simulator.workload.HotKeyCallers.Kind;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -30,15 +32,15 @@ public record ContendedKey(int size, int callers, int millis) implements Measure
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        ScaleWorld store =
-                new ScaleWorld(seed, size, StoreKind.MAP, ScaleWorld.configured(KeyspaceMode.CAUSAL, Map.of()));
+        SimulatedRing store =
+                MeasuredRings.atScale(seed, size, KeyspaceMode.CAUSAL).start();
         return Stream.of(Kind.values()).map(kind -> figure(store, kind)).toList();
     }
 
-    private Figure figure(ScaleWorld store, Kind kind) {
-        byte[] own = ScaleWorld.key(-1 - kind.ordinal());
+    private Figure figure(SimulatedRing store, Kind kind) {
+        byte[] own = key(-1 - kind.ordinal());
         Run one = run(store, kind, own, IntStream.of(store.owners(own).get(0)));
-        Run all = run(store, kind, ScaleWorld.key(kind.ordinal()), IntStream.range(0, size));
+        Run all = run(store, kind, key(kind.ordinal()), store.all());
         return new Figure(
                 String.format(
                         Locale.ROOT,
@@ -57,7 +59,7 @@ public record ContendedKey(int size, int callers, int millis) implements Measure
                 all.failures() == 0 && all.miscounted() == 0 && 2 * all.perSecond() >= one.perSecond());
     }
 
-    private Run run(ScaleWorld store, Kind kind, byte[] key, IntStream from) {
+    private Run run(SimulatedRing store, Kind kind, byte[] key, IntStream from) {
         HotKeyCallers load =
                 new HotKeyCallers(kind, key, from.mapToObj(store::keyspace).toList(), callers);
         store.world.runFor(Duration.ofMillis(millis));

@@ -1,5 +1,7 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.NodeOpinion;
@@ -7,8 +9,9 @@ import io.annulus.api.NodeReport;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
+import io.annulus.rig.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -42,7 +45,7 @@ public record FeedAndStatus(int size) implements Measurement {
     public List<Figure> measure(long seed, int runs) {
         int fewer = Math.max(LEAST_NODES, size / 10);
         Cost small = commands(ring(seed, fewer));
-        ScaleWorld store = ring(seed, size);
+        SimulatedRing store = ring(seed, size);
         List<Figure> figures = new ArrayList<>(new FeedTraffic(store).measure());
         Cost large = commands(store);
         figures.add(new Figure(
@@ -67,25 +70,22 @@ public record FeedAndStatus(int size) implements Measurement {
         return figures;
     }
 
-    static ScaleWorld ring(long seed, int nodes) {
-        return new ScaleWorld(
-                seed,
-                nodes,
-                StoreKind.MAP,
-                ScaleWorld.configured(
-                        KeyspaceMode.LAST_WRITE_WINS,
-                        Map.of("annulus.keyspace-" + ScaleWorld.KEYSPACE + "/feed", "true")));
+    /** A ring whose keyspace has a feed. */
+    public static SimulatedRing ring(long seed, int nodes) {
+        return MeasuredRings.atScale(seed, nodes, KeyspaceMode.LAST_WRITE_WINS)
+                .set("annulus.keyspace-" + MeasuredRings.SCALE + "/feed", "true")
+                .start();
     }
 
     /** The nodes stay down, so the wait runs until its timeout. */
-    private static Cost commands(ScaleWorld store) {
-        int nodes = store.nodes.size();
+    private static Cost commands(SimulatedRing store) {
+        int nodes = store.nodes().size();
         int up = nodes - Math.max(1, nodes / 100);
-        store.nodes.subList(up, nodes).forEach(node -> node.node().crash());
+        store.nodes().subList(up, nodes).forEach(node -> node.node().crash());
         // Writes leave hints at once only for owners that are marked down.
-        for (int i = 0; i < up; i++) {
+        for (int i = 1; i <= up; i++) {
             Annulus observer = store.annulus(i);
-            if (!store.until(
+            if (!store.within(
                     Duration.ofMinutes(1),
                     () -> observer.members().stream()
                                     .filter(view -> view.status() == MemberStatus.DOWN)
@@ -95,25 +95,25 @@ public record FeedAndStatus(int size) implements Measurement {
                         store.node(i) + " has not marked the crashed nodes down after a minute.");
             }
         }
-        store.each(2L * nodes, key -> store.keyspace((int) key % up).put(ScaleWorld.key(key), new byte[1]));
+        store.each(2L * nodes, key -> store.keyspace(1 + (int) key % up).put(key(key), new byte[1]));
 
         WireBytes wire = new WireBytes();
         store.world
                 .network()
                 .deliverOnly((from, message) -> !isOfCommand(message.verb().name()) || wire.count(message));
-        CompletionStage<Map<NodeId, NodeReport>> reports = store.annulus(0).reports(ANSWER_MILLIS);
-        Map<NodeId, NodeOpinion> views = store.await(store.annulus(0).opinions(ANSWER_MILLIS));
+        CompletionStage<Map<NodeId, NodeReport>> reports = store.annulus(1).reports(ANSWER_MILLIS);
+        Map<NodeId, NodeOpinion> views = store.await(store.annulus(1).opinions(ANSWER_MILLIS));
         boolean isRight = store.await(reports).size() == up
                 && views.size() == up
                 && views.values().stream()
                         .allMatch(view -> Collections.frequency(view.beliefs().values(), MemberStatus.UP) == up);
         long statusBytes = wire.of(any -> true);
 
-        Set<NodeId> owing = store.await(store.annulus(0).awaitHints(WAIT_MILLIS));
+        Set<NodeId> owing = store.await(store.annulus(1).awaitHints(WAIT_MILLIS));
         isRight &= owing.size() > nodes - up;
-        for (int i = 0; i < nodes; i++) {
-            boolean owes = i >= up || store.annulus(i).status().hints().records() > 0;
-            isRight &= owes == owing.contains(store.node(i).settings().node());
+        for (int i = 1; i <= nodes; i++) {
+            boolean owes = i > up || store.annulus(i).status().hints().records() > 0;
+            isRight &= owes == owing.contains(store.id(i));
         }
         return new Cost(statusBytes / (up - 1), (wire.of(any -> true) - statusBytes) / (up - 1), isRight);
     }

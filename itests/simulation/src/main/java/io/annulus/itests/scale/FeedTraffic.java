@@ -1,11 +1,14 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.WriteOptions;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.feed.Subscription;
 import io.annulus.api.message.Message;
 import io.annulus.api.runtime.Sender;
 import io.annulus.itests.figures.Figure;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.spi.scan.FeedRequest;
 import io.annulus.spi.scan.FeedSliceRequest;
 import io.annulus.spi.scan.PageReply;
@@ -30,7 +33,7 @@ final class FeedTraffic {
     private static final int MOST_REPEATED_PERCENT = 10;
     private static final Duration LIMIT = Duration.ofMinutes(1);
 
-    private final ScaleWorld store;
+    private final SimulatedRing store;
     private final int size;
     private final int keys;
     private final BitSet followed = new BitSet();
@@ -39,17 +42,17 @@ final class FeedTraffic {
     private long pages;
     private long repeated;
 
-    FeedTraffic(ScaleWorld store) {
+    FeedTraffic(SimulatedRing store) {
         this.store = store;
-        this.size = store.nodes.size();
+        this.size = store.nodes().size();
         this.keys = KEYS_PER_NODE * size;
     }
 
     List<Figure> measure() {
         store.world.network().deliverOnly(this::count);
         FeedCursor start =
-                store.await(store.keyspace(0).changes(FeedCursor.now())).next();
-        Subscription follower = store.keyspace(0).follow(start, (key, now) -> followed.set(numberOf(key)));
+                store.await(store.keyspace(1).changes(FeedCursor.now())).next();
+        Subscription follower = store.keyspace(1).follow(start, (key, now) -> followed.set(numberOf(key)));
         Figure idle = idle();
         Figure loaded = loaded();
         follower.close();
@@ -62,7 +65,7 @@ final class FeedTraffic {
         IntSummaryStatistics seconds = new IntSummaryStatistics();
         while (seconds.getCount() < IDLE_SECONDS) {
             requests = 0;
-            store.world.runFor(Duration.ofSeconds(1));
+            store.seconds(1);
             seconds.accept((int) requests);
         }
         long began = store.world.nanos();
@@ -73,18 +76,18 @@ final class FeedTraffic {
                 "under " + MOST_IDLE_REQUESTS + " requests a second",
                 text(
                         "%,.0f a second, and %,d in the busiest; the next change arrives after %.0f ms",
-                        seconds.getAverage(), seconds.getMax(), 1e3 * store.seconds(began)),
+                        seconds.getAverage(), seconds.getMax(), 1e3 * store.secondsSince(began)),
                 arrives && seconds.getMax() < MOST_IDLE_REQUESTS);
     }
 
     private Figure loaded() {
         long began = store.world.nanos();
         store.each(keys - 1, key -> put(key + 1));
-        double rate = keys / store.seconds(began);
-        store.until(LIMIT, () -> followed.cardinality() == keys);
+        double rate = keys / store.secondsSince(began);
+        store.within(LIMIT, () -> followed.cardinality() == keys);
         // The logs of the other owners may still have entries.
         for (long before = -1;
-                before != pages && store.seconds(began) < LIMIT.toSeconds();
+                before != pages && store.secondsSince(began) < LIMIT.toSeconds();
                 store.world.runFor(Duration.ofMillis(300))) {
             before = pages;
         }
@@ -100,7 +103,7 @@ final class FeedTraffic {
         pages = 0;
         repeated = 0;
         List<CompletionStage<BitSet>> readers = IntStream.range(0, READERS)
-                .mapToObj(reader -> drain(reader, start.slice(reader, READERS), new BitSet()))
+                .mapToObj(reader -> drain(reader + 1, start.slice(reader, READERS), new BitSet()))
                 .toList();
         BitSet all = new BitSet();
         IntSummaryStatistics shares = new IntSummaryStatistics();
@@ -131,7 +134,7 @@ final class FeedTraffic {
     }
 
     private CompletionStage<?> put(long key) {
-        return store.keyspace((int) key % size).put(ScaleWorld.key(key), new byte[1], WriteOptions.all());
+        return store.keyspace(1 + (int) key % size).put(key(key), new byte[1], WriteOptions.all());
     }
 
     private boolean repeatsLittle() {

@@ -1,22 +1,23 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.KeyspaceMode;
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.ring.Token;
 import io.annulus.itests.figures.Figure;
-import io.annulus.itests.simulation.StoreKind;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.RingSetup;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RepairKeys;
-import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.testkit.wiring.SimulatedLinks;
 import io.annulus.testkit.wiring.Upkeep;
@@ -26,12 +27,12 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** One run of {@link Housekeeping}. It looks into the nodes' tables, so that it counts what is gone and not what was reported. */
@@ -50,11 +51,11 @@ final class HousekeepingRun {
     /** A key, and the nodes that owned it when it was written. */
     private record Written(byte[] key, List<Integer> owners) {}
 
-    private final ScaleWorld store;
+    private final SimulatedRing store;
     private final SimulatedLinks links;
     private final int size;
     private final List<RingMember> joining;
-    private final List<SimulatedAnnulus> linked;
+    private final SimulatedRing linked;
     private final Set<Integer> down;
     private final List<Written> deleted = new ArrayList<>();
     private final List<Written> moved = new ArrayList<>();
@@ -71,39 +72,39 @@ final class HousekeepingRun {
         SimulatedWorld world = new SimulatedWorld(seed);
         this.size = size;
         links = new SimulatedLinks(world, Duration.ofMillis(80));
-        store = new ScaleWorld(world, size, StoreKind.MAP, this::program);
-        joining = Stream.generate(store::add).limit(JOINS).toList();
-        linked =
-                world.addRing("west", linkedSize, 0).stream().map(this::program).toList();
+        store = setup(world, "n", size).start();
+        joining = Stream.generate(() -> MeasuredRings.addSpare(store))
+                .limit(JOINS)
+                .toList();
+        linked = setup(world, "west", linkedSize).bootOn(world.addRing("west", linkedSize, 0));
         down = new SplittableRandom(seed)
-                .ints(1, size)
+                .ints(2, size + 1)
                 .distinct()
                 .limit(Math.max(1, size / 100))
                 .boxed()
                 .collect(Collectors.toCollection(TreeSet::new));
     }
 
-    private SimulatedAnnulus program(SimulatedNode node) {
+    private RingSetup setup(SimulatedWorld world, String name, int founders) {
         RepairConfig repair = RepairConfig.of(
                 Values.defaults(RepairKeys.FILE).with(RepairKeys.ABSENT_MILLIS, Integer.toString(ABSENT_MILLIS)));
-        return new SimulatedAnnulus(
-                node,
-                List.of(KeyspaceSettings.of(ScaleWorld.KEYSPACE, KeyspaceMode.CAUSAL, 3)),
-                links.under(Seams.NONE),
-                new Upkeep(repair, PERIODS, 0));
+        return MeasuredRings.atScale(world.seed(), founders, KeyspaceMode.CAUSAL)
+                .in(world, name)
+                .seams(links)
+                .upkeep(new Upkeep(repair, PERIODS, 0));
     }
 
     Figure run() {
-        if (!linked.isEmpty()) {
+        if (!linked.nodes().isEmpty()) {
             link();
         }
         down.forEach(node -> store.node(node).crash());
-        store.awaitUp();
+        store.awaitAllUp();
         keys(KEYS, this::isDue).forEach(this::grow);
         joining.forEach(this::passHour);
         long purgedMeanwhile = due(deleted).filter(this::isPurged).count();
         for (int second = 0; second < 5 * HOUR_SECONDS && !isDone(); second++) {
-            store.world.runFor(Duration.ofSeconds(1));
+            store.seconds(1);
         }
         boolean isDone = isDone();
         String done = String.format(
@@ -123,9 +124,9 @@ final class HousekeepingRun {
                         Locale.ROOT,
                         "Simulated: %,d whole nodes%s, %d of them always down, with a join every hour. Scaled: an hour to %d s, `tombstone.hours` to %d s, the quiet time to %d s, `absent.millis` to %d",
                         size,
-                        linked.isEmpty()
+                        linked.nodes().isEmpty()
                                 ? ""
-                                : " (linked both ways to " + linked.size()
+                                : " (linked both ways to " + linked.nodes().size()
                                         + " with two down, so that some arcs there have no majority)",
                         down.size(),
                         HOUR_SECONDS,
@@ -138,11 +139,11 @@ final class HousekeepingRun {
     }
 
     private void link() {
-        store.until(Duration.ofMinutes(1), () -> linked.stream().allMatch(SimulatedAnnulus::serves));
-        link(store.nodes.get(0), "east", linked.get(0), "west");
-        link(linked.get(0), "west", store.nodes.get(0), "east");
+        store.within(Duration.ofMinutes(1), () -> linked.nodes().stream().allMatch(SimulatedAnnulus::serves));
+        link(store.at(1), "east", linked.at(1), "west");
+        link(linked.at(1), "west", store.at(1), "east");
         byte[] key = keys(1, any -> true).get(0);
-        linkedOwners(key).filter(owner -> owner != linked.get(0)).limit(2).forEach(owner -> owner.node()
+        linkedOwners(key).filter(owner -> owner != linked.at(1)).limit(2).forEach(owner -> owner.node()
                 .crash());
     }
 
@@ -152,7 +153,7 @@ final class HousekeepingRun {
                 .add(
                         name,
                         RegionLink.to(
-                                other, List.of(SimulatedLinks.gatewayOf(gateway.node())), Set.of(ScaleWorld.KEYSPACE)),
+                                other, List.of(SimulatedLinks.gatewayOf(gateway.node())), Set.of(MeasuredRings.SCALE)),
                         false));
     }
 
@@ -160,26 +161,20 @@ final class HousekeepingRun {
     private void passHour(RingMember member) {
         long began = store.world.nanos();
         store.commit(new RingChange.Join(member));
-        if (!store.until(
+        if (!store.within(
                 Duration.ofSeconds(HOUR_SECONDS),
-                () -> store.ring().targetMembers().contains(member))) {
+                () -> store.ring(1).targetMembers().contains(member))) {
             return;
         }
-        List<byte[]> moving = keys(
-                KEYS + 2,
-                key -> store.ring()
-                                .replicas(Token.of(key), store.keyspace(0).settings())
-                                .write()
-                                .size()
-                        > 1);
+        List<byte[]> moving = keys(KEYS + 2, key -> store.replicas(key).write().size() > 1);
         moving.subList(2, moving.size()).forEach(key -> moved.add(put(key)));
         Stream.of(moving.subList(0, 2), keys(KEYS, this::isDue), keys(2, key -> !isAllUp(store.owners(key))))
                 .flatMap(List::stream)
                 .forEach(key -> {
                     deleted.add(put(key));
-                    store.await(store.keyspace(0).delete(key, WriteOptions.overwriting()));
+                    store.await(store.keyspace(1).delete(key, WriteOptions.overwriting()));
                 });
-        if (!linked.isEmpty()) {
+        if (!linked.nodes().isEmpty()) {
             keys(
                             2,
                             key -> linkedOwners(key)
@@ -188,16 +183,16 @@ final class HousekeepingRun {
                                     == 1)
                     .forEach(key -> kept.add(put(key)));
         }
-        while (store.seconds(began) < HOUR_SECONDS) {
-            jobSeconds += store.ring().movement().isPresent() ? 1 : 0;
-            store.world.runFor(Duration.ofSeconds(1));
+        while (store.secondsSince(began) < HOUR_SECONDS) {
+            jobSeconds += store.ring(1).movement().isPresent() ? 1 : 0;
+            store.seconds(1);
         }
-        jobsEnded += store.ring().members().contains(member) ? 1 : 0;
+        jobsEnded += store.ring(1).members().contains(member) ? 1 : 0;
     }
 
     /** New keys that have a read quorum. */
     private List<byte[]> keys(int count, Predicate<byte[]> fits) {
-        return Stream.generate(() -> ScaleWorld.key(++lastKey))
+        return Stream.generate(() -> key(++lastKey))
                 .filter(fits)
                 .filter(key -> store.owners(key).stream().filter(down::contains).count() < 2)
                 .limit(count)
@@ -206,14 +201,14 @@ final class HousekeepingRun {
 
     private Written put(byte[] key) {
         Written written = new Written(key, store.owners(key));
-        store.await(store.keyspace(0).put(key, key));
+        store.await(store.keyspace(1).put(key, key));
         return written;
     }
 
     /** A write id has the origin of the node that made it. */
     private void grow(byte[] key) {
         Written written = put(key);
-        IntStream.range(0, store.nodes.size())
+        store.all()
                 .filter(node -> !down.contains(node))
                 .limit(WRITERS)
                 .mapToObj(store::keyspace)
@@ -222,7 +217,7 @@ final class HousekeepingRun {
                         key,
                         WriteOptions.replacing(store.await(keyspace.get(key)).context())
                                 .withWriteId(keyspace.newWriteId(key)))));
-        if (isRetired(store.nodes.get(written.owners().get(0)), key)) {
+        if (isRetired(store.at(written.owners().get(0)), key)) {
             throw new IllegalStateException("The context of a key has not grown.");
         }
         grown.add(written);
@@ -256,30 +251,25 @@ final class HousekeepingRun {
                 .limit(1)
                 .flatMap(written -> allOwners(written.key())
                         .map(owner -> owner.node()
-                                + (store.stored(owner, written.key()).isPresent() ? " holds a key: " : " lacks it: ")
+                                + (stored(owner, written.key()).isPresent() ? " holds a key: " : " lacks it: ")
                                 + owner.annulus().orElseThrow().tombstones().problem()));
         return " "
                 + Stream.concat(
-                                store.ring().movement().stream()
-                                        .map(any -> store.await(store.topology().jobs())
-                                                .toString()),
+                                store.ring(1).movement().stream().map(any -> store.await(
+                                                store.topology(1).jobs())
+                                        .toString()),
                                 owners)
                         .toList();
     }
 
     private Stream<SimulatedAnnulus> allOwners(byte[] key) {
-        return Stream.concat(store.owners(key).stream().map(store.nodes::get), linkedOwners(key));
+        return Stream.concat(store.owners(key).stream().map(store::at), linkedOwners(key));
     }
 
     private Stream<SimulatedAnnulus> linkedOwners(byte[] key) {
-        return linked.stream().filter(node -> linked.get(0)
-                .annulus()
-                .orElseThrow()
-                .ring()
-                .ring()
-                .orElseThrow()
-                .replicas(Token.of(key), store.keyspace(0).settings())
-                .takesWrites(node.node().settings().node()));
+        return linked.all()
+                .filter(node -> linked.replicas(key).takesWrites(linked.id(node)))
+                .mapToObj(linked::at);
     }
 
     private boolean isAllUp(List<Integer> nodes) {
@@ -288,7 +278,7 @@ final class HousekeepingRun {
 
     private boolean isPurged(Written written) {
         return allOwners(written.key())
-                .allMatch(owner -> store.stored(owner, written.key()).isEmpty());
+                .allMatch(owner -> stored(owner, written.key()).isEmpty());
     }
 
     private boolean isCleanedUp(Written written) {
@@ -304,15 +294,20 @@ final class HousekeepingRun {
     }
 
     private boolean isRetired(SimulatedAnnulus owner, byte[] key) {
-        return store.stored(owner, key)
+        return stored(owner, key)
                 .filter(record -> new RecordVersioning().contextSize(record) < WRITERS / 2)
                 .isPresent();
     }
 
+    private Optional<byte[]> stored(SimulatedAnnulus holder, byte[] key) {
+        SimulatedRing ring = linked.nodes().contains(holder) ? linked : store;
+        return ring.table(ring.nodes().indexOf(holder) + 1).read(key);
+    }
+
     private long wrongAfterTheReturn() {
         store.world.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::restart);
-        store.awaitUp();
-        store.world.runFor(Duration.ofSeconds(5));
+        store.awaitAllUp();
+        store.seconds(5);
         return deleted.stream().filter(written -> !hasValues(written, 0)).count()
                 + Stream.of(moved, grown, kept)
                         .flatMap(List::stream)
@@ -321,8 +316,8 @@ final class HousekeepingRun {
     }
 
     private boolean hasValues(Written written, int count) {
-        return Stream.concat(Stream.of(store.nodes.get(0)), linked.stream().limit(1))
-                .map(node -> node.keyspace(ScaleWorld.KEYSPACE).orElseThrow())
+        return Stream.concat(Stream.of(store.at(1)), linked.nodes().stream().limit(1))
+                .map(node -> node.keyspace(MeasuredRings.SCALE).orElseThrow())
                 .allMatch(keyspace -> store.await(keyspace.get(written.key(), ReadOptions.all()))
                                 .values()
                                 .size()

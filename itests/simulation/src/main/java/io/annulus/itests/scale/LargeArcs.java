@@ -1,16 +1,18 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+import static io.annulus.rig.sim.TestData.value;
+
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
-import io.annulus.api.storage.Durability;
-import io.annulus.api.storage.Table;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
 import io.annulus.itests.simulation.StoreKind;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
@@ -19,7 +21,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
 
 /**
  * Anti-entropy under writes, on the storage engine of production. One record of each arc is missing on one node, with no hint and no
@@ -43,30 +44,26 @@ public record LargeArcs(long arcBytes, int scale) implements Measurement {
     @Override
     public List<Figure> measure(long seed, int runs) {
         long periodSeconds = 86_400L * RATE_SCALE / scale;
-        Map<String, String> settings = Map.of(
-                "max.journal.bytes",
-                "0",
-                "compare.seconds",
-                "" + periodSeconds,
-                "annulus.repair/bytes.per.second",
-                "" + REPAIR_BYTES_PER_SECOND / RATE_SCALE);
-        ScaleWorld store =
-                new ScaleWorld(seed, 3, StoreKind.LSM, ScaleWorld.configured(KeyspaceMode.LAST_WRITE_WINS, settings));
-        int arcBits = store.annulus(0).ring().ring().orElseThrow().arcBits();
+
+        SimulatedRing store = MeasuredRings.atScale(seed, 3, KeyspaceMode.LAST_WRITE_WINS)
+                .storage(StoreKind.LSM::useIn)
+                .set("max.journal.bytes", "0")
+                .set("compare.seconds", periodSeconds)
+                .set("annulus.repair/bytes.per.second", REPAIR_BYTES_PER_SECOND / RATE_SCALE)
+                .start();
+        int arcBits = store.ring(1).arcBits();
         long keys = (arcBytes / scale << arcBits) / VALUE_BYTES;
-        store.each(keys, i -> store.keyspace(0)
-                .put(ScaleWorld.key(i), ScaleWorld.value(i, VALUE_BYTES), WriteOptions.all()));
+        store.each(keys, i -> store.keyspace(1).put(key(i), value(i, VALUE_BYTES), WriteOptions.all()));
         List<byte[]> missing = missOnePerArc(store, arcBits, keys);
 
         long start = store.world.nanos();
-        long readBefore = store.repairReads(2);
+        long readBefore = MeasuredRings.repairReads(store, 3);
         SplittableRandom random = new SplittableRandom(seed);
-        while (store.seconds(start) < periodSeconds) {
-            store.keyspace(0)
-                    .put(ScaleWorld.key(random.nextLong(keys)), ScaleWorld.value(random.nextLong(), VALUE_BYTES));
+        while (store.secondsSince(start) < periodSeconds) {
+            store.keyspace(1).put(key(random.nextLong(keys)), value(random.nextLong(), VALUE_BYTES));
             store.world.runFor(Duration.ofSeconds(RATE_SCALE).dividedBy(WRITES_PER_SECOND));
         }
-        long repaired = missing.stream().filter(key -> store.holds(2, key)).count();
+        long repaired = missing.stream().filter(key -> store.holds(3, key)).count();
         return List.of(new Figure(
                 String.format(
                         Locale.ROOT,
@@ -81,37 +78,23 @@ public record LargeArcs(long arcBytes, int scale) implements Measurement {
                         "%d of %d; the node read %.0f %% of its data",
                         repaired,
                         missing.size(),
-                        100.0 * (store.repairReads(2) - readBefore) / keys / VALUE_BYTES),
+                        100.0 * (MeasuredRings.repairReads(store, 3) - readBefore) / keys / VALUE_BYTES),
                 repaired == missing.size()));
     }
 
     /** Stores new keys directly in the tables of the first two nodes, and restarts the third, which begins a round. */
-    private static List<byte[]> missOnePerArc(ScaleWorld store, int arcBits, long firstKey) {
+    private static List<byte[]> missOnePerArc(SimulatedRing store, int arcBits, long firstKey) {
         Map<Integer, byte[]> byArc = new TreeMap<>();
         for (long number = firstKey; byArc.size() < 1 << arcBits; number++) {
-            byArc.putIfAbsent(Token.of(ScaleWorld.key(number)).arc(arcBits), ScaleWorld.key(number));
+            byArc.putIfAbsent(Token.of(key(number)).arc(arcBits), key(number));
         }
         RecordVersioning versioning = new RecordVersioning();
         byte[] record = versioning.register(
-                new Stamp(new Dot(1, 1), store.node(0).clock().next(), 0), Optional.of(new byte[VALUE_BYTES]));
-        for (int i = 0; i < 2; i++) {
-            Table table = store.node(i)
-                    .storage()
-                    .openTable(store.keyspace(i).settings().table(versioning));
-            for (byte[] key : byArc.values()) {
-                CompletableFuture<Durability> stored = new CompletableFuture<>();
-                store.node(i)
-                        .run(() -> table.append(
-                                Token.of(key),
-                                key,
-                                record,
-                                Completion.of(stored::complete, stored::completeExceptionally)));
-                store.await(stored);
-            }
+                new Stamp(new Dot(1, 1), store.node(1).clock().next(), 0), Optional.of(new byte[VALUE_BYTES]));
+        for (int node : List.of(1, 2)) {
+            byArc.values().forEach(key -> store.table(node).append(key, record));
         }
-        store.node(2).stop();
-        store.node(2).restart();
-        store.awaitUp();
+        store.restart(3);
         return List.copyOf(byArc.values());
     }
 }

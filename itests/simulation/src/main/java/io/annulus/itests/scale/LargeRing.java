@@ -1,5 +1,7 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
@@ -8,11 +10,10 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
-import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
-import io.annulus.testkit.wiring.Upkeep;
+import io.annulus.rig.sim.SimulatedRing;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.BitSet;
@@ -60,20 +61,17 @@ public record LargeRing(int size) implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        ScaleWorld store = new ScaleWorld(
-                seed,
-                size,
-                StoreKind.MAP,
-                ScaleWorld.with(KeyspaceMode.LAST_WRITE_WINS, new Upkeep(RepairConfig.defaults(), TOMBSTONES, 0)));
-        RingMember joining = store.add();
-        store.awaitUp();
+        SimulatedRing store = MeasuredRings.atScale(seed, size, KeyspaceMode.LAST_WRITE_WINS)
+                .tombstones(TOMBSTONES)
+                .start();
+        RingMember joining = MeasuredRings.addSpare(store);
+        store.awaitAllUp();
         for (int down = 1; down <= Math.max(1, size / 100); down++) {
-            store.node(size - down).crash();
+            store.node(size + 1 - down).crash();
         }
         Clients clients = new Clients(store, seed);
         WireBytes beforeJoin = run(store, clients, () -> {});
-        long purged = store.nodes.stream()
-                .flatMap(node -> node.annulus().stream())
+        long purged = store.stores()
                 .mapToLong(annulus -> annulus.tombstones().forgotten())
                 .sum();
         WireBytes whileJoining = run(store, clients, () -> store.commit(new RingChange.Join(joining)));
@@ -101,12 +99,12 @@ public record LargeRing(int size) implements Measurement {
                         && Math.max(background(beforeJoin), background(whileJoining)) < MOST_BYTES_PER_SECOND));
     }
 
-    private static WireBytes run(ScaleWorld store, Clients clients, Runnable first) {
+    private static WireBytes run(SimulatedRing store, Clients clients, Runnable first) {
         WireBytes wire = new WireBytes();
         long start = store.world.nanos();
         store.world
                 .network()
-                .deliverOnly((from, message) -> store.seconds(start) > PHASE_SECONDS || wire.count(message));
+                .deliverOnly((from, message) -> store.secondsSince(start) > PHASE_SECONDS || wire.count(message));
         first.run();
         clients.run(PHASE_SECONDS);
         return wire;
@@ -128,7 +126,7 @@ public record LargeRing(int size) implements Measurement {
         private static final long DELETED = 0;
         private static final long UNKNOWN = -1;
 
-        private final ScaleWorld store;
+        private final SimulatedRing store;
         private final SplittableRandom random;
         private final long[] expected = new long[KEYS];
         private final BitSet busy = new BitSet();
@@ -136,14 +134,14 @@ public record LargeRing(int size) implements Measurement {
         private long failed;
         private long wrong;
 
-        Clients(ScaleWorld store, long seed) {
+        Clients(SimulatedRing store, long seed) {
             this.store = store;
             this.random = new SplittableRandom(seed);
         }
 
         void run(int seconds) {
             long start = store.world.nanos();
-            while (store.seconds(start) < seconds) {
+            while (store.secondsSince(start) < seconds) {
                 random.ints(CHANGES_PER_STEP, 0, KEYS)
                         .filter(key -> !busy.get(key) && expected[key] != UNKNOWN)
                         .forEach(this::readAndChange);
@@ -152,7 +150,7 @@ public record LargeRing(int size) implements Measurement {
         }
 
         void readAll() {
-            store.until(Duration.ofMinutes(1), busy::isEmpty);
+            store.within(Duration.ofMinutes(1), busy::isEmpty);
             store.each(KEYS, key -> read((int) key));
         }
 
@@ -162,8 +160,8 @@ public record LargeRing(int size) implements Measurement {
             byte[] value = ByteBuffer.allocate(Long.BYTES).putLong(next).array();
             read(key)
                     .thenCompose(done -> next == DELETED
-                            ? anyNode().delete(ScaleWorld.key(key), WriteOptions.quorum())
-                            : anyNode().put(ScaleWorld.key(key), value))
+                            ? anyNode().delete(key(key), WriteOptions.quorum())
+                            : anyNode().put(key(key), value))
                     .whenComplete((result, failure) -> {
                         count(failure);
                         expected[key] = failure == null ? next : UNKNOWN;
@@ -172,7 +170,7 @@ public record LargeRing(int size) implements Measurement {
         }
 
         private CompletionStage<Boolean> read(int key) {
-            return anyNode().get(ScaleWorld.key(key), ReadOptions.quorum()).handle((result, failure) -> {
+            return anyNode().get(key(key), ReadOptions.quorum()).handle((result, failure) -> {
                 count(failure);
                 if (failure == null && expected[key] != UNKNOWN) {
                     wrong += result.value()
@@ -192,7 +190,7 @@ public record LargeRing(int size) implements Measurement {
         }
 
         private Keyspace anyNode() {
-            return store.keyspace(random.nextInt(store.nodes.size() / 2));
+            return store.keyspace(1 + random.nextInt(store.nodes().size() / 2));
         }
     }
 }

@@ -1,17 +1,19 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.message.Verb;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
+import io.annulus.rig.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
@@ -82,57 +84,52 @@ public record LongAbsence(int scale, long journalBytes) implements Measurement {
 
     /** Runs it once. */
     public Outcome run(long seed) {
-        Map<String, String> settings = Map.of(
-                "max.optional.hint.bytes",
-                "" + (1L << 30) / scale,
-                "max.journal.bytes",
-                "" + journalBytes / scale,
-                "hint.bytes.per.second",
-                "" + (8 << 20) / scale);
-        ScaleWorld store =
-                new ScaleWorld(seed, 3, StoreKind.MAP, ScaleWorld.configured(KeyspaceMode.LAST_WRITE_WINS, settings));
-        store.node(2).stop();
+
+        SimulatedRing store = MeasuredRings.atScale(seed, 3, KeyspaceMode.LAST_WRITE_WINS)
+                .set("max.optional.hint.bytes", (1L << 30) / scale)
+                .set("max.journal.bytes", journalBytes / scale)
+                .set("hint.bytes.per.second", (8 << 20) / scale)
+                .start();
+        store.node(3).stop();
         int perSecond = WRITES_PER_SECOND / scale;
         long keys = (long) perSecond * SECONDS;
         byte[] value = new byte[VALUE_BYTES];
         for (long first = 0; first < keys; first += perSecond) {
             long from = first;
-            store.each(perSecond, i -> store.keyspace((int) (i % 2)).put(ScaleWorld.key(from + i), value));
-            store.world.runFor(Duration.ofSeconds(1));
+            store.each(perSecond, i -> store.keyspace(1 + (int) (i % 2)).put(key(from + i), value));
+            store.seconds(1);
         }
 
         WireBytes wire = new WireBytes();
         store.world.network().deliverOnly((from, message) -> wire.count(message));
-        store.node(2).restart();
-        store.awaitUp();
+        store.node(3).restart();
+        store.awaitAllUp();
         long start = store.world.nanos();
         long stale = readUntilItServes(store, keys, seed);
-        double seconds = store.seconds(start);
-        long missing = LongStream.range(0, keys)
-                .filter(i -> !store.holds(2, ScaleWorld.key(i)))
-                .count();
+        double seconds = store.secondsSince(start);
+        long missing =
+                LongStream.range(0, keys).filter(i -> !store.holds(3, key(i))).count();
         store.world.runFor(Duration.ofMinutes(5));
         return new Outcome(
                 (double) wire.of(REPAIR::contains) / keys / (VALUE_BYTES + OTHER_BYTES), stale, missing, seconds);
     }
 
     /** Reads at R = 1 through every node each second, until the returned owner answers one. Returns how many found nothing. */
-    private static long readUntilItServes(ScaleWorld store, long keys, long seed) {
+    private static long readUntilItServes(SimulatedRing store, long keys, long seed) {
         SplittableRandom random = new SplittableRandom(seed);
-        String returned = store.node(2).settings().node().name();
+        String returned = store.id(3).name();
         long start = store.world.nanos();
         long stale = 0;
-        while (store.seconds(start) < 10 * SECONDS) {
-            for (int i = 0; i < store.nodes.size(); i++) {
-                ReadResult result =
-                        store.await(store.keyspace(i).get(ScaleWorld.key(random.nextLong(keys)), ReadOptions.one()));
+        while (store.secondsSince(start) < 10 * SECONDS) {
+            for (int i = 1; i <= store.nodes().size(); i++) {
+                ReadResult result = store.await(store.keyspace(i).get(key(random.nextLong(keys)), ReadOptions.one()));
                 stale += result.values().isEmpty() ? 1 : 0;
                 if (result.receipt().replicas().stream()
                         .anyMatch(replica -> replica.isDone() && replica.node().equals(returned))) {
                     return stale;
                 }
             }
-            store.world.runFor(Duration.ofSeconds(1));
+            store.seconds(1);
         }
         throw new IllegalStateException("The owner still serves no reads after ten hours (seed " + seed + ").");
     }

@@ -1,16 +1,17 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.ring.RingChange;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
 import io.annulus.itests.simulation.StoreKind;
-import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
-import io.annulus.testkit.wiring.Upkeep;
+import io.annulus.rig.sim.SimulatedRing;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -24,8 +25,8 @@ import java.util.stream.Stream;
  * @param tombstones the periods of the purge
  */
 public record OriginRetirement(int changes, StoreKind kind, TombstoneConfig tombstones) implements Measurement {
-    static final byte[] VALUE = ScaleWorld.key(1);
-    static final byte[] COUNTER = ScaleWorld.key(2);
+    public static final byte[] VALUE = key(1);
+    public static final byte[] COUNTER = key(2);
     private static final int NODES = 4;
     private static final int MOST_BYTES = 256;
 
@@ -39,14 +40,14 @@ public record OriginRetirement(int changes, StoreKind kind, TombstoneConfig tomb
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        ScaleWorld store = newWorld(seed);
-        write(store, 0);
+        SimulatedRing store = newWorld(seed);
+        write(store, 1);
         long[] first = sizes(store);
         churn(store);
         long[] grown = sizes(store);
         store.world.runFor(timeToRetire());
         long[] last = sizes(store);
-        long count = store.await(store.keyspace(0).counter(COUNTER).get());
+        long count = store.await(store.keyspace(1).counter(COUNTER).get());
         return List.of(new Figure(
                 String.format(
                         Locale.ROOT,
@@ -67,31 +68,28 @@ public record OriginRetirement(int changes, StoreKind kind, TombstoneConfig tomb
                         && count == changes + 1));
     }
 
-    ScaleWorld newWorld(long seed) {
-        return new ScaleWorld(
-                seed,
-                NODES,
-                kind,
-                ScaleWorld.with(KeyspaceMode.CAUSAL, new Upkeep(RepairConfig.defaults(), tombstones, 0)));
+    public SimulatedRing newWorld(long seed) {
+        return MeasuredRings.atScale(seed, NODES, KeyspaceMode.CAUSAL)
+                .storage(kind::useIn)
+                .tombstones(tombstones)
+                .start();
     }
 
     /** Two cycles, because one may have begun before the last change. */
-    Duration timeToRetire() {
+    public Duration timeToRetire() {
         return Duration.ofMillis(3 * tombstones.keepMillis() + 8 * tombstones.quietMillis());
     }
 
     /** In turn, each node crashes and then writes. The last node gives up its arcs and takes them back alternately. */
-    void churn(ScaleWorld store) {
+    public void churn(SimulatedRing store) {
         for (int i = 0; i < changes; i++) {
-            store.node(i % NODES).crash();
-            store.node(i % NODES).restart();
-            store.awaitUp();
-            store.change(new RingChange.Reweigh(store.node(NODES - 1).settings().node(), i % 2 * 100, "r" + NODES));
-            write(store, i % NODES);
+            store.powerCycle(1 + i % NODES);
+            store.change(store.reweighing(NODES, i % 2 * 100));
+            write(store, 1 + i % NODES);
         }
     }
 
-    static void write(ScaleWorld store, int node) {
+    public static void write(SimulatedRing store, int node) {
         Keyspace keyspace = store.keyspace(node);
         Context seen = store.await(keyspace.get(VALUE)).context();
         store.await(keyspace.put(VALUE, new byte[8], WriteOptions.replacing(seen)));
@@ -99,10 +97,10 @@ public record OriginRetirement(int changes, StoreKind kind, TombstoneConfig tomb
     }
 
     /** Of the largest stored copy, because clients do not see entries that are only marked. */
-    static long[] sizes(ScaleWorld store) {
+    public static long[] sizes(SimulatedRing store) {
         return Stream.of(VALUE, COUNTER)
                 .mapToLong(key -> store.owners(key).stream()
-                        .flatMap(node -> store.stored(node, key).stream())
+                        .flatMap(node -> store.table(node).read(key).stream())
                         .mapToLong(record -> record.length)
                         .max()
                         .orElseThrow())

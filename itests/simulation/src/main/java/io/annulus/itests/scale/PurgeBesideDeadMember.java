@@ -1,14 +1,16 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
-import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
-import io.annulus.testkit.wiring.Upkeep;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.rig.sim.TestData;
 import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
@@ -19,7 +21,7 @@ import java.util.stream.LongStream;
 /** Keys are overwritten while one of eight members is dead, so that the others hold hints for it, and are then deleted. */
 public record PurgeBesideDeadMember(int keys) implements Measurement {
     private static final int NODES = 8;
-    private static final int DEAD = NODES - 1;
+    private static final int DEAD = NODES;
 
     @Override
     public String name() {
@@ -28,30 +30,26 @@ public record PurgeBesideDeadMember(int keys) implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        ScaleWorld store = new ScaleWorld(
-                seed,
-                NODES,
-                StoreKind.MAP,
-                ScaleWorld.with(
-                        KeyspaceMode.LAST_WRITE_WINS,
-                        new Upkeep(RepairConfig.defaults(), new TombstoneConfig(120_000, 30_000, 60_000), 0)));
+        SimulatedRing store = MeasuredRings.atScale(seed, NODES, KeyspaceMode.LAST_WRITE_WINS)
+                .tombstones(new TombstoneConfig(120_000, 30_000, 60_000))
+                .start();
         store.node(DEAD).crash();
-        store.awaitUp();
-        store.each(keys, i -> store.keyspace(0).put(ScaleWorld.key(i), new byte[8]));
-        store.each(keys, i -> store.keyspace(1).delete(ScaleWorld.key(i), WriteOptions.quorum()));
+        store.awaitAllUp();
+        store.each(keys, i -> store.keyspace(1).put(key(i), new byte[8]));
+        store.each(keys, i -> store.keyspace(2).delete(key(i), WriteOptions.quorum()));
         store.world.runFor(Duration.ofMinutes(6));
 
         Map<Boolean, List<byte[]>> byOwner = LongStream.range(0, keys)
-                .mapToObj(ScaleWorld::key)
+                .mapToObj(TestData::key)
                 .collect(Collectors.partitioningBy(key -> store.owners(key).contains(DEAD)));
         long purgedOfOthers = purged(store, byOwner.get(false));
         long purgedOfDead = purged(store, byOwner.get(true));
 
         store.node(DEAD).restart();
-        store.awaitUp();
+        store.awaitAllUp();
         store.world.runFor(Duration.ofMinutes(2));
         long resurrected = LongStream.range(0, keys)
-                .filter(i -> store.await(store.keyspace(DEAD).get(ScaleWorld.key(i), ReadOptions.all()))
+                .filter(i -> store.await(store.keyspace(DEAD).get(key(i), ReadOptions.all()))
                         .value()
                         .isPresent())
                 .count();
@@ -70,7 +68,7 @@ public record PurgeBesideDeadMember(int keys) implements Measurement {
                 purgedOfOthers == byOwner.get(false).size() && purgedOfDead == 0 && resurrected == 0));
     }
 
-    private static long purged(ScaleWorld store, List<byte[]> keys) {
+    private static long purged(SimulatedRing store, List<byte[]> keys) {
         return keys.stream()
                 .filter(key -> store.owners(key).stream().noneMatch(owner -> owner != DEAD && store.holds(owner, key)))
                 .count();

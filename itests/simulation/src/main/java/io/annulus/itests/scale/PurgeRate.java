@@ -1,18 +1,17 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.TombstoneStatus;
 import io.annulus.api.WriteOptions;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
-import io.annulus.repair.RepairConfig;
 import io.annulus.replication.TombstoneConfig;
-import io.annulus.testkit.wiring.Upkeep;
-import java.time.Duration;
+import io.annulus.rig.sim.SimulatedRing;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.IntStream;
 import java.util.stream.LongStream;
 
 /**
@@ -31,32 +30,30 @@ public record PurgeRate(int keys) implements Measurement {
 
     @Override
     public List<Figure> measure(long seed, int runs) {
-        ScaleWorld store = new ScaleWorld(
-                seed,
-                3,
-                StoreKind.MAP,
-                ScaleWorld.with(KeyspaceMode.LAST_WRITE_WINS, new Upkeep(RepairConfig.defaults(), TOMBSTONES, 0)));
+        SimulatedRing store = MeasuredRings.atScale(seed, 3, KeyspaceMode.LAST_WRITE_WINS)
+                .tombstones(TOMBSTONES)
+                .start();
         WriteOptions expiring = WriteOptions.all().withTtlMillis(1_000);
         store.each(
                 keys,
                 i -> i % 2 == 0
-                        ? store.keyspace(0).delete(ScaleWorld.key(i), WriteOptions.all())
-                        : store.keyspace(0).put(ScaleWorld.key(i), new byte[8], expiring));
+                        ? store.keyspace(1).delete(key(i), WriteOptions.all())
+                        : store.keyspace(1).put(key(i), new byte[8], expiring));
 
         // The first node's time in which its count of agreed, and then of purged, tombstones rises.
         double agreeing = 0;
         double purging = 0;
         long start = store.world.nanos();
-        while (purged(store) < keys && store.seconds(start) < 3 * 3_600) {
-            TombstoneStatus before = store.annulus(0).tombstones();
-            store.world.runFor(Duration.ofSeconds(1));
-            TombstoneStatus after = store.annulus(0).tombstones();
+        while (purged(store) < keys && store.secondsSince(start) < 3 * 3_600) {
+            TombstoneStatus before = store.annulus(1).tombstones();
+            store.seconds(1);
+            TombstoneStatus after = store.annulus(1).tombstones();
             agreeing += after.waiting() + after.forgotten() > before.waiting() + before.forgotten() ? 1 : 0;
             purging += after.forgotten() > before.forgotten() ? 1 : 0;
         }
-        double perSecond = store.annulus(0).tombstones().forgotten() / Math.max(agreeing, purging);
+        double perSecond = store.annulus(1).tombstones().forgotten() / Math.max(agreeing, purging);
         long left = LongStream.range(0, keys)
-                .filter(i -> i % 100 < 2 && store.holds((int) (i % 3), ScaleWorld.key(i)))
+                .filter(i -> i % 100 < 2 && store.holds(1 + (int) (i % 3), key(i)))
                 .count();
         return List.of(new Figure(
                 String.format(Locale.ROOT, "Simulated: purge of %,d tombstones and expired keys on 3 nodes", keys),
@@ -69,9 +66,7 @@ public record PurgeRate(int keys) implements Measurement {
                 perSecond >= GOAL_PER_SECOND && purged(store) == keys && left == 0));
     }
 
-    private static long purged(ScaleWorld store) {
-        return IntStream.range(0, store.nodes.size())
-                .mapToLong(i -> store.annulus(i).tombstones().forgotten())
-                .sum();
+    private static long purged(SimulatedRing store) {
+        return store.stores().mapToLong(node -> node.tombstones().forgotten()).sum();
     }
 }

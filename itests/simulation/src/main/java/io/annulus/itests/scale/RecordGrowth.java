@@ -1,16 +1,18 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
+import io.annulus.rig.sim.SimulatedRing;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.concurrent.CompletionStage;
 import java.util.function.LongFunction;
 import java.util.function.Supplier;
@@ -24,7 +26,7 @@ import java.util.function.Supplier;
  */
 public record RecordGrowth(int writes, int otherKeys, int bursts) implements Measurement {
     private static final int MOST_BYTES = 256;
-    private static final byte[] KEY = ScaleWorld.key(-1);
+    private static final byte[] KEY = key(-1);
 
     @Override
     public String name() {
@@ -38,9 +40,9 @@ public record RecordGrowth(int writes, int otherKeys, int bursts) implements Mea
 
     /** The growth of a counter's value and context in bytes. Throws if the count is wrong. */
     public long ofCounter(long seed) {
-        ScaleWorld store = oneNode(seed);
-        Keyspace keyspace = store.keyspace(0);
-        long growth = growth(store, () -> keyspace.counter(KEY).increment(1), i -> keyspace.counter(ScaleWorld.key(i))
+        SimulatedRing store = oneNode(seed);
+        Keyspace keyspace = store.keyspace(1);
+        long growth = growth(store, () -> keyspace.counter(KEY).increment(1), i -> keyspace.counter(key(i))
                 .increment(1));
         long count = store.await(keyspace.counter(KEY).read()).value();
         if (count != 1 + writes / bursts * bursts) {
@@ -51,8 +53,8 @@ public record RecordGrowth(int writes, int otherKeys, int bursts) implements Mea
 
     /** The growth of the context of a key that is written with write ids, in bytes. */
     public long ofWriteIds(long seed) {
-        ScaleWorld store = oneNode(seed);
-        Keyspace keyspace = store.keyspace(0);
+        SimulatedRing store = oneNode(seed);
+        Keyspace keyspace = store.keyspace(1);
         Context[] seen = {Context.NONE};
         return growth(
                 store,
@@ -61,18 +63,15 @@ public record RecordGrowth(int writes, int otherKeys, int bursts) implements Mea
                                 new byte[8],
                                 WriteOptions.replacing(seen[0]).withWriteId(keyspace.newWriteId(KEY)))
                         .thenAccept(result -> seen[0] = result.context()),
-                i -> keyspace.put(
-                        ScaleWorld.key(i),
-                        new byte[8],
-                        WriteOptions.quorum().withWriteId(keyspace.newWriteId(ScaleWorld.key(i)))));
+                i -> keyspace.put(key(i), new byte[8], WriteOptions.quorum().withWriteId(keyspace.newWriteId(key(i)))));
     }
 
-    private static ScaleWorld oneNode(long seed) {
-        return new ScaleWorld(seed, 1, StoreKind.MAP, ScaleWorld.configured(KeyspaceMode.CAUSAL, Map.of()));
+    private static SimulatedRing oneNode(long seed) {
+        return MeasuredRings.atScale(seed, 1, KeyspaceMode.CAUSAL).start();
     }
 
     private long growth(
-            ScaleWorld store, Supplier<CompletionStage<?>> write, LongFunction<CompletionStage<?>> writeOther) {
+            SimulatedRing store, Supplier<CompletionStage<?>> write, LongFunction<CompletionStage<?>> writeOther) {
         store.await(write.get());
         long first = size(store);
         for (int burst = 0; burst < bursts; burst++) {
@@ -85,8 +84,8 @@ public record RecordGrowth(int writes, int otherKeys, int bursts) implements Mea
         return size(store) - first;
     }
 
-    private static long size(ScaleWorld store) {
-        ReadResult result = store.await(store.keyspace(0).get(KEY));
+    private static long size(SimulatedRing store) {
+        ReadResult result = store.await(store.keyspace(1).get(KEY));
         return result.context().toBytes().length
                 + result.values().stream().mapToLong(value -> value.length).sum();
     }

@@ -12,7 +12,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** Adds up what messages would take on a network: their fields as the SBE schema lays them out, and the headers of each. */
-final class WireBytes {
+public final class WireBytes {
     /** The frame, Aeron's header, the seal, UDP and IP. */
     private static final int HEADER_BYTES = 42 + 32 + 60;
 
@@ -20,12 +20,12 @@ final class WireBytes {
     private final Map<Verb, Long> bytes = new EnumMap<>(Verb.class);
 
     /** Counts a message. Always returns true, so that it can serve as the filter of a simulated network. */
-    boolean count(Message message) {
+    public boolean count(Message message) {
         bytes.merge(message.verb(), HEADER_BYTES + sizeOf(message), Long::sum);
         return true;
     }
 
-    long of(Predicate<Verb> verbs) {
+    public long of(Predicate<Verb> verbs) {
         return bytes.entrySet().stream()
                 .filter(verb -> verbs.test(verb.getKey()))
                 .mapToLong(Map.Entry::getValue)

@@ -1,23 +1,26 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
+import static io.annulus.rig.sim.TestData.value;
+
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.itests.figures.Figure;
+import io.annulus.itests.figures.MeasuredRings;
 import io.annulus.itests.figures.Measurement;
-import io.annulus.itests.simulation.StoreKind;
 import io.annulus.replication.ReplicationConfig;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.SimulatedWorld;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * The largest zone of nine nodes loses power, and later one more node does. The others take default puts of new keys throughout, in a causal
@@ -32,7 +35,7 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
     private static final int NODES = 9;
     private static final long FULL_WRITES = NODES * 250L * 6 * 3_600;
     private static final int VALUE_BYTES = 1_000;
-    private static final List<String> KEYSPACES = List.of(ScaleWorld.KEYSPACE, "causal");
+    private static final List<String> KEYSPACES = List.of(MeasuredRings.SCALE, "causal");
 
     /** Further puts in the seconds after each loss, in which it is detected. */
     private static final int EARLY_WRITES = 100;
@@ -54,7 +57,7 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
         private final ZoneOutage size;
         private final int zones;
         private final long scale;
-        private final ScaleWorld store;
+        private final SimulatedRing store;
         private final List<Integer> acknowledged = new ArrayList<>();
         private int begun;
         private final Set<Integer> retried = new TreeSet<>();
@@ -66,26 +69,25 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
             this.zones = zones;
             scale = FULL_WRITES / size.writes;
             ReplicationConfig usual = ReplicationConfig.defaults();
-            ScaleWorld.Program program = ScaleWorld.configured(
-                    KeyspaceMode.LAST_WRITE_WINS,
-                    Map.of(
-                            "annulus.keyspace-causal/mode", "causal",
-                            "max.hint.bytes", "" + usual.maxHintBytes() / scale,
-                            "max.optional.hint.bytes", "" + usual.optionalHintBytes() / scale,
-                            "max.journal.bytes", "" + usual.journalBytes() / scale));
-            store = new ScaleWorld(seed, 0, StoreKind.MAP, program);
-            store.world.addZonedRing("n", NODES, 0, zones).forEach(node -> store.nodes.add(program.apply(node)));
-            store.awaitUp();
-            store.world.runFor(Duration.ofSeconds(10));
+            SimulatedWorld world = new SimulatedWorld(seed);
+            store = MeasuredRings.atScale(seed, NODES, KeyspaceMode.LAST_WRITE_WINS)
+                    .in(world, "n")
+                    .set("annulus.keyspace-causal/mode", "causal")
+                    .set("max.hint.bytes", usual.maxHintBytes() / scale)
+                    .set("max.optional.hint.bytes", usual.optionalHintBytes() / scale)
+                    .set("max.journal.bytes", usual.journalBytes() / scale)
+                    .bootOn(world.addZonedRing("n", NODES, 0, zones));
+            store.awaitAllUp();
+            store.seconds(10);
         }
 
         Figure measure() {
-            lose(IntStream.range(0, NODES).filter(i -> i % zones == 0));
+            lose(store.all().filter(i -> (i - 1) % zones == 0));
             write(size.writes, Duration.ofMinutes(size.minutes));
-            store.world.runFor(Duration.ofSeconds(1));
-            lose(IntStream.of(1));
+            store.seconds(1);
+            lose(IntStream.of(2));
             write(size.writes / 12, Duration.ofMinutes(size.minutes).dividedBy(12));
-            store.world.runFor(Duration.ofSeconds(6));
+            store.seconds(6);
             long hintBytes = mostHintBytes();
             int failed = begun - acknowledged.size();
             boolean wasUnderPressure = sloppy > 0
@@ -93,14 +95,14 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
 
             long start = store.world.nanos();
             store.world.nodes().stream().filter(node -> !node.isRunning()).forEach(SimulatedNode::restart);
-            store.awaitUp();
+            store.awaitAllUp();
             List<Integer> missing = new ArrayList<>(acknowledged);
             double seconds;
             boolean isHealthy;
             do {
-                store.world.runFor(Duration.ofSeconds(10));
-                isHealthy = store.until(Duration.ofSeconds(CATCH_UP_SECONDS), this::isHealthy);
-                seconds = store.seconds(start);
+                store.seconds(10);
+                isHealthy = store.within(Duration.ofSeconds(CATCH_UP_SECONDS), this::isHealthy);
+                seconds = store.secondsSince(start);
                 missing = lacking(missing);
             } while (!missing.isEmpty() && seconds < CATCH_UP_SECONDS);
             return new Figure(
@@ -133,7 +135,7 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
         }
 
         private void write(int count, Duration time) {
-            List<Annulus> running = running().toList();
+            List<Annulus> running = store.stores().toList();
             for (int i = 0; i < count; i++) {
                 int number = begun++;
                 put(running.get(number / KEYSPACES.size() % running.size()), number);
@@ -146,7 +148,7 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
             boolean isEarly = store.world.nanos() < detectedNanos;
             node.keyspace(keyspaceOf(number))
                     .orElseThrow()
-                    .put(ScaleWorld.key(number), ScaleWorld.value(number, VALUE_BYTES))
+                    .put(key(number), value(number, VALUE_BYTES))
                     .whenComplete((result, failure) -> {
                         if (failure == null) {
                             acknowledged.add(number);
@@ -163,9 +165,9 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
             List<Integer> lacking = new ArrayList<>();
             store.each(numbers.size(), i -> {
                 int number = numbers.get((int) i);
-                byte[] value = ScaleWorld.value(number, VALUE_BYTES);
-                return store.annulus(number % NODES)
-                        .endpoints(keyspaceOf(number), ScaleWorld.key(number), 5_000)
+                byte[] value = value(number, VALUE_BYTES);
+                return store.annulus(1 + number % NODES)
+                        .endpoints(keyspaceOf(number), key(number), 5_000)
                         .thenAccept(replicas -> {
                             if (replicas.stream()
                                             .filter(replica -> replica.role() == ReplicaAnswer.Role.OWNER)
@@ -182,20 +184,14 @@ public record ZoneOutage(int minutes, int writes) implements Measurement {
 
         private boolean isHealthy() {
             return mostHintBytes() == 0
-                    && running().allMatch(node -> node.diagnose().isEmpty());
+                    && store.stores().allMatch(node -> node.diagnose().isEmpty());
         }
 
         private long mostHintBytes() {
-            return running()
+            return store.stores()
                     .mapToLong(node -> node.status().hints().bytes())
                     .max()
                     .orElseThrow();
-        }
-
-        private Stream<Annulus> running() {
-            return store.nodes.stream()
-                    .filter(node -> node.node().isRunning())
-                    .flatMap(node -> node.annulus().stream());
         }
 
         private static String keyspaceOf(int number) {

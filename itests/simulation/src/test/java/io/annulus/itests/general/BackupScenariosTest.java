@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -16,14 +15,12 @@ import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.ring.Token;
-import io.annulus.itests.simulation.StoreKind;
 import io.annulus.repair.RepairConfig;
 import io.annulus.repair.backup.disk.NodeBackups;
 import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
-import io.annulus.simulator.SimulatedWorld;
 import io.annulus.spi.health.Blocking;
-import io.annulus.testkit.wiring.SimulatedAnnulus;
 import io.annulus.testkit.wiring.Upkeep;
 import java.io.IOException;
 import java.net.URISyntaxException;
@@ -39,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BooleanSupplier;
-import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
@@ -51,9 +47,8 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupScenariosTest {
     private static final int KEYS = 8;
 
-    private final SimulatedWorld world = new SimulatedWorld(1);
     private final BackupNodes services = new BackupNodes();
-    private List<SimulatedAnnulus> nodes;
+    private SimulatedRing cluster;
 
     /** Runs once, after the call of {@code Records} that its key names. */
     private final Map<String, Runnable> after = new HashMap<>();
@@ -69,9 +64,9 @@ class BackupScenariosTest {
     @Test
     void theFrozenBackupIsRestoredWithItsDefinitionsAlthoughItIsOlderThanTheTombstones() throws URISyntaxException {
         start(1, 0);
-        nodes.get(0).node().skewWall(Duration.ofDays(400));
-        restart(0);
-        restore(0, frozen());
+        cluster.node(1).skewWall(Duration.ofDays(400));
+        restart(1);
+        restore(1, frozen());
 
         for (String keyspace : List.of("causal", "last-write-wins", "linearizable")) {
             assertEquals(keyspace, keyspace(keyspace).settings().modeText());
@@ -86,17 +81,17 @@ class BackupScenariosTest {
     void anInterruptedRestoreStopsBackupsAndContinuesElsewhereWithoutUndoingDeletes() throws URISyntaxException {
         start(3, 10);
         interruptRestore("causal");
-        assertTrue(problem(1).contains("has not finished"), problem(1));
-        assertEquals(Optional.empty(), service(1).status().lastGood());
+        assertTrue(problem(2).contains("has not finished"), problem(2));
+        assertEquals(Optional.empty(), service(2).status().lastGood());
         long deleted = deleteAll("causal");
         assertEquals(0, count("linearizable"));
 
-        restore(1, frozen());
+        restore(2, frozen());
 
         assertTrue(deleted > 0 && deleted < KEYS);
         assertEquals(KEYS - deleted, count("causal"));
         assertEquals(KEYS, count("linearizable"));
-        assertEquals("", problem(1));
+        assertEquals("", problem(2));
     }
 
     @Test
@@ -109,16 +104,16 @@ class BackupScenariosTest {
             assertFalse(await(keyspace("linearizable").deleteIf(new byte[] {key}, Expected.version(7)))
                     .applied());
         }
-        restore(0, frozen());
+        restore(1, frozen());
         assertEquals(KEYS - deleted, count("linearizable"));
 
-        await(annulus(0).truncate("linearizable"));
+        await(cluster.annulus(1).truncate("linearizable"));
         after.put("linearizable refusalOfJoin", () -> {
             Coroutine.await(keyspace("linearizable").put(new byte[1], new byte[2]));
             Coroutine.await(keyspace("linearizable").delete(new byte[1], WriteOptions.defaults()));
         });
         Path frozen = frozen();
-        run(0, () -> service(0).restore(frozen, Set.of("linearizable"), BackupNodes.VIRTUAL));
+        run(1, () -> service(1).restore(frozen, Set.of("linearizable"), BackupNodes.VIRTUAL));
         assertEquals(KEYS - 1, count("linearizable"));
     }
 
@@ -126,34 +121,34 @@ class BackupScenariosTest {
     void aDirectoryThatLacksTheLastBackupIsRefusedAndStuckRetentionIsAProblem() throws IOException {
         start(1, 3_600);
         await(keyspace("default").put(new byte[1], new byte[1]));
-        Path old = run(0, () -> service(0).create(BackupNodes.VIRTUAL)).path();
+        Path old = run(1, () -> service(1).create(BackupNodes.VIRTUAL)).path();
         Path obstacle = Files.createFile(Path.of(old + ".deleted"));
-        Path last = run(0, () -> service(0).create(BackupNodes.VIRTUAL)).path();
-        assertTrue(problem(0).contains("could not delete"), problem(0));
+        Path last = run(1, () -> service(1).create(BackupNodes.VIRTUAL)).path();
+        assertTrue(problem(1).contains("could not delete"), problem(1));
 
         Files.move(last, Files.createDirectory(directory.resolve("elsewhere")).resolve("last"));
         assertRefused(last.getFileName().toString(), directory);
 
         Files.delete(obstacle);
-        run(0, () -> service(0).create(BackupNodes.VIRTUAL));
-        assertEquals("", problem(0));
+        run(1, () -> service(1).create(BackupNodes.VIRTUAL));
+        assertEquals("", problem(1));
     }
 
     @Test
     void anAbandonedRestoreLetsBackupsRunAndACorruptBackupWritesNothing() throws Exception {
         start(1, 3_600);
         interruptRestore("causal");
-        run(0, () -> {
-            service(0).abandonRestore();
+        run(1, () -> {
+            service(1).abandonRestore();
             return true;
         });
-        pass(2);
+        cluster.seconds(2);
         Path folder =
-                directory.resolve(service(0).status().lastGood().orElseThrow().name());
+                directory.resolve(service(1).status().lastGood().orElseThrow().name());
         byte[] bytes = Files.readAllBytes(folder.resolve("causal.1.annulus"));
         bytes[20] ^= 1;
         Files.write(folder.resolve("causal.1.annulus"), bytes);
-        await(annulus(0).truncate("causal"));
+        await(cluster.annulus(1).truncate("causal"));
 
         assertRefused("causal.1.annulus fails its checksum", folder);
         assertEquals(0, count("causal"));
@@ -162,13 +157,16 @@ class BackupScenariosTest {
     @Test
     void keyspacesThatAreTruncatedOrDroppedMeanwhileDoNotFailABackup() throws URISyntaxException {
         start(1, 3_600);
-        restore(0, frozen());
-        pass(2);
-        after.put("causal readBeyondDoubt", () -> Coroutine.await(annulus(0).truncate("causal")));
+        restore(1, frozen());
+        cluster.seconds(2);
         after.put(
-                "linearizable readBeyondDoubt", () -> Coroutine.await(annulus(0).dropKeyspace("linearizable")));
+                "causal readBeyondDoubt",
+                () -> Coroutine.await(cluster.annulus(1).truncate("causal")));
+        after.put(
+                "linearizable readBeyondDoubt",
+                () -> Coroutine.await(cluster.annulus(1).dropKeyspace("linearizable")));
 
-        BackupFolder taken = run(0, () -> service(0).create(BackupNodes.VIRTUAL));
+        BackupFolder taken = run(1, () -> service(1).create(BackupNodes.VIRTUAL));
 
         assertEquals(
                 Map.of("causal", 0L, "default", 0L, "last-write-wins", (long) KEYS),
@@ -178,65 +176,64 @@ class BackupScenariosTest {
     @Test
     void aKeyspaceThatTheRunnerLacksFailsItsBackupAndAnotherNodeTakesOver() {
         start(3, 10);
-        nodes.get(0).configure(List.of(KeyspaceSettings.of("other", KeyspaceMode.CAUSAL, 3)), Upkeep.USUAL);
-        await(annulus(1).createKeyspace(KeyspaceSettings.of("other", KeyspaceMode.CAUSAL, 3)));
-        restart(0);
-        services.command(nodes.get(0), () -> service(0).create(BackupNodes.VIRTUAL));
+        cluster.at(1).configure(List.of(KeyspaceSettings.of("other", KeyspaceMode.CAUSAL, 3)), Upkeep.USUAL);
+        await(cluster.annulus(2).createKeyspace(KeyspaceSettings.of("other", KeyspaceMode.CAUSAL, 3)));
+        restart(1);
+        services.command(cluster.at(1), () -> service(1).create(BackupNodes.VIRTUAL));
 
-        until(() -> problem(2).contains("does not serve keyspace 'default'"));
-        assertTrue(service(2).status().failure().isPresent());
-        until(() -> problem(2).isEmpty());
+        until(() -> problem(3).contains("does not serve keyspace 'default'"));
+        assertTrue(service(3).status().failure().isPresent());
+        until(() -> problem(3).isEmpty());
     }
 
     @Test
     void aRunnerThatWasCutOffLeavesItsSuccessorsBackupAlone() throws IOException {
         start(3, 10);
-        after.put("default readBeyondDoubt", () -> world.network()
-                .partition(world.nodes().subList(0, 1), world.nodes().subList(1, 3)));
-        until(() -> problem(1).contains("went down"));
-        until(() -> problem(1).isEmpty());
-        world.network().heal();
-        pass(12);
-        until(() -> service(1).status().running().isEmpty());
+        after.put("default readBeyondDoubt", () -> cluster.world
+                .network()
+                .partition(
+                        cluster.world.nodes().subList(0, 1),
+                        cluster.world.nodes().subList(1, 3)));
+        until(() -> problem(2).contains("went down"));
+        until(() -> problem(2).isEmpty());
+        cluster.world.network().heal();
+        cluster.seconds(12);
+        until(() -> service(2).status().running().isEmpty());
 
         assertEquals(
                 List.of(directory.resolve(
-                        service(1).status().lastGood().orElseThrow().name())),
-                service(1).list(directory).stream().map(BackupFolder::path).toList());
-        assertEquals("", problem(0));
+                        service(2).status().lastGood().orElseThrow().name())),
+                service(2).list(directory).stream().map(BackupFolder::path).toList());
+        assertEquals("", problem(1));
     }
 
     @Test
     void aRangeInDoubtFailsBackupsSoThatThoseFromBeforeTheLossStay() {
         start(1, 3_600);
         Path good =
-                directory.resolve(service(0).status().lastGood().orElseThrow().name());
-        SimulatedNode node = nodes.get(0).node();
+                directory.resolve(service(1).status().lastGood().orElseThrow().name());
+        SimulatedNode node = cluster.node(1);
         node.run(() -> node.storage()
                 .integrity()
                 .doubts()
                 .add(new KeyspaceRange("default", new Token(0, 0), new Token(0, 9))));
-        pass(1);
+        cluster.seconds(1);
 
-        assertThrows(CompletionException.class, () -> run(0, () -> service(0).create(BackupNodes.VIRTUAL)));
-        until(() -> problem(0).contains("in doubt"));
+        assertThrows(CompletionException.class, () -> run(1, () -> service(1).create(BackupNodes.VIRTUAL)));
+        until(() -> problem(1).contains("in doubt"));
         assertTrue(Files.exists(good));
     }
 
     @Test
     void aRestoreFromSnapshotsEndsTheSeriesWithoutALinearizableKeyspace() {
         start(3, 3_600);
-        world.nodes().forEach(node -> node.store().backUp());
-        BackupFolder before = run(0, () -> service(0).create(BackupNodes.VIRTUAL));
-        world.nodes().forEach(SimulatedNode::stop);
-        for (SimulatedNode node : world.nodes()) {
-            node.restore();
-            node.store().declareLatest();
-            node.restart();
-        }
-        pass(10);
+        cluster.backUp();
+        BackupFolder before = run(1, () -> service(1).create(BackupNodes.VIRTUAL));
+        cluster.world.nodes().forEach(SimulatedNode::stop);
+        cluster.restoreAll();
+        cluster.seconds(10);
 
-        BackupFolder later = run(0, () -> service(0).create(BackupNodes.VIRTUAL));
+        BackupFolder later = run(1, () -> service(1).create(BackupNodes.VIRTUAL));
         assertTrue(Files.exists(before.path()) && Files.exists(later.path()));
         assertNotEquals(
                 before.backup().orElseThrow().series(),
@@ -246,14 +243,14 @@ class BackupScenariosTest {
     @Test
     void aDirectoryThatIsAheadOfTheRingEndsTheSeries() throws IOException {
         start(1, 3_600);
-        String first = service(0).status().lastGood().orElseThrow().name();
+        String first = service(1).status().lastGood().orElseThrow().name();
         Path rival = Files.move(directory.resolve(first), directory.resolve(first.replaceAll("-1$", "-2")));
 
-        assertThrows(CompletionException.class, () -> run(0, () -> service(0).create(BackupNodes.VIRTUAL)));
-        until(() -> problem(0).contains("rolled back or copied"));
-        assertEquals(Optional.empty(), service(0).status().lastGood());
+        assertThrows(CompletionException.class, () -> run(1, () -> service(1).create(BackupNodes.VIRTUAL)));
+        until(() -> problem(1).contains("rolled back or copied"));
+        assertEquals(Optional.empty(), service(1).status().lastGood());
         assertTrue(Files.exists(
-                run(0, () -> service(0).create(BackupNodes.VIRTUAL)).path()));
+                run(1, () -> service(1).create(BackupNodes.VIRTUAL)).path()));
         assertTrue(Files.exists(rival));
     }
 
@@ -262,33 +259,33 @@ class BackupScenariosTest {
         start(1, 10, new Upkeep(RepairConfig.defaults(), new TombstoneConfig(24_000, 12_000, 12_000), 0));
         await(keyspace("default").put(new byte[1], new byte[1]));
         assertEquals(1, deleteAll("default"));
-        until(() -> annulus(0).tombstones().forgotten() == 1);
+        until(() -> cluster.annulus(1).tombstones().forgotten() == 1);
     }
 
     @Test
     void aHungDiskIsReported() {
         start(1, 10);
         after.put("default readBeyondDoubt", () -> Coroutine.pause(Duration.ofMinutes(16)));
-        pass(45);
-        assertTrue(problem(0).contains("overdue"), problem(0));
-        assertTrue(service(0).status().isOverdue());
-        pass(900);
-        assertTrue(problem(0).contains("no progress"), problem(0));
-        until(() -> problem(0).isEmpty());
+        cluster.seconds(45);
+        assertTrue(problem(1).contains("overdue"), problem(1));
+        assertTrue(service(1).status().isOverdue());
+        cluster.seconds(900);
+        assertTrue(problem(1).contains("no progress"), problem(1));
+        until(() -> problem(1).isEmpty());
     }
 
     @Test
     void backupsGoOnAfterTheClockWasSetBack() throws IOException {
         start(1, 10);
-        long before = service(0).status().lastGood().orElseThrow().startMillis();
-        nodes.get(0).node().skewWall(Duration.ofDays(-400));
-        restart(0);
-        assertTrue(service(0).status().isOverdue());
-        until(() -> problem(0).isEmpty());
+        long before = service(1).status().lastGood().orElseThrow().startMillis();
+        cluster.node(1).skewWall(Duration.ofDays(-400));
+        restart(1);
+        assertTrue(service(1).status().isOverdue());
+        until(() -> problem(1).isEmpty());
 
         assertEquals(
                 List.of(true),
-                service(0).list(directory).stream()
+                service(1).list(directory).stream()
                         .map(folder -> folder.backup().orElseThrow().startMillis() < before)
                         .toList());
     }
@@ -299,22 +296,20 @@ class BackupScenariosTest {
     }
 
     private void start(int count, int everySeconds, Upkeep upkeep) {
-        StoreKind.MAP.useIn(world);
-        nodes = world.addNodes(count).stream()
-                .map(machine -> new SimulatedAnnulus(
-                        machine, List.of(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3)), services, upkeep))
-                .toList();
-        nodes.forEach(node -> services.add(
-                node,
-                BackupNodes.config(Optional.of(directory).filter(any -> everySeconds > 0), 1_000L * everySeconds, 1),
-                new BackupNodes.Observer() {
-                    @Override
-                    public void called(String keyspace, String method) {
-                        Optional.ofNullable(after.remove(keyspace + " " + method))
-                                .ifPresent(Runnable::run);
-                    }
-                }));
-        pass(4);
+        cluster = SimulatedRing.of(count).seed(1).seams(services).upkeep(upkeep).boot();
+        cluster.nodes()
+                .forEach(node -> services.add(
+                        node,
+                        BackupNodes.config(
+                                Optional.of(directory).filter(any -> everySeconds > 0), 1_000L * everySeconds, 1),
+                        new BackupNodes.Observer() {
+                            @Override
+                            public void called(String keyspace, String method) {
+                                Optional.ofNullable(after.remove(keyspace + " " + method))
+                                        .ifPresent(Runnable::run);
+                            }
+                        }));
+        cluster.seconds(4);
     }
 
     /** Written in format 9. Never change its files. */
@@ -326,12 +321,12 @@ class BackupScenariosTest {
         after.put(keyspace + " join", () -> {
             throw new ExportAttempt.Killed();
         });
-        restore(0, frozen());
-        restart(0);
+        restore(1, frozen());
+        restart(1);
     }
 
     private void assertRefused(String reason, Path backup) {
-        String message = assertThrows(CompletionException.class, () -> restore(0, backup))
+        String message = assertThrows(CompletionException.class, () -> restore(1, backup))
                 .getMessage();
         assertTrue(message.contains(reason), message);
     }
@@ -341,7 +336,7 @@ class BackupScenariosTest {
     }
 
     private <T> T run(int node, BackupNodes.Command<T> command) {
-        return services.command(nodes.get(node), command).getNow(null);
+        return services.command(cluster.at(node), command).getNow(null);
     }
 
     private List<byte[]> present(String keyspace) {
@@ -362,42 +357,32 @@ class BackupScenariosTest {
     }
 
     private <T> T await(CompletionStage<T> stage) {
-        return run(0, () -> Blocking.await(Coroutine.await(stage)));
+        return run(1, () -> Blocking.await(Coroutine.await(stage)));
     }
 
     private String problem(int node) {
-        return annulus(node).diagnose().stream()
-                .filter(problem -> problem.kind().equals(Problem.BACKUP))
-                .map(Problem::message)
-                .collect(Collectors.joining());
+        return String.join("", cluster.problems(node, Problem.BACKUP));
     }
 
     private void restart(int node) {
-        nodes.get(node).node().crash();
-        nodes.get(node).node().restart();
-        pass(4);
+        cluster.node(node).crash();
+        cluster.node(node).restart();
+        cluster.seconds(4);
     }
 
     private void until(BooleanSupplier condition) {
         for (int second = 0; !condition.getAsBoolean(); second++) {
-            assertTrue(second < 90, () -> service(nodes.size() - 1).status().toString());
-            pass(1);
+            assertTrue(
+                    second < 90, () -> service(cluster.nodes().size()).status().toString());
+            cluster.seconds(1);
         }
     }
 
-    private void pass(int seconds) {
-        world.runFor(Duration.ofSeconds(seconds));
-    }
-
     private Keyspace keyspace(String name) {
-        return nodes.get(0).keyspace(name).orElseThrow();
-    }
-
-    private Annulus annulus(int node) {
-        return nodes.get(node).annulus().orElseThrow();
+        return cluster.at(1).keyspace(name).orElseThrow();
     }
 
     private NodeBackups service(int node) {
-        return services.of(nodes.get(node)).orElseThrow();
+        return services.of(cluster.at(node)).orElseThrow();
     }
 }

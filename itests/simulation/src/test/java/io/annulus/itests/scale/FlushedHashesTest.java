@@ -1,5 +1,6 @@
 package io.annulus.itests.scale;
 
+import static io.annulus.rig.sim.TestData.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -135,9 +136,5 @@ class FlushedHashesTest {
     /** Some keys share a token. */
     private static Token token(int number) {
         return Token.of(key(number % 20 == 0 ? 0 : number));
-    }
-
-    private static byte[] key(int number) {
-        return ScaleWorld.key(number);
     }
 }

@@ -1,0 +1,43 @@
+package io.annulus.itests.scenario.regions;
+
+import static io.annulus.itests.scenario.regions.Carts.assertHas;
+import static io.annulus.itests.scenario.regions.Carts.carts;
+
+import io.annulus.api.region.RegionLink;
+import io.annulus.rig.sim.SimulatedRegion;
+import io.annulus.rig.sim.SimulatedRegions;
+import java.time.Duration;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A purge under clocks that were ahead has left a time that already covers later deletes. */
+class FuturePurgeTest {
+    private final SimulatedRegions rings = new SimulatedRegions();
+
+    /** The later delete comes just before that time. */
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 0", "false, 62"})
+    void aDetachedRegionNoticesALaterPurge(boolean hasThirdRegion, int secondsLater) {
+        SimulatedRegion east = rings.region("east", carts(1));
+        SimulatedRegion west = rings.region("west", carts(1));
+        rings.link(east, west, RegionLink.Direction.SEND);
+        if (hasThirdRegion) {
+            rings.link(east, rings.region("north", carts(1)), RegionLink.Direction.SEND);
+        }
+        east.put("kept", "old");
+        rings.world.nodes().forEach(node -> node.skewWall(Duration.ofSeconds(100)));
+        rings.seconds(8);
+        east.put("early", "old");
+        east.purge("early");
+        rings.world.nodes().forEach(node -> node.skewWall(Duration.ZERO));
+        rings.seconds(8);
+        east.detach(west);
+        rings.seconds(secondsLater);
+        east.purge("kept");
+
+        east.add(east.linkTo(west).with(RegionLink.Direction.SEND));
+        rings.seconds(5);
+
+        assertHas(west.failToCatchUp(east), "has deleted and purged without this region");
+    }
+}

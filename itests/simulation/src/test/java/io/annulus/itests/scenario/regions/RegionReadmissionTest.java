@@ -1,0 +1,44 @@
+package io.annulus.itests.scenario.regions;
+
+import static io.annulus.itests.scenario.regions.Carts.assertHas;
+import static io.annulus.itests.scenario.regions.Carts.carts;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.ring.Topology;
+import io.annulus.rig.sim.SimulatedRegion;
+import io.annulus.rig.sim.SimulatedRegions;
+import io.annulus.simulator.SimulatedNode;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** A member that is being rebuilt is an old and a new owner at once, so it alone can acknowledge a write with W = 1. */
+class RegionReadmissionTest {
+
+    private final SimulatedRegions rings = new SimulatedRegions();
+    private final SimulatedRegion east = rings.region("east", carts(3));
+    private final SimulatedRegion west = rings.region("west", carts(1));
+
+    @Test
+    void noRegionCatchesUpUntilThatMemberSendsAgain() {
+        rings.link(east, west);
+        SimulatedNode node = east.node(3);
+        node.crash();
+        node.store().wipe();
+        node.restart();
+        rings.seconds(5);
+        east.commit(east.readmitting(3));
+        Topology topology = east.topology(1);
+        long job = east.ring(1).movement().orElseThrow().id();
+        rings.await(topology.pause(job, true));
+        rings.seconds(5);
+        assertEquals(Standing.JOINING, east.annulus(3).ring().standing());
+        east.put("cart", "tea");
+
+        assertHas(west.failToCatchUp(east), "topology change");
+
+        rings.await(topology.pause(job, false));
+        west.catchUp(east);
+        assertEquals(Set.of("tea"), west.get("cart"));
+    }
+}
