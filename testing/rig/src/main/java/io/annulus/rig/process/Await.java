@@ -2,6 +2,7 @@ package io.annulus.rig.process;
 
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 
 /** Waits for threads and processes that run on the real clock. Any thread. */
@@ -42,10 +43,13 @@ public final class Await {
         return true;
     }
 
+    /** Runs each task after a delay, on the timer's thread. */
+    public static Executor after(long millis) {
+        return CompletableFuture.delayedExecutor(millis, TimeUnit.MILLISECONDS, Runnable::run);
+    }
+
     /** Lets time pass, as for the length of a fault. Ignores interrupts. */
     public static void millis(long millis) {
-        new CompletableFuture<>()
-                .completeOnTimeout(true, millis, TimeUnit.MILLISECONDS)
-                .join();
+        CompletableFuture.runAsync(() -> {}, after(millis)).join();
     }
 }

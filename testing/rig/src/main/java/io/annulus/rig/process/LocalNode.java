@@ -136,6 +136,13 @@ public final class LocalNode {
         return this;
     }
 
+    /** Starts the node in a Karaf that has Annulus or will deploy it. Wait for it and command it through that Karaf. */
+    public LocalNode spawnIn(KarafProcess karaf) throws IOException {
+        requireStopped();
+        process = karaf.start(settings(), surroundings);
+        return this;
+    }
+
     private void requireStopped() {
         if (isRunning()) {
             throw new IllegalStateException(name + " is already running. Stop or kill it first.");
