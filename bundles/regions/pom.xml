@@ -48,6 +48,13 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-simulator</artifactId>
+      <classifier>tests</classifier>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-versioning</artifactId>
       <scope>test</scope>
     </dependency>

@@ -61,6 +61,13 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-simulator</artifactId>
+      <classifier>tests</classifier>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter</artifactId>
       <scope>test</scope>

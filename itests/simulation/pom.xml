@@ -33,6 +33,13 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-simulator</artifactId>
+      <classifier>tests</classifier>
+      <type>test-jar</type>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-rig</artifactId>
     </dependency>
     <dependency>

@@ -27,7 +27,7 @@
   <build>
     <plugins>
       <plugin>
-        <!-- What every store does, for the tests of the engine. -->
+        <!-- What every store does, for the tests of the engine, and the fakes for the tests of the cores. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <executions>
@@ -40,6 +40,7 @@
               <archive combine.self="override" />
               <includes>
                 <include>io/annulus/simulator/contract/**</include>
+                <include>io/annulus/simulator/fake/**</include>
               </includes>
             </configuration>
           </execution>

@@ -43,6 +43,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Floor;
+import io.annulus.simulator.fake.Seeds;
 import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.journal.JournalReply;
 import io.annulus.spi.region.RegionReply;
@@ -74,8 +75,7 @@ public final class RandomMessages {
 
     /** A generator with the seed of the property, or the given one. */
     public RandomMessages(long defaultSeed) {
-        long seed = Long.getLong("annulus.seed", defaultSeed);
-        System.out.println("seed " + seed);
+        long seed = Seeds.seed(defaultSeed);
         random = new UnsharedRandom(seed);
         generators.put(long.class, random::nextLong);
         generators.put(Long.class, random::nextLong);

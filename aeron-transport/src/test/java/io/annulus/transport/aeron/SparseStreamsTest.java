@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.simulator.fake.TestTime;
 import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportCounter;
 import java.io.IOException;
@@ -32,17 +33,7 @@ class SparseStreamsTest {
     private Path directory;
 
     private final AtomicLong nanos = new AtomicLong(TimeUnit.DAYS.toNanos(1));
-    private final TimeSource time = new TimeSource() {
-        @Override
-        public long nanos() {
-            return nanos.get();
-        }
-
-        @Override
-        public long wallMillis() {
-            return TimeUnit.NANOSECONDS.toMillis(nanos.get());
-        }
-    };
+    private final TimeSource time = new TestTime(() -> nanos.get(), () -> TimeUnit.NANOSECONDS.toMillis(nanos.get()));
 
     private SteppedNode one;
     private SteppedNode two;

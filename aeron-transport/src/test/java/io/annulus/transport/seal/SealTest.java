@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.simulator.fake.TestTime;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.TransportStats;
@@ -32,17 +33,7 @@ class SealTest {
     private long now;
     private long wallMillis = 1_000_000;
 
-    private final TimeSource time = new TimeSource() {
-        @Override
-        public long nanos() {
-            return now;
-        }
-
-        @Override
-        public long wallMillis() {
-            return wallMillis;
-        }
-    };
+    private final TimeSource time = new TestTime(() -> now, () -> wallMillis);
 
     private final TransportStats stats = new TransportStats();
     private final Sealing calledSealing = sealing("called");

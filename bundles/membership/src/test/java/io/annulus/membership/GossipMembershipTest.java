@@ -16,9 +16,12 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.MessageHandler;
 import io.annulus.api.runtime.Messenger;
+import io.annulus.api.runtime.NameResolver;
 import io.annulus.simulator.NetworkSettings;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.simulator.fake.ForwardingRuntime;
+import io.annulus.simulator.fake.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,6 +38,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class GossipMembershipTest {
 
+    private static final long SEED = Seeds.seed();
     private static final NetworkSettings LOSES_A_FIFTH =
             new NetworkSettings(100_000, 20_000_000, 200_000, 50_000, 100_000, 65_536);
 
@@ -159,7 +163,12 @@ class GossipMembershipTest {
                 GossipConfig.standard(),
                 node.settings(),
                 node.storage().identity(),
-                new NamingRuntime(node, (host, found) -> found.onResult(addresses)),
+                new ForwardingRuntime(node) {
+                    @Override
+                    public NameResolver names() {
+                        return (host, found) -> found.onResult(addresses);
+                    }
+                },
                 node.messenger())));
         cluster.run(2);
 
@@ -195,7 +204,7 @@ class GossipMembershipTest {
     @Test
     void killedNodeIsSuspectedAndThenBelievedDeadInTwoToFourSeconds() {
         double[] seconds = IntStream.range(0, 100)
-                .mapToDouble(run -> secondsToDetect(Seeds.next("killedNode", run), 3 + run % 5))
+                .mapToDouble(run -> secondsToDetect(SEED + run, 3 + run % 5))
                 .sorted()
                 .toArray();
 
@@ -231,7 +240,7 @@ class GossipMembershipTest {
     @Test
     void restartedNodeIsUpAgainWithinTwoSeconds() {
         for (int run = 0; run < 50; run++) {
-            Cluster cluster = Cluster.of(5, Seeds.next("restartedNode", run));
+            Cluster cluster = Cluster.of(5, SEED + run);
             cluster.secondsUntilWhole();
             SimulatedNode node = cluster.node(3);
             long generation = cluster.membership(node).self().generation();
@@ -269,7 +278,7 @@ class GossipMembershipTest {
     @Test
     void nodeThatLostItsDataIsUpAgainWithinThreeSeconds() {
         for (int run = 0; run < 50; run++) {
-            Cluster cluster = Cluster.of(5, Seeds.next("nodeThatLostItsData", run));
+            Cluster cluster = Cluster.of(5, SEED + run);
             SimulatedNode node = cluster.node(3);
             for (int start = 0; start < 5; start++) {
                 node.crash();
@@ -294,7 +303,7 @@ class GossipMembershipTest {
     @Test
     void lossDoesNotKill() {
         for (int run = 0; run < 4; run++) {
-            Cluster cluster = Cluster.of(6, Seeds.next("lossDoesNotKill", run));
+            Cluster cluster = Cluster.of(6, SEED + run);
             cluster.world.network().set(LOSES_A_FIFTH);
             cluster.secondsUntilWhole();
             long begin = cluster.world.nanos();
@@ -323,7 +332,7 @@ class GossipMembershipTest {
     @Test
     void nodeThatIsPausedAccusesNobody() {
         for (int run = 0; run < 30; run++) {
-            Cluster cluster = Cluster.of(5, Seeds.next("nodeThatIsPaused", run));
+            Cluster cluster = Cluster.of(5, SEED + run);
             cluster.secondsUntilWhole();
             cluster.run(10);
             SimulatedNode paused = cluster.node(1 + run % 5);
@@ -448,7 +457,7 @@ class GossipMembershipTest {
 
     @Test
     void fiftyNodesBecomeWholeAndStaySo() {
-        Cluster cluster = Cluster.of(50, Seeds.next("fiftyNodes", 0));
+        Cluster cluster = Cluster.of(50, SEED);
         double seconds = cluster.secondsUntilWhole();
         System.out.println("50 nodes are whole after " + seconds + " s");
         assertTrue(seconds < 6, () -> seconds + " s");
@@ -465,7 +474,7 @@ class GossipMembershipTest {
 
     @Test
     void sameSeedSameTrace() {
-        long seed = Seeds.next("sameSeedSameTrace", 0);
+        long seed = SEED;
         List<Long> hashes = new ArrayList<>();
         for (int run = 0; run < 2; run++) {
             Cluster cluster = Cluster.of(5, seed);

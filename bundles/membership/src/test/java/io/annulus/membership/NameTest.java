@@ -8,16 +8,19 @@ import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** Nodes that have a name or an endpoint of another. */
 class NameTest {
 
+    private static final long SEED = Seeds.seed();
+
     @Test
     void twoNodesOfOneNameBothSayWhereTheOtherIs() {
         for (int run = 0; run < 30; run++) {
-            Cluster cluster = Cluster.of(4, Seeds.next("twoNodesOfOneName", run));
+            Cluster cluster = Cluster.of(4, SEED + run);
             SimulatedNode one = cluster.add("twin", 5);
             cluster.run(run % 3);
             SimulatedNode other = cluster.add("twin", 6);
@@ -36,7 +39,7 @@ class NameTest {
     @Test
     void latecomerOfANameIsRefusedAndTheClusterDoesNotNotice() {
         for (int run = 0; run < 10; run++) {
-            Cluster cluster = Cluster.of(5, Seeds.next("latecomer", run));
+            Cluster cluster = Cluster.of(5, SEED + run);
             cluster.secondsUntilWhole();
             cluster.run(5);
             int changes = cluster.changes.size();
@@ -86,7 +89,7 @@ class NameTest {
     @Test
     void whoMissedTheDeathLearnsOfTheSuccessorToo() {
         for (int run = 0; run < 10; run++) {
-            Cluster cluster = Cluster.of(12, Seeds.next("missedDeath", run));
+            Cluster cluster = Cluster.of(12, SEED + run);
             cluster.secondsUntilWhole();
             SimulatedNode away = cluster.node(1 + run);
             cluster.world.network().isolate(away);

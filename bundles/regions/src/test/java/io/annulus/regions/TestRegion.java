@@ -3,10 +3,14 @@ package io.annulus.regions;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.message.Gossip;
+import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
@@ -24,7 +28,12 @@ import io.annulus.regions.message.Utf8;
 import io.annulus.regions.purge.JointPurges;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.simulator.fake.Layout;
+import io.annulus.simulator.fake.TestMembership;
+import io.annulus.simulator.fake.TestRing;
+import io.annulus.simulator.fake.TestRings;
 import io.annulus.spi.region.Links.Link;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -33,13 +42,26 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 
 /** The first of three nodes of region east, with a link to west that is up, in virtual time. The test plays the members and the other region. */
 public final class TestRegion {
     public static final Reply DONE = new Reply.Done();
 
     public final SimulatedWorld world = new SimulatedWorld(1);
-    public final TestRing ring = new TestRing(world.addNodes(3));
+    private final List<NodeSettings> all =
+            world.addNodes(3).stream().map(SimulatedNode::settings).toList();
+    public final TestMembership membership = new TestMembership(all.get(0).node(), all);
+
+    /** Every member owns every key, and every vote passes at once. */
+    public final TestRings rings = new TestRings(firstRing(), asked -> {}) {
+        @Override
+        public void agree(Function<Ring, AgreedValues> change, Completion<Ring> completion) {
+            use(ring().agreeingOnly(change.apply(ring())));
+            completion.onResult(ring());
+        }
+    };
+
     public final SimulatedNode node = world.nodes().get(0);
     public final LocalRing local = localRing(node);
     public final RecordVersioning versioning = new RecordVersioning();
@@ -65,7 +87,7 @@ public final class TestRegion {
             SimulatedNode each = world.nodes().get(i);
             each.run(() -> (index == 0 ? members : new Members(localRing(each))).serve((from, request, reply) -> {
                 if (request instanceof Request.RollCall) {
-                    reply.accept(new Presence(index, ring.epoch, false));
+                    reply.accept(new Presence(index, ring().epoch(), false));
                 } else {
                     memberRequests.add(request);
                     Optional.ofNullable(memberReplies.get(index)).ifPresent(reply);
@@ -88,10 +110,26 @@ public final class TestRegion {
         });
     }
 
+    private TestRing firstRing() {
+        List<RingMember> owners = all.stream()
+                .map(each -> new RingMember(each.node(), each.endpoint(), 1, "", 100))
+                .toList();
+        return new TestRing(5, Layout.ownedByAll(owners, 0)).atLevel(FeatureLevel.THIRD);
+    }
+
+    public TestRing ring() {
+        return rings.ring();
+    }
+
+    /** Begins to move all keys, within the present epoch. */
+    public void moveTo(List<RingMember> owners) {
+        rings.change(ring -> ring.copyingTo(Layout.ownedByAll(owners, 0)).atEpoch(ring.epoch()));
+    }
+
     public Link addLink(String region, RegionLink.Direction direction) {
         List<Endpoint> gateways = List.of(new Endpoint("one", 1), new Endpoint("two", 1));
         Link added = new Link(RegionLink.to(region, gateways, Set.of("carts")).with(direction), 1, 0, false);
-        ring.agreed = added.addTo(ring.agreed, "east");
+        rings.change(ring -> ring.agreeing(added.addTo(ring.agreed(), "east")));
         return added;
     }
 
@@ -149,6 +187,6 @@ public final class TestRegion {
     }
 
     private LocalRing localRing(SimulatedNode of) {
-        return new LocalRing(of, of.messenger(), ring.new Gossip(), ring);
+        return new LocalRing(of, of.messenger(), membership, rings);
     }
 }

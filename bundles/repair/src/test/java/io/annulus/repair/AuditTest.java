@@ -7,6 +7,7 @@ import io.annulus.api.message.CopyReply;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Token;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.EnumMap;
 import java.util.List;

@@ -9,6 +9,7 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.simulator.NetworkSettings;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

@@ -10,6 +10,7 @@ import io.annulus.api.message.CopyRequest;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Movement.Phase;
 import io.annulus.api.storage.Durability;
+import io.annulus.simulator.fake.Seeds;
 import io.annulus.spi.repair.Page;
 import java.time.Duration;
 import java.util.List;
@@ -115,7 +116,7 @@ class CopyProgressTest {
     @Test
     void oldOwnerGivesNoFasterThanOneNodeTakes() {
         fill();
-        movers.ring = movers.ring.forAll(Movers.quarters(movers.ring.members().subList(0, 1), 1));
+        movers.ring = Movers.joining(movers.ring.members(), 1, 1);
         int[] bytes = {0};
         movers.world.network().deliverOnly((from, message) -> {
             bytes[0] += message instanceof CopyReply reply ? Page.bytesOf(reply.entries()) : 0;

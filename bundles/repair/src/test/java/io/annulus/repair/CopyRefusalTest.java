@@ -13,6 +13,8 @@ import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
+import io.annulus.simulator.fake.TestRing;
 import java.time.Duration;
 import java.util.EnumSet;
 import java.util.List;
@@ -99,7 +101,7 @@ class CopyRefusalTest {
         assertTrue(answers.contains(ReplicaStatus.WRONG_EPOCH), answers.toString());
         assertTrue(movers.rings
                 .get(movers.nodes.get(1))
-                .asked()
+                .asked
                 .contains(movers.newOwner().settings().endpoint()));
 
         movers.use(movers.nodes.get(1), movers.ring);
@@ -170,7 +172,7 @@ class CopyRefusalTest {
     void nodeThatDoesNotKnowTheMovementLacksAll() {
         assertEquals(List.of(THINGS), movers.progress().lacking());
 
-        movers.use(movers.newOwner(), movers.ring.with(5, Optional.empty()));
+        movers.use(movers.newOwner(), movers.ring.atEpoch(5).reporting(Optional.empty()));
         assertEquals(List.of(THINGS), movers.progress().complete());
 
         use(3, Standing.CONFLICT);
@@ -207,7 +209,7 @@ class CopyRefusalTest {
 
     private void use(int node, Standing standing) {
         SimulatedNode changed = movers.nodes.get(node);
-        movers.use(changed, (TestRing) movers.rings.get(changed).state().ring().orElseThrow(), standing);
+        movers.use(changed, movers.rings.get(changed).ring(), standing);
     }
 
     private void assertAllCopied() {

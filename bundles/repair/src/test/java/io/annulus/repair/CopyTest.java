@@ -8,6 +8,7 @@ import io.annulus.api.message.CopyReply;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.Token;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

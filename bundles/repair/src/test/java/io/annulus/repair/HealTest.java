@@ -9,6 +9,9 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Layout;
+import io.annulus.simulator.fake.Seeds;
+import io.annulus.simulator.fake.TestRing;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -111,8 +114,7 @@ class HealTest {
 
     @Test
     void whatNobodyElseHasACopyOfStaysQuarantined() {
-        movers.ring = new TestRing(
-                2, movers.ring.members().subList(0, 1), movers.ring.movement(), List.of(), movers.ring.copies());
+        movers.ring = new TestRing(2, Layout.ownedByAll(movers.ring.members().subList(0, 1), 2));
         movers.use(damaged, movers.ring);
         movers.put(damaged, "lost", 1);
         movers.world.runFor(A_WHILE);

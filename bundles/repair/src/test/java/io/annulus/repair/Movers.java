@@ -2,6 +2,8 @@ package io.annulus.repair;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.MoveReply;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RangeCopy;
@@ -11,6 +13,10 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.simulator.fake.Layout;
+import io.annulus.simulator.fake.TestMembership;
+import io.annulus.simulator.fake.TestRing;
+import io.annulus.simulator.fake.TestRings;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -49,17 +55,18 @@ final class Movers {
                         node.settings().rack(),
                         1))
                 .toList();
-        ring = new TestRing(
-                1,
-                members,
-                Optional.empty(),
-                List.of(newOwner().settings().node()),
-                Map.of(KEYSPACE, quarters(members.subList(0, 3), 2)));
+        ring = joining(members, 3, 2);
         for (SimulatedNode node : nodes) {
-            rings.put(node, new TestRings());
+            rings.put(node, new TestRings(ring, asked -> {}));
             served.put(node, List.of(KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 3)));
-            use(node, ring);
         }
+    }
+
+    /** A ring whose first members own every key, while the others copy each range from {@code enough} of them. */
+    static TestRing joining(List<RingMember> members, int owners, int enough) {
+        List<RingMember> sources = members.subList(0, owners);
+        return new TestRing(1, Layout.ownedByAll(sources, 2))
+                .joinedBy(members.subList(owners, members.size()), Map.of(KEYSPACE, quarters(sources, enough)));
     }
 
     /** The circle in four ranges. */
@@ -93,7 +100,15 @@ final class Movers {
         return new RepairEnvironment(
                 node,
                 node.messenger(),
-                new TestMembership(world),
+                new TestMembership(node.settings().node(), List.of()) {
+                    @Override
+                    public MemberStatus statusOf(NodeId id) {
+                        return nodes.stream()
+                                        .anyMatch(each -> each.settings().node().equals(id) && each.isRunning())
+                                ? MemberStatus.UP
+                                : MemberStatus.DOWN;
+                    }
+                },
                 rings.get(node),
                 node.storage(),
                 versioning,
@@ -140,7 +155,7 @@ final class Movers {
 
     /** Lets a movement begin, or changes it, on all nodes at once. */
     void move(Movement movement) {
-        ring = ring.with(ring.epoch() + 1, Optional.of(movement));
+        ring = ring.next().reporting(Optional.of(movement));
         nodes.forEach(node -> use(node, ring));
     }
 
@@ -150,7 +165,7 @@ final class Movers {
     }
 
     void end() {
-        ring = ring.with(ring.epoch() + 1, Optional.empty());
+        ring = ring.next().reporting(Optional.empty());
         nodes.forEach(node -> use(node, ring));
     }
 

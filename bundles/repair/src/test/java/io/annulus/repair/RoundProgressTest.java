@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.message.SumsRequest;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;

@@ -7,6 +7,7 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.SumsReply;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 

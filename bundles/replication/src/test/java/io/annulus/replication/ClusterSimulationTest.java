@@ -18,6 +18,7 @@ import io.annulus.simulator.Fault;
 import io.annulus.simulator.FaultPlan;
 import io.annulus.simulator.RandomFaults;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -49,8 +50,7 @@ final class ClusterSimulationTest {
 
     @Test
     void acknowledgedWritesSurviveOfAnySeed() {
-        long seed = Long.getLong("annulus.seed", 9);
-        System.out.println("ClusterSimulationTest annulus.seed=" + seed);
+        long seed = Seeds.seed(9);
         simulate(seed);
     }
 

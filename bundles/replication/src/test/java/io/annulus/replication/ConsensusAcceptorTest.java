@@ -19,6 +19,7 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;

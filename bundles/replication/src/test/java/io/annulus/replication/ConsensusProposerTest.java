@@ -19,6 +19,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.context.Lifetime;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.LeaseKeys;

@@ -11,6 +11,7 @@ import io.annulus.api.UnavailableException;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyFunction;
 import io.annulus.replication.context.Lifetime;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.RecentWrites;

@@ -11,6 +11,7 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.message.WriteRequest;
+import io.annulus.simulator.fake.TestRing;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 

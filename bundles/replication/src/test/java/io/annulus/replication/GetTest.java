@@ -34,6 +34,7 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.replication.load.LoadConfig;
+import io.annulus.simulator.fake.Seeds;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.List;
@@ -276,8 +277,7 @@ final class GetTest {
 
     @Test
     void atomicReadsNeverRegressAmongPartialWrites() {
-        long seed = Long.getLong("annulus.seed", 1);
-        System.out.println("GetTest annulus.seed=" + seed);
+        long seed = Seeds.seed();
         for (int run = 0; run < 20; run++) {
             Cluster cluster =
                     new Cluster(seed + run, 3, Cluster.settings(KeyspaceMode.LAST_WRITE_WINS), Cluster.CONFIG);

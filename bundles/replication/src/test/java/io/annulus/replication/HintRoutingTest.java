@@ -10,6 +10,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;

@@ -9,6 +9,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.repair.StaleCheck;

@@ -16,6 +16,7 @@ import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.storage.Durability;
 import io.annulus.replication.tombstone.GuestPurge;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.region.PurgedTime;
 import io.annulus.spi.repair.HintCheckRequest;
 import io.annulus.spi.ring.AgreedValues;

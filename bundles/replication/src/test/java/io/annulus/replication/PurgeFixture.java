@@ -14,6 +14,7 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.simulator.fake.Layout;
 import io.annulus.spi.region.PurgedReply;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;

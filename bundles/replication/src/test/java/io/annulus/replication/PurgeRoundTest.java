@@ -14,6 +14,7 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.region.OtherRegions;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;

@@ -13,6 +13,7 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Token;
 import io.annulus.replication.journal.KeyLog;
+import io.annulus.simulator.fake.Layout;
 import io.annulus.spi.repair.HintCheckRequest;
 import io.annulus.spi.ring.AgreedValues;
 import java.lang.reflect.Field;

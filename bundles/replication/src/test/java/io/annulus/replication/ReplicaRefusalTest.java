@@ -16,6 +16,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.simulator.DiskSettings;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.versioning.RecordVersioning;
 import java.util.ArrayList;
 import java.util.List;

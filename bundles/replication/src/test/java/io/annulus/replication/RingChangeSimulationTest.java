@@ -12,6 +12,8 @@ import io.annulus.simulator.Fault;
 import io.annulus.simulator.FaultPlan;
 import io.annulus.simulator.RandomFaults;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Layout;
+import io.annulus.simulator.fake.Seeds;
 import io.annulus.simulator.history.History;
 import io.annulus.simulator.history.HistoryRecorder;
 import io.annulus.simulator.history.Mode;
@@ -92,8 +94,7 @@ final class RingChangeSimulationTest {
 
     @Test
     void noPromiseIsBrokenOfAnySeed() {
-        long first = Long.getLong("annulus.seed", 6);
-        System.out.println("RingChangeSimulationTest annulus.seed=" + first);
+        long first = Seeds.seed(6);
         List<String> broken = new ArrayList<>();
         for (long seed = first; seed < first + Integer.getInteger("annulus.runs", 1); seed++) {
             try {

@@ -22,6 +22,8 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.simulator.DiskSettings;
+import io.annulus.simulator.fake.Layout;
+import io.annulus.simulator.fake.TestRing;
 import java.util.List;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;

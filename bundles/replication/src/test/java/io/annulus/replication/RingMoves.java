@@ -11,6 +11,8 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.Layout;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.versioning.RecordVersioning;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -133,7 +135,7 @@ final class RingMoves {
         if (members.size() >= 2) {
             Layout quorum = quorums.get(random.nextInt(quorums.size()));
             copied.clear();
-            agree(latest.copyingTo(new Layout(members, quorum.copies(), quorum.reads(), quorum.writes())));
+            agree(latest.copyingTo(Layout.of(members).with(quorum.copies(), quorum.reads(), quorum.writes())));
         }
     }
 

@@ -56,7 +56,7 @@ final class Cluster {
     }
 
     private void build(SimulatedNode node) {
-        TestMembership membership = new TestMembership(node);
+        PlainGossip membership = new PlainGossip(node);
         RingFormation formation = new RingFormation(
                 node.settings(), node, node.messenger(), membership, node.storage(), new RingConfig(500, 0));
         formations.put(node, formation);

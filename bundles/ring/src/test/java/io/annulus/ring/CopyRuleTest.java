@@ -14,6 +14,7 @@ import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.simulator.fake.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

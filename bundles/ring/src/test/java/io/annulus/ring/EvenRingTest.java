@@ -12,6 +12,7 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.simulator.fake.Seeds;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashSet;

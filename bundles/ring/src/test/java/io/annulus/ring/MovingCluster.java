@@ -54,7 +54,7 @@ final class MovingCluster {
     }
 
     private void build(SimulatedNode node) {
-        TestMembership membership = new TestMembership(node);
+        PlainGossip membership = new PlainGossip(node);
         NodeRing ring = new NodeRing(
                 node.settings(),
                 node,

@@ -13,6 +13,7 @@ import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingJob.State;
 import io.annulus.api.ring.RingPlan;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionStage;

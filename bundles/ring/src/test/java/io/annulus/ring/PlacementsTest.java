@@ -13,6 +13,7 @@ import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.simulator.fake.Seeds;
 import io.annulus.spi.ring.LazyList;
 import java.util.ArrayList;
 import java.util.Comparator;

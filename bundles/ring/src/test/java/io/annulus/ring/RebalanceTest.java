@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
+import io.annulus.simulator.fake.Seeds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

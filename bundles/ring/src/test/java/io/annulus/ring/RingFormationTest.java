@@ -18,6 +18,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.simulator.NetworkSettings;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedRandom;
+import io.annulus.simulator.fake.Seeds;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,30 +6,20 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.runtime.HybridClock;
-import io.annulus.api.runtime.TimeSource;
+import io.annulus.simulator.fake.Seeds;
+import io.annulus.simulator.fake.TestTime;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
 class HybridLogicalClockTest {
 
+    private static final long SEED = Seeds.seed(20_261);
     private static final long START = 1_700_000_000_000L;
     private static final long HOUR = 3_600_000;
 
     private long wall = START;
     private long nanos;
-    private final HybridLogicalClock clock = new HybridLogicalClock(
-            new TimeSource() {
-                @Override
-                public long nanos() {
-                    return nanos;
-                }
-
-                @Override
-                public long wallMillis() {
-                    return wall;
-                }
-            },
-            10_000);
+    private final HybridLogicalClock clock = new HybridLogicalClock(new TestTime(() -> nanos, () -> wall), 10_000);
 
     @Test
     void followsTheWallClock() {
@@ -159,7 +149,7 @@ class HybridLogicalClockTest {
 
     @Test
     void alwaysGrowsWhateverTheWallClockDoes() {
-        SplittableRandom random = new SplittableRandom(Seeds.next("alwaysGrowsWhateverTheWallClockDoes", 0));
+        SplittableRandom random = new SplittableRandom(SEED);
         long last = clock.next();
         for (int i = 0; i < 100_000; i++) {
             wall = START + random.nextInt(20_000) - 10_000;

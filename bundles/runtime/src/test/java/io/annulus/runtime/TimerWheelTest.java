@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.simulator.fake.Seeds;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,6 +15,7 @@ import org.junit.jupiter.api.Test;
 
 class TimerWheelTest {
 
+    private static final long SEED = Seeds.seed(20_261);
     private static final long TICK = TimerWheel.TICK_NANOS;
     private static final long ORIGIN = Long.MAX_VALUE - 5 * TICK;
 
@@ -111,7 +113,7 @@ class TimerWheelTest {
     @Test
     void behavesLikeAListOfDeadlines() {
         for (int run = 0; run < 200; run++) {
-            new Model(Seeds.next("behavesLikeAListOfDeadlines", run)).run(500);
+            new Model(SEED + run).run(500);
         }
     }
 

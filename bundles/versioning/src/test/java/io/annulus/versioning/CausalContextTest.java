@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.version.Dot;
+import io.annulus.simulator.fake.Seeds;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;

@@ -12,6 +12,7 @@ import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.version.Dot;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;

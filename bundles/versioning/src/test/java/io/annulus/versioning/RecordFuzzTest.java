@@ -6,6 +6,7 @@ import com.sun.management.ThreadMXBean;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
+import io.annulus.simulator.fake.Seeds;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;
 import java.util.HexFormat;

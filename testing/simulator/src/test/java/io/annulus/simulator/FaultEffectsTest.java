@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageStatus;
+import io.annulus.simulator.fake.Seeds;
 import io.annulus.simulator.history.Incident;
 import java.time.Duration;
 import java.util.ArrayList;

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.message.RingRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteRequest;
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;

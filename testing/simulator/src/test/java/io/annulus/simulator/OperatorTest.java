@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFullException;
+import io.annulus.simulator.fake.Seeds;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.time.Duration;

@@ -3,6 +3,7 @@ package io.annulus.simulator;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.simulator.fake.Seeds;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;

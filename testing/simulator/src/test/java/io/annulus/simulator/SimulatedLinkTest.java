@@ -9,6 +9,7 @@ import io.annulus.api.message.RingRequest;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.simulator.fake.Seeds;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -9,6 +9,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
+import io.annulus.simulator.fake.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;

@@ -58,10 +58,10 @@ class MissedPurgesTest {
     @Test
     void aRegionThatAlsoSendsHasItsRecordsCheckedByOneFullSync() {
         fallBehind(RegionLink.Direction.BOTH);
-        assertEquals(1, new Links(east.ring.agreed).to("west").orElseThrow().syncs());
+        assertEquals(1, new Links(east.ring().agreed()).to("west").orElseThrow().syncs());
         assertEquals(Optional.empty(), missed.problem());
         NodeStatus status = new NodeStatus(LinkStatus.State.UP, 0, 0, 0, 0, "");
-        east.allMembersReply(new Progress(east.ring.epoch, 0, true, false, status, new Unsent(0, 0, List.of())));
+        east.allMembersReply(new Progress(east.ring().epoch(), 0, true, false, status, new Unsent(0, 0, List.of())));
         east.seconds(4);
         assertAdoptsAfterCatchingUp();
     }
@@ -73,7 +73,7 @@ class MissedPurgesTest {
         agree("rechecked/west/carts", THEIRS + 1);
         east.seconds(20);
 
-        assertEquals(1, new Links(east.ring.agreed).to("west").orElseThrow().syncs());
+        assertEquals(1, new Links(east.ring().agreed()).to("west").orElseThrow().syncs());
     }
 
     @Test
@@ -96,7 +96,7 @@ class MissedPurgesTest {
     }
 
     private void agree(String name, long value) {
-        east.ring.agreed = east.ring.agreed.with(name, Long.toString(value));
+        east.rings.change(ring -> ring.agreeing(ring.agreed().with(name, Long.toString(value))));
         east.seconds(2);
     }
 

@@ -15,11 +15,11 @@ import io.annulus.regions.local.Sums;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.regions.message.Request;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
-import java.util.Optional;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.Test;
 
@@ -102,10 +102,10 @@ class PurgeGuestTest {
         assertRefused("too few of its members reply");
         confirm(OptionalLong.of(east.local.wallMillis() - TestHost.KEEP_MILLIS / 2 + 1));
         assertRefused("clocks of the regions are too far apart");
-        east.ring.agreed = east.ring.agreed.with("separated/west/carts", "0");
+        east.rings.change(ring -> ring.agreeing(ring.agreed().with("separated/west/carts", "0")));
         confirm(OptionalLong.of(oldMillis));
         assertRefused("since its link was added again");
-        east.ring.featureLevel = FeatureLevel.SECOND;
+        east.rings.change(ring -> ring.atLevel(FeatureLevel.SECOND));
         confirm(OptionalLong.of(oldMillis));
         assertRefused("region east is below feature level 3");
     }
@@ -126,13 +126,13 @@ class PurgeGuestTest {
     void aPinOutlastsAnEpochButNeitherAMoveNorTheGateway() {
         east.host.tombstones.add(first);
         asked = new Request.Candidates("carts", asked.regions(), pin(), asked.keepMillis(), List.of(first), false);
-        east.ring.epoch++;
+        east.rings.change(TestRing::next);
         confirm(OptionalLong.empty());
         assertEquals(new Reply.Purgeable(asked.pin(), List.of(0L)), replies.remove(0));
-        east.ring.nextOwners = Optional.of(east.ring.members().subList(0, 2));
+        east.moveTo(east.ring().members().subList(0, 2));
         confirm(OptionalLong.empty());
         assertEquals(new Reply.Purgeable(asked.pin(), List.of()), replies.remove(0));
-        east.ring.epoch--;
+        east.rings.change(ring -> ring.atEpoch(ring.epoch() - 1));
         pins = newPins();
         pin();
         confirm(OptionalLong.empty());

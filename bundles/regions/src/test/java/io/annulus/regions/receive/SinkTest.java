@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
+import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingMember;
@@ -12,6 +13,7 @@ import io.annulus.regions.TestRegion;
 import io.annulus.regions.message.RegionMessages;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
+import io.annulus.simulator.fake.TestRing;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -51,7 +53,7 @@ class SinkTest {
 
     @Test
     void aMinorityIsNotEnough() {
-        east.ring.down.add(east.ring.members().get(2).node());
+        east.membership.believe(east.ring().members().get(2).node(), MemberStatus.DOWN);
         east.memberReplies.put(1, new Reply.Refused("disk full"));
         ship(east.entry("a"));
         assertRefused("too few owners there have stored records of keyspace 'carts': disk full");
@@ -59,9 +61,10 @@ class SinkTest {
 
     @Test
     void anotherNodeAtTheAddressOfAnOwnerDoesNotConfirmForIt() {
-        RingMember other = east.ring.members().get(1);
+        RingMember other = east.ring().members().get(1);
         RingMember moved = new RingMember(new NodeId("moved"), other.endpoint(), 2, "", 100);
-        east.ring.nextOwners = Optional.of(List.of(other, moved));
+        east.membership.believe(moved.node(), MemberStatus.UP);
+        east.moveTo(List.of(other, moved));
         east.allMembersReply(TestRegion.DONE);
         ship(east.entry("a"));
         assertRefused("moved does not reply");
@@ -76,7 +79,7 @@ class SinkTest {
 
     @Test
     void aMovingKeyNeedsAMajorityOfItsNewOwnersTooAndReachesEachOwnerOnce() {
-        east.ring.nextOwners = Optional.of(east.ring.members().subList(1, 3));
+        east.moveTo(east.ring().members().subList(1, 3));
         ship(east.entry("a"));
         assertRefused("too few owners");
         assertEquals(Collections.nCopies(3, List.of("a")), stored());
@@ -85,7 +88,7 @@ class SinkTest {
     @Test
     void aNewRingVoidsTheOwnersReplies() {
         take(new Request.Ship("carts", 0, false, List.of(east.entry("a"))));
-        east.ring.epoch++;
+        east.rings.change(TestRing::next);
         assertRefused("too few owners");
     }
 
@@ -133,8 +136,8 @@ class SinkTest {
     @Test
     void theLastOwnerThatIsUpStoresButDoesNotConfirm() {
         List<NodeId> down =
-                east.ring.members().stream().skip(1).map(RingMember::node).toList();
-        east.ring.down.addAll(down);
+                east.ring().members().stream().skip(1).map(RingMember::node).toList();
+        down.forEach(node -> east.membership.believe(node, MemberStatus.DOWN));
         ship(east.entry("a"));
         assertEquals(new Reply.Minority(down.toString(), List.of()), replies.remove(0));
         east.memberReplies.put(0, new Reply.Refused("disk full"));
@@ -144,7 +147,7 @@ class SinkTest {
 
     @Test
     void aShipmentMayNeedAllOwners() {
-        east.ring.down.add(east.ring.members().get(2).node());
+        east.membership.believe(east.ring().members().get(2).node(), MemberStatus.DOWN);
         take((Request.Ship) RegionMessages.decode(
                 RegionMessages.encode(new Request.Ship("carts", 0, false, List.of(east.entry("a")), true))));
         assertRefused("is down");

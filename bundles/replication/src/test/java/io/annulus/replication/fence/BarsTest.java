@@ -11,6 +11,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.api.version.Dot;
 import io.annulus.replication.fence.Bars.Bar;
+import io.annulus.simulator.fake.TestTime;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,17 +39,9 @@ final class BarsTest {
     };
 
     private long nanos;
-    private final TimeSource time = new TimeSource() {
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public long wallMillis() {
-            throw new AssertionError("the wall clock may jump");
-        }
-    };
+    private final TimeSource time = new TestTime(() -> nanos, () -> {
+        throw new AssertionError("the wall clock may jump");
+    });
 
     private static Dot dot(long sequence) {
         return new Dot(9, sequence);

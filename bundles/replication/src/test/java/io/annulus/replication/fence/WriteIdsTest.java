@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.WriteId;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.simulator.fake.TestTime;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -20,17 +21,7 @@ import org.junit.jupiter.api.Test;
 final class WriteIdsTest {
 
     private static final byte[] KEY = {1};
-    private static final TimeSource STANDING = new TimeSource() {
-        @Override
-        public long nanos() {
-            return 0;
-        }
-
-        @Override
-        public long wallMillis() {
-            return 1_000;
-        }
-    };
+    private static final TimeSource STANDING = new TestTime(() -> 0, () -> 1_000);
 
     private final WriteIds ids = new WriteIds(STANDING, 42, 1 << 18);
     private long shown = 5_000L << 16;

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Guarantee;
 import io.annulus.api.Receipt;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.TimeSource;
+import io.annulus.simulator.fake.TestTime;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Optional;
@@ -19,17 +19,7 @@ class RecentReadsTest {
 
     private long nanos = 5;
     private long millis = 1_000_000;
-    private final RecentReads recent = new RecentReads(2_000, new TimeSource() {
-        @Override
-        public long nanos() {
-            return nanos;
-        }
-
-        @Override
-        public long wallMillis() {
-            return millis;
-        }
-    });
+    private final RecentReads recent = new RecentReads(2_000, new TestTime(() -> nanos, () -> millis));
 
     private static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);

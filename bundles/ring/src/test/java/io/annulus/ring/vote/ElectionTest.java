@@ -25,8 +25,8 @@ class ElectionTest {
 
     private final SimulatedWorld world = new SimulatedWorld(1);
     private final List<SimulatedNode> nodes = world.addNodes(4);
-    private final TestRing first = new TestRing(
-            1, "first", nodes.stream().limit(3).map(TestRing::member).toList());
+    private final VotedValue first = new VotedValue(
+            1, "first", nodes.stream().limit(3).map(VotedValue::member).toList());
     private final Map<SimulatedNode, Voter> voters = new HashMap<>();
     private final VoteJudge judge = new VoteJudge();
     private final List<Decision> decisions = new ArrayList<>();
@@ -39,7 +39,7 @@ class ElectionTest {
 
     private byte[] propose(int node, String label) {
         Voter voter = voters.get(nodes.get(node - 1));
-        TestRing next = new TestRing(voter.epoch() + 1, label, first.members());
+        VotedValue next = new VotedValue(voter.epoch() + 1, label, first.members());
         nodes.get(node - 1)
                 .run(() -> voter.propose(next, DEADLINE.toNanos(), Completion.of(decisions::add, failures::add)));
         return next.bytes();
@@ -158,7 +158,7 @@ class ElectionTest {
     /** As when an address was taken over from another cluster. */
     @Test
     void whoUsesAnotherRingOfTheEpochBeforeDoesNotVote() {
-        TestRing other = new TestRing(1, "other", first.members());
+        VotedValue other = new VotedValue(1, "other", first.members());
         for (SimulatedNode node : nodes.subList(1, 3)) {
             node.crash();
             node.program(started -> voters.put(started, new Voter(started, other, judge, Flaw.NONE, () -> {})));

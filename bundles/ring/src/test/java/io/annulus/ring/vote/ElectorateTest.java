@@ -18,7 +18,7 @@ import org.junit.jupiter.api.Test;
 class ElectorateTest {
 
     private static RingMember member(int number, String rack, int weight) {
-        RingMember member = TestRing.member(number, 1000 + number);
+        RingMember member = VotedValue.member(number, 1000 + number);
         return new RingMember(member.node(), member.endpoint(), member.storeId(), rack, weight);
     }
 

@@ -1,18 +1,15 @@
 package io.annulus.ring.vote;
 
-import io.annulus.api.runtime.EventLoop;
-import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.RandomSource;
-import io.annulus.api.runtime.TimeSource;
-import java.util.concurrent.Executor;
+import io.annulus.simulator.fake.ForwardingRuntime;
 
-/**
- * A runtime whose random bits are the same on all nodes; its random times are not.
- *
- * @param runtime what all else comes from
- */
-record EqualBallots(NodeRuntime runtime) implements NodeRuntime {
+/** A runtime whose random bits are the same on all nodes; its random times are not. */
+final class EqualBallots extends ForwardingRuntime {
+
+    EqualBallots(NodeRuntime runtime) {
+        super(runtime);
+    }
 
     @Override
     public RandomSource random() {
@@ -24,28 +21,8 @@ record EqualBallots(NodeRuntime runtime) implements NodeRuntime {
 
             @Override
             public int nextInt(int bound) {
-                return runtime.random().nextInt(bound);
+                return EqualBallots.super.random().nextInt(bound);
             }
         };
-    }
-
-    @Override
-    public EventLoop loop() {
-        return runtime.loop();
-    }
-
-    @Override
-    public TimeSource time() {
-        return runtime.time();
-    }
-
-    @Override
-    public HybridClock clock() {
-        return runtime.clock();
-    }
-
-    @Override
-    public Executor callbacks() {
-        return runtime.callbacks();
     }
 }

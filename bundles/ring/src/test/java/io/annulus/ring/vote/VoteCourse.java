@@ -32,7 +32,7 @@ final class VoteCourse {
     private final VoteJudge judge = new VoteJudge();
     private final List<SimulatedNode> nodes;
     private final Map<SimulatedNode, Voter> voters = new HashMap<>();
-    private final TestRing first;
+    private final VotedValue first;
     private final boolean usesRings;
     private final boolean losesDirectories;
     private final int proposers;
@@ -53,8 +53,10 @@ final class VoteCourse {
         this.strikesAtVotes = random.nextInt(MAX_STRIKES);
         int members = 1 + random.nextInt(nodes.size());
         this.directoriesToLose = losesDirectories ? (Math.min(members, Electorate.MAX_ELECTORS) - 1) / 2 : 0;
-        this.first = new TestRing(
-                1, "first", nodes.stream().limit(members).map(TestRing::member).toList());
+        this.first = new VotedValue(
+                1,
+                "first",
+                nodes.stream().limit(members).map(VotedValue::member).toList());
     }
 
     /** The judge of a course that has ended. */
@@ -117,17 +119,17 @@ final class VoteCourse {
     }
 
     /** Where directories are lost, members stay, on the directories they now have; else anybody may come and go. */
-    private TestRing following(TestRing ring) {
+    private VotedValue following(VotedValue ring) {
         List<RingMember> members = new ArrayList<>();
         for (SimulatedNode node : nodes) {
-            RingMember member = TestRing.member(node);
+            RingMember member = VotedValue.member(node);
             boolean isMember =
                     ring.members().stream().anyMatch(other -> other.node().equals(member.node()));
             if (losesDirectories ? isMember : random.nextInt(3) > 0) {
                 members.add(member);
             }
         }
-        return new TestRing(ring.epoch() + 1, "p" + proposals++, members.isEmpty() ? ring.members() : members);
+        return new VotedValue(ring.epoch() + 1, "p" + proposals++, members.isEmpty() ? ring.members() : members);
     }
 
     /** What a vote rests on is best put to the test as soon as it has left. */

@@ -24,7 +24,7 @@ final class VoteTurns {
     private final SimulatedWorld world;
     private final SimulatedRandom random;
     private final List<SimulatedNode> nodes;
-    private final TestRing first;
+    private final VotedValue first;
     private final VoteJudge judge = new VoteJudge();
     private final Map<SimulatedNode, Voter> voters = new HashMap<>();
     private boolean losesDirectory = true;
@@ -33,7 +33,8 @@ final class VoteTurns {
         world = new SimulatedWorld(seed);
         random = world.random().fork("turns");
         nodes = world.addNodes(random.nextInt(2) == 0 ? 3 : 5);
-        first = new TestRing(1, "first", nodes.stream().map(TestRing::member).toList());
+        first = new VotedValue(
+                1, "first", nodes.stream().map(VotedValue::member).toList());
         nodes.forEach(
                 node -> node.program(started -> voters.put(started, new Voter(started, first, judge, flaw, () -> {}))));
         world.network()
@@ -55,7 +56,7 @@ final class VoteTurns {
     }
 
     private void propose(SimulatedNode node, int turn) {
-        TestRing next = new TestRing(2, "t" + turn, first.members());
+        VotedValue next = new VotedValue(2, "t" + turn, first.members());
         node.run(() -> voters.get(node).propose(next, TURN.toNanos() - 1, Completion.of(judge::told, failure -> {})));
     }
 

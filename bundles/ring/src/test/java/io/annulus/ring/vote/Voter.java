@@ -27,11 +27,11 @@ final class Voter implements Decided, Messenger {
     private final Sender self;
     private final Election election;
     private final Elector elector;
-    private TestRing ring;
+    private VotedValue ring;
     private Electorate electorate;
     private long hash;
 
-    Voter(SimulatedNode node, TestRing first, VoteJudge judge, Flaw flaw, Runnable onVote) {
+    Voter(SimulatedNode node, VotedValue first, VoteJudge judge, Flaw flaw, Runnable onVote) {
         this.node = node;
         this.judge = judge;
         this.flaw = flaw;
@@ -40,7 +40,7 @@ final class Voter implements Decided, Messenger {
                 node.settings().node(),
                 node.storage().identity().storeId(),
                 node.settings().endpoint());
-        become(node.storage().system().read(RING).map(TestRing::of).orElse(first));
+        become(node.storage().system().read(RING).map(VotedValue::of).orElse(first));
         this.election = new Election(flaw.runtime(node), this);
         election.start();
         this.elector = new Elector(this, flaw.store(node.storage().system()), this);
@@ -48,7 +48,7 @@ final class Voter implements Decided, Messenger {
         node.messenger().listen(Set.of(Verb.RING_REQUEST, Verb.RING_REPLY), this::onRing);
     }
 
-    TestRing ring() {
+    VotedValue ring() {
         return ring;
     }
 
@@ -56,7 +56,7 @@ final class Voter implements Decided, Messenger {
         return elector;
     }
 
-    void propose(TestRing next, long nanosLeft, Completion<Decision> completion) {
+    void propose(VotedValue next, long nanosLeft, Completion<Decision> completion) {
         judge.electorate(next.epoch(), electorate);
         Proposal proposal = new Proposal(
                 next.epoch(), hash, electorate, next.bytes(), node.time().nanos() + nanosLeft);
@@ -65,20 +65,20 @@ final class Voter implements Decided, Messenger {
 
     /** Uses a ring once it is synced. */
     void adopt(byte[] bytes) {
-        TestRing next = TestRing.of(bytes);
+        VotedValue next = VotedValue.of(bytes);
         if (next.epoch() > ring.epoch()) {
             node.storage().system().write(RING, bytes, Completion.of(name -> use(next), failure -> {}));
         }
     }
 
-    private void use(TestRing next) {
+    private void use(VotedValue next) {
         if (next.epoch() > ring.epoch()) {
             become(next);
             election.learn(next.epoch(), next.bytes());
         }
     }
 
-    private void become(TestRing next) {
+    private void become(VotedValue next) {
         ring = next;
         electorate = next.electorate();
         hash = next.hash();

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.simulator.fake.TestTime;
 import io.annulus.spi.loop.BlockingPollable;
 import java.util.ArrayList;
 import java.util.List;
@@ -333,20 +334,14 @@ class NodeLoopTest {
         OutOfMemoryError want = new OutOfMemoryError("of the test");
         TimeSource time = new SystemTime();
         NodeLoop broken = new NodeLoop(
-                new TimeSource() {
-                    @Override
-                    public long nanos() {
-                        if (calls.incrementAndGet() > 1) {
-                            throw want;
-                        }
-                        return time.nanos();
-                    }
-
-                    @Override
-                    public long wallMillis() {
-                        return time.wallMillis();
-                    }
-                },
+                new TestTime(
+                        () -> {
+                            if (calls.incrementAndGet() > 1) {
+                                throw want;
+                            }
+                            return time.nanos();
+                        },
+                        () -> time.wallMillis()),
                 16);
 
         broken.start();

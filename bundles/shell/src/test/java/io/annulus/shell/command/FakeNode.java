@@ -27,15 +27,9 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.ring.Movement;
-import io.annulus.api.ring.PreferenceList;
-import io.annulus.api.ring.RangeCopy;
-import io.annulus.api.ring.ReplicaSet;
-import io.annulus.api.ring.Replicas;
-import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
-import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.JvmAccess;
 import io.annulus.api.storage.StorageStatus;
@@ -46,6 +40,8 @@ import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Node;
 import io.annulus.shell.doctor.FakeHost;
 import io.annulus.shell.doctor.Host;
+import io.annulus.simulator.fake.Layout;
+import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.ring.AgreedValues;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -384,26 +380,17 @@ final class FakeNode implements Annulus {
     }
 
     /** The second member owns three of four arcs. */
-    private final class FakeRing implements Ring {
+    private final class FakeRing extends TestRing {
 
-        @Override
-        public AgreedValues agreed() {
-            return agreed;
-        }
-
-        @Override
-        public long epoch() {
-            return 7;
+        FakeRing() {
+            super(new TestRing(7, new Layout(List.of(FIRST, SECOND), 0, 0, 0, 0))
+                    .agreeing(FakeNode.this.agreed)
+                    .reporting(FakeNode.this.movement));
         }
 
         @Override
         public long hash() {
             return 8;
-        }
-
-        @Override
-        public List<RingMember> members() {
-            return List.of(FIRST, SECOND);
         }
 
         @Override
@@ -414,37 +401,6 @@ final class FakeNode implements Annulus {
         @Override
         public RingMember ownerOf(int arc) {
             return arc == 0 ? FIRST : SECOND;
-        }
-
-        @Override
-        public Replicas replicas(Token token, KeyspaceSettings settings) {
-            int copies = Math.min(settings.copies(), 2);
-            ReplicaSet set = new ReplicaSet(
-                    copies,
-                    Math.min(settings.reads(), copies),
-                    Math.min(settings.writes(), copies),
-                    new PreferenceList(members(), List.of()));
-            return new Replicas(7, set, List.of(set), 7, 7);
-        }
-
-        @Override
-        public int owningMembers() {
-            return 2;
-        }
-
-        @Override
-        public Optional<Movement> movement() {
-            return movement;
-        }
-
-        @Override
-        public List<RangeCopy> copiesFor(NodeId node, KeyspaceSettings settings) {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
-            throw new UnsupportedOperationException();
         }
     }
 }

@@ -14,6 +14,7 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.itests.simulation.ForwardingVersioning;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.ForwardingRuntime;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;

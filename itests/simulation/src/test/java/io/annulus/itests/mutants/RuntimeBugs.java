@@ -2,6 +2,7 @@ package io.annulus.itests.mutants;
 
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.simulator.fake.ForwardingRuntime;
 import io.annulus.testkit.wiring.Seams;
 
 /** Bugs of timers. */

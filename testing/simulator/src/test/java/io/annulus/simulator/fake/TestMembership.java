@@ -1,4 +1,4 @@
-package io.annulus.replication;
+package io.annulus.simulator.fake;
 
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
@@ -14,14 +14,14 @@ import java.util.Optional;
 import java.util.TreeMap;
 
 /** A membership whose opinions the test sets. */
-final class TestMembership implements Membership {
+public class TestMembership implements Membership {
 
     private final NodeId self;
-    private final Map<NodeId, Member> members = new TreeMap<>();
+    protected final Map<NodeId, Member> members = new TreeMap<>();
     private final Map<NodeId, MemberStatus> opinions = new TreeMap<>();
-    boolean current = true;
+    public boolean current = true;
 
-    TestMembership(NodeId self, List<NodeSettings> all) {
+    public TestMembership(NodeId self, List<NodeSettings> all) {
         this.self = self;
         for (NodeSettings node : all) {
             members.put(
@@ -30,7 +30,7 @@ final class TestMembership implements Membership {
         }
     }
 
-    void believe(NodeId node, MemberStatus status) {
+    public void believe(NodeId node, MemberStatus status) {
         opinions.put(node, status);
     }
 
@@ -51,7 +51,7 @@ final class TestMembership implements Membership {
 
     @Override
     public MemberStatus statusOf(NodeId node) {
-        return members.containsKey(node) ? opinions.getOrDefault(node, MemberStatus.UP) : MemberStatus.DOWN;
+        return opinions.getOrDefault(node, members.containsKey(node) ? MemberStatus.UP : MemberStatus.DOWN);
     }
 
     @Override
@@ -61,7 +61,7 @@ final class TestMembership implements Membership {
 
     @Override
     public void announceRing(long epoch, long hash) {
-        throw new UnsupportedOperationException("the request path announces no ring");
+        throw new UnsupportedOperationException("A scripted membership announces no ring.");
     }
 
     @Override
@@ -69,25 +69,26 @@ final class TestMembership implements Membership {
         believeInMaintenance(self, until);
     }
 
-    void believeInMaintenance(NodeId node, long until) {
+    public void believeInMaintenance(NodeId node, long until) {
         members.computeIfPresent(
                 node,
                 (name, told) -> new Member(
                         name, told.endpoint(), 1, told.rack(), told.weight(), 1, told.heartbeat() + 1, 1, 1, until));
     }
 
-    void believeOnAnotherDisk(NodeId node) {
+    public void believeOnAnotherDisk(NodeId node) {
         members.computeIfPresent(
                 node,
                 (name, told) -> new Member(
                         name, told.endpoint(), 2, told.rack(), told.weight(), 1, told.heartbeat() + 1, 1, 1, 0));
     }
 
-    void forget(NodeId node) {
+    public void forget(NodeId node) {
         members.remove(node);
+        opinions.remove(node);
     }
 
-    void believeInRing(NodeId node, long epoch) {
+    public void believeInRing(NodeId node, long epoch) {
         members.computeIfPresent(
                 node,
                 (name, told) -> new Member(
@@ -100,7 +101,7 @@ final class TestMembership implements Membership {
         return () -> {};
     }
 
-    private MemberView view(Member member) {
+    protected MemberView view(Member member) {
         return new MemberView(member, statusOf(member.node()), 0);
     }
 }

@@ -1,4 +1,4 @@
-package io.annulus.replication;
+package io.annulus.simulator.fake;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.PreferenceList;
@@ -13,24 +13,30 @@ import java.util.List;
  *
  * @param members in the order of the walk
  * @param copies N of every keyspace, 0 for what is configured; and so on
+ * @param arcBits 0 gives all keys the same preference list
  */
-record Layout(List<RingMember> members, int copies, int reads, int writes) {
+public record Layout(List<RingMember> members, int copies, int reads, int writes, int arcBits) {
 
-    static final int ARC_BITS = 6;
+    public static final int ARC_BITS = 6;
 
-    Layout {
+    public Layout {
         members = List.copyOf(members);
     }
 
-    static Layout of(List<RingMember> members) {
-        return new Layout(members, 0, 0, 0);
+    public static Layout of(List<RingMember> members) {
+        return new Layout(members, 0, 0, 0, ARC_BITS);
     }
 
-    Layout with(int newCopies, int newReads, int newWrites) {
-        return new Layout(members, newCopies, newReads, newWrites);
+    /** Every member owns every key, and one reply is enough. */
+    public static Layout ownedByAll(List<RingMember> members, int arcBits) {
+        return new Layout(members, members.size(), 1, 1, arcBits);
     }
 
-    ReplicaSet replicas(Token token, KeyspaceSettings settings) {
+    public Layout with(int newCopies, int newReads, int newWrites) {
+        return new Layout(members, newCopies, newReads, newWrites, arcBits);
+    }
+
+    public ReplicaSet replicas(Token token, KeyspaceSettings settings) {
         int wanted = copies == 0 ? settings.copies() : copies;
         int kept = Math.min(wanted, members.size());
         return new ReplicaSet(
@@ -41,7 +47,7 @@ record Layout(List<RingMember> members, int copies, int reads, int writes) {
     }
 
     private PreferenceList walk(Token token, int owners) {
-        int first = token.arc(ARC_BITS) % members.size();
+        int first = token.arc(arcBits) % members.size();
         List<RingMember> walk = new ArrayList<>();
         for (int i = 0; i < members.size(); i++) {
             walk.add(members.get((first + i) % members.size()));

@@ -4,7 +4,6 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
-import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.MembershipListener;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Gossip;
@@ -14,20 +13,19 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.TestMembership;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 
 /** Gossip in its plainest form: every 100 ms all that is known goes to two of all endpoints; one second of silence is down. */
-final class TestMembership implements Membership {
+final class PlainGossip extends TestMembership {
 
     private static final long PERIOD_NANOS = 100_000_000;
     private static final long DOWN_NANOS = 1_000_000_000;
 
     private final SimulatedNode node;
-    private final TreeMap<NodeId, Member> known = new TreeMap<>();
     private final TreeMap<NodeId, Long> heardNanos = new TreeMap<>();
     private final List<MembershipListener> listeners = new ArrayList<>();
 
@@ -38,7 +36,8 @@ final class TestMembership implements Membership {
     private long ringEpoch;
     private long ringHash;
 
-    TestMembership(SimulatedNode node) {
+    PlainGossip(SimulatedNode node) {
+        super(node.settings().node(), List.of());
         this.node = node;
         this.startMillis = node.time().wallMillis();
         node.messenger().listen(Set.of(Verb.GOSSIP), this::onGossip);
@@ -47,15 +46,15 @@ final class TestMembership implements Membership {
 
     private void round() {
         heartbeat++;
-        known.put(self().node(), self());
+        members.put(self().node(), self());
         List<Endpoint> endpoints = new ArrayList<>(node.settings().founders());
-        known.values().stream()
+        members.values().stream()
                 .map(Member::endpoint)
                 .filter(e -> !endpoints.contains(e))
                 .forEach(endpoints::add);
         for (int i = 0; i < 2; i++) {
             Endpoint to = endpoints.get(node.random().nextInt(endpoints.size()));
-            node.messenger().send(to, new Gossip(false, List.copyOf(known.values())));
+            node.messenger().send(to, new Gossip(false, List.copyOf(members.values())));
         }
         node.loop().schedule(PERIOD_NANOS, this::round);
     }
@@ -64,25 +63,20 @@ final class TestMembership implements Membership {
         Gossip gossip = (Gossip) message;
         gossip.members().forEach(this::learn);
         if (!gossip.answer()) {
-            node.messenger().send(from.endpoint(), new Gossip(true, List.copyOf(known.values())));
+            node.messenger().send(from.endpoint(), new Gossip(true, List.copyOf(members.values())));
         }
     }
 
     private void learn(Member member) {
-        Member before = known.get(member.node());
+        Member before = members.get(member.node());
         if (member.node().equals(self().node()) || before != null && !member.isLaterThan(before)) {
             return;
         }
-        known.put(member.node(), member);
+        members.put(member.node(), member);
         heardNanos.put(member.node(), node.time().nanos());
         if (before == null || before.generation() != member.generation()) {
             listeners.forEach(listener -> listener.onChange(view(member)));
         }
-    }
-
-    private MemberView view(Member member) {
-        boolean up = statusOf(member.node()) == MemberStatus.UP;
-        return new MemberView(member, up ? MemberStatus.UP : MemberStatus.DOWN, 0);
     }
 
     @Override
@@ -103,13 +97,8 @@ final class TestMembership implements Membership {
 
     @Override
     public List<MemberView> members() {
-        known.put(self().node(), self());
-        return known.values().stream().map(this::view).toList();
-    }
-
-    @Override
-    public Optional<MemberView> member(NodeId id) {
-        return Optional.ofNullable(known.get(id)).map(this::view);
+        members.put(self().node(), self());
+        return super.members();
     }
 
     @Override

@@ -1,4 +1,4 @@
-package io.annulus.itests.mutants;
+package io.annulus.simulator.fake;
 
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
@@ -10,12 +10,12 @@ import io.annulus.api.runtime.RandomSource;
 import io.annulus.api.runtime.TimeSource;
 import java.util.concurrent.Executor;
 
-/** A runtime that passes everything on; bugs override what they change. */
-abstract class ForwardingRuntime implements NodeRuntime {
+/** A runtime that passes everything on; tests override what they change. */
+public abstract class ForwardingRuntime implements NodeRuntime {
 
     private final NodeRuntime real;
 
-    ForwardingRuntime(NodeRuntime real) {
+    protected ForwardingRuntime(NodeRuntime real) {
         this.real = real;
     }
 
@@ -30,7 +30,7 @@ abstract class ForwardingRuntime implements NodeRuntime {
     }
 
     @Override
-    public final RandomSource random() {
+    public RandomSource random() {
         return real.random();
     }
 
@@ -45,16 +45,16 @@ abstract class ForwardingRuntime implements NodeRuntime {
     }
 
     @Override
-    public final NameResolver names() {
+    public NameResolver names() {
         return real.names();
     }
 
     /** A loop that passes everything on. */
-    abstract static class Loop implements EventLoop {
+    public abstract static class Loop implements EventLoop {
 
         private final EventLoop real;
 
-        Loop(EventLoop real) {
+        protected Loop(EventLoop real) {
             this.real = real;
         }
 

@@ -17,7 +17,7 @@ import java.util.stream.Collectors;
  * @param label any word
  * @param members nodes n1, n2, ... at the endpoints that the simulated world gives them
  */
-record TestRing(long epoch, String label, List<RingMember> members) {
+record VotedValue(long epoch, String label, List<RingMember> members) {
 
     static RingMember member(SimulatedNode node) {
         return member(
@@ -46,12 +46,12 @@ record TestRing(long epoch, String label, List<RingMember> members) {
         return text.getBytes(StandardCharsets.US_ASCII);
     }
 
-    static TestRing of(byte[] bytes) {
+    static VotedValue of(byte[] bytes) {
         String[] parts = new String(bytes, StandardCharsets.US_ASCII).split(" ");
         List<RingMember> members = Arrays.stream(parts[2].split(","))
                 .map(text -> text.split(":"))
                 .map(pair -> member(Integer.parseInt(pair[0]), Long.parseLong(pair[1])))
                 .toList();
-        return new TestRing(Long.parseLong(parts[0]), parts[1], members);
+        return new VotedValue(Long.parseLong(parts[0]), parts[1], members);
     }
 }

@@ -1,4 +1,4 @@
-package io.annulus.replication;
+package io.annulus.simulator.fake;
 
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.ring.Ring;
@@ -13,39 +13,57 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /** A ring that the test sets. */
-final class TestRings implements RingService {
+public class TestRings implements RingService {
 
-    final List<Endpoint> asked = new ArrayList<>();
+    public final List<Endpoint> asked = new ArrayList<>();
     private final List<Consumer<RingState>> listeners = new ArrayList<>();
     private final Consumer<Endpoint> ask;
     private RingState state;
-    DirectoryCheck check = DirectoryCheck.NONE;
+    public DirectoryCheck check = DirectoryCheck.NONE;
 
     /** What the node would put into a new ring. */
-    Supplier<AgreedValues> founding;
+    public Supplier<AgreedValues> founding;
 
     /**
      * A service.
      *
      * @param ask what asking a node for its ring does
      */
-    TestRings(Ring ring, Consumer<Endpoint> ask) {
+    public TestRings(Ring ring, Consumer<Endpoint> ask) {
         this.state = new RingState(Optional.of(ring), Standing.OWNER, "");
         this.ask = ask;
     }
 
-    void stand(Standing standing) {
+    public void stand(Standing standing) {
         tell(new RingState(state.ring(), standing, "set by the test"));
     }
 
     /** Called on the node's loop. */
-    void use(Ring ring) {
-        tell(new RingState(Optional.of(ring), state.standing(), "set by the test"));
+    public void use(Ring ring) {
+        use(ring, state.standing());
     }
 
-    TestRing ring() {
+    public void use(Ring ring, Standing standing) {
+        tell(new RingState(Optional.of(ring), standing, "set by the test"));
+    }
+
+    public void change(UnaryOperator<TestRing> change) {
+        use(change.apply(ring()));
+    }
+
+    /** Drops the listeners of a node that has stopped. */
+    public void restart() {
+        listeners.clear();
+    }
+
+    public int listeners() {
+        return listeners.size();
+    }
+
+    public TestRing ring() {
         return (TestRing) state.ring().orElseThrow();
     }
 

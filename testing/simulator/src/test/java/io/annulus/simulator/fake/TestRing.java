@@ -1,4 +1,4 @@
-package io.annulus.replication;
+package io.annulus.simulator.fake;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
@@ -15,14 +15,17 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
-/** A ring of a layout, and of a second one while there is a movement; it says what production's says. */
-final class TestRing implements Ring {
+/** A ring of a layout, and of a second one while there is a movement; it says what production's says. A change returns a copy. */
+public class TestRing implements Ring {
 
     /**
      * A movement under way.
@@ -33,86 +36,123 @@ final class TestRing implements Ring {
     private record Move(Layout to, long copying, long switched) {}
 
     /** Those that this ring declares dead; the following rings do not. */
-    final Set<RingMember> dead = new HashSet<>();
+    public final Set<RingMember> dead = new HashSet<>();
 
-    private final long epoch;
-    private final long writesSince;
-    private final long readsSince;
-    private final Layout layout;
-    private final Optional<Move> move;
-    private final int level;
-    private final AgreedValues agreed;
+    private long epoch;
+    private long writesSince;
+    private long readsSince;
+    private Layout layout;
+    private Optional<Move> move = Optional.empty();
+    private Optional<Movement> movement = Optional.empty();
+    private List<RingMember> joiners = List.of();
+    private Map<String, List<RangeCopy>> copies = Map.of();
+    private int level = FeatureLevel.FIRST;
+    private AgreedValues agreed = AgreedValues.NONE;
 
-    TestRing(long epoch, List<RingMember> members) {
-        this(epoch, 0, 0, Layout.of(members), Optional.empty(), FeatureLevel.FIRST, AgreedValues.NONE);
+    public TestRing(long epoch, List<RingMember> members) {
+        this(epoch, Layout.of(members));
     }
 
-    private TestRing(
-            long epoch,
-            long writesSince,
-            long readsSince,
-            Layout layout,
-            Optional<Move> move,
-            int level,
-            AgreedValues agreed) {
+    public TestRing(long epoch, Layout layout) {
         this.epoch = epoch;
-        this.writesSince = writesSince;
-        this.readsSince = readsSince;
         this.layout = layout;
-        this.move = move;
-        this.level = level;
-        this.agreed = agreed;
+    }
+
+    protected TestRing(TestRing other) {
+        this(other.epoch, other.layout);
+        writesSince = other.writesSince;
+        readsSince = other.readsSince;
+        move = other.move;
+        movement = other.movement;
+        joiners = other.joiners;
+        copies = other.copies;
+        level = other.level;
+        agreed = other.agreed;
     }
 
     /** The ring that follows: writes go to the owners of another layout too. */
-    TestRing copyingTo(Layout target) {
+    public TestRing copyingTo(Layout target) {
         return with(Optional.of(new Move(target, epoch + 1, 0)));
     }
 
-    TestRing copyingTo(List<RingMember> members) {
+    public TestRing copyingTo(List<RingMember> members) {
         return copyingTo(Layout.of(members));
     }
 
     /** The ring that follows: reads go to the new owners. */
-    TestRing switched() {
+    public TestRing switched() {
         return with(move.map(now -> new Move(now.to(), now.copying(), epoch + 1)));
     }
 
     /** The ring that follows: the new owners alone are left. */
-    TestRing settled() {
+    public TestRing settled() {
         Move last = move.orElseThrow();
-        return new TestRing(epoch + 1, last.copying(), last.switched(), last.to(), Optional.empty(), level, agreed);
+        TestRing next = with(Optional.empty());
+        next.writesSince = last.copying();
+        next.readsSince = last.switched();
+        next.layout = last.to();
+        return next;
     }
 
     /** The ring that follows: the old owners alone are left. */
-    TestRing cancelled() {
+    public TestRing cancelled() {
         return with(Optional.empty());
     }
 
     /** The ring that follows, in which nothing changes for any key. */
-    TestRing next() {
+    public TestRing next() {
         return with(move);
     }
 
     private TestRing with(Optional<Move> next) {
-        return new TestRing(epoch + 1, writesSince, readsSince, layout, next, level, agreed);
+        return atEpoch(epoch + 1)
+                .changed(ring -> ring.move = next)
+                .reporting(next.map(now -> new Movement(
+                        now.copying(), now.switched() > 0 ? Phase.SWITCHED : Phase.COPYING, false, 1 << 20)));
+    }
+
+    private TestRing changed(Consumer<TestRing> change) {
+        TestRing copy = new TestRing(this);
+        change.accept(copy);
+        return copy;
+    }
+
+    public TestRing atEpoch(long other) {
+        return changed(ring -> ring.epoch = other);
+    }
+
+    /** The same epoch and owners, with another result of {@link #movement}. */
+    public TestRing reporting(Optional<Movement> other) {
+        return changed(ring -> ring.movement = other);
+    }
+
+    /** The same epoch with further members, which own nothing yet and must each copy these ranges, by keyspace. */
+    public TestRing joinedBy(List<RingMember> members, Map<String, List<RangeCopy>> ranges) {
+        return changed(ring -> {
+            ring.joiners = members;
+            ring.copies = ranges;
+        });
     }
 
     /** The same epoch at another feature level. */
-    TestRing atLevel(int other) {
-        return new TestRing(epoch, writesSince, readsSince, layout, move, other, agreed);
+    public TestRing atLevel(int other) {
+        return changed(ring -> ring.level = other);
     }
 
     /** The same epoch with more agreed values. */
-    TestRing agreeing(AgreedValues other) {
+    public TestRing agreeing(AgreedValues other) {
         TreeMap<String, String> all = new TreeMap<>(agreed.all());
         all.putAll(other.all());
-        return new TestRing(epoch, writesSince, readsSince, layout, move, level, new AgreedValues(all));
+        return agreeingOnly(new AgreedValues(all));
+    }
+
+    public TestRing agreeingOnly(AgreedValues all) {
+        return changed(ring -> ring.agreed = all);
     }
 
     /** The same epoch with other members. */
-    TestRing ownedBy(List<RingMember> members) {
-        return new TestRing(epoch, writesSince, readsSince, Layout.of(members), move, level, agreed);
+    public TestRing ownedBy(List<RingMember> members) {
+        return changed(ring -> ring.layout = Layout.of(members));
     }
 
     @Override
@@ -130,12 +170,12 @@ final class TestRing implements Ring {
         return dead.contains(member);
     }
 
-    Layout layout() {
+    public Layout layout() {
         return layout;
     }
 
     /** What the movement leads to. */
-    Layout target() {
+    public Layout target() {
         return move.orElseThrow().to();
     }
 
@@ -163,12 +203,14 @@ final class TestRing implements Ring {
 
     @Override
     public List<RingMember> members() {
-        return layout.members();
+        return joiners.isEmpty()
+                ? layout.members()
+                : Stream.concat(layout.members().stream(), joiners.stream()).toList();
     }
 
     @Override
     public int arcBits() {
-        return Layout.ARC_BITS;
+        return layout.arcBits();
     }
 
     @Override
@@ -196,21 +238,29 @@ final class TestRing implements Ring {
 
     @Override
     public Optional<Movement> movement() {
-        return move.map(now ->
-                new Movement(now.copying(), now.switched() > 0 ? Phase.SWITCHED : Phase.COPYING, false, 1 << 20));
+        return movement;
     }
 
     @Override
     public List<RangeCopy> copiesFor(NodeId node, KeyspaceSettings settings) {
-        throw new UnsupportedOperationException("the request path copies no ranges");
+        return joiners.stream().anyMatch(member -> member.node().equals(node))
+                ? copies.getOrDefault(settings.name(), List.of())
+                : List.of();
     }
 
     @Override
     public List<RangeCopy> sharesOf(NodeId node, KeyspaceSettings settings) {
-        return IntStream.range(0, 1 << Layout.ARC_BITS)
-                .mapToObj(arc -> new TokenPrefix(Layout.ARC_BITS, arc))
+        return IntStream.range(0, 1 << arcBits())
+                .mapToObj(arc -> new TokenPrefix(arcBits(), arc))
                 .filter(arc -> replicas(arc.first(), settings).takesWrites(node))
-                .map(arc -> new RangeCopy(arc.first(), arc.last(), List.of(), 0))
+                .map(arc -> {
+                    ReplicaSet owners = replicas(arc.first(), settings).read();
+                    List<RingMember> others = members().stream()
+                            .filter(member -> owners.isOwner(member.node())
+                                    && !member.node().equals(node))
+                            .toList();
+                    return new RangeCopy(arc.first(), arc.last(), others, others.size());
+                })
                 .toList();
     }
 
@@ -221,7 +271,7 @@ final class TestRing implements Ring {
 
     @Override
     public List<RingMember> targetMembers() {
-        return move.map(Move::to).orElse(layout).members();
+        return move.isPresent() ? target().members() : members();
     }
 
     @Override
