@@ -30,6 +30,11 @@ public interface DirectoryCheck {
         return false;
     }
 
+    /** Whether the node on a directory, with the ring of an epoch, may have been left out of a restore of all nodes. Its writes could undo that restore. */
+    default boolean mayBeLeftOut(long storeId, long ringEpoch) {
+        return false;
+    }
+
     /**
      * Records that the node is about to acknowledge a write.
      *

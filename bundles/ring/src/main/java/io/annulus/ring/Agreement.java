@@ -31,6 +31,7 @@ final class Agreement {
     private final NodeRuntime runtime;
     private final RingFormation formation;
     private final Election election;
+    private final RestoreVote restore;
     private final Deque<Step> steps = new ArrayDeque<>();
     private boolean proposing;
     private Cancellable listening = () -> {};
@@ -39,10 +40,11 @@ final class Agreement {
     private record Step(
             UnaryOperator<RingValue> next, boolean voted, long deadlineNanos, Completion<RingValue> completion) {}
 
-    Agreement(NodeRuntime runtime, RingFormation formation, Election election) {
+    Agreement(NodeRuntime runtime, RingFormation formation, Election election, RestoreVote restore) {
         this.runtime = runtime;
         this.formation = formation;
         this.election = election;
+        this.restore = restore;
     }
 
     void start() {
@@ -102,7 +104,7 @@ final class Agreement {
         Proposal proposal;
         try {
             RingValue now = formation.latest().orElseThrow(formation::noRing);
-            next = step.next().apply(now);
+            next = step.next().apply(step.voted() ? restore.baseOf(now) : now);
             proposal = new Proposal(
                     now.epoch() + 1,
                     RingCodec.hash(now),

@@ -19,6 +19,7 @@ public final class NodeRing {
     private final Elector elector;
     private final Election election;
     private final Agreement agreement;
+    private final RestoreVote restore;
     private final RingMover mover;
     private final RingOperator operator;
     private final Readmission readmission;
@@ -40,7 +41,8 @@ public final class NodeRing {
         elector = new Elector(messenger, storage.system(), new RingInUse());
         formation.alsoTell(elector::trouble);
         election = new Election(runtime, messenger);
-        agreement = new Agreement(runtime, formation, election);
+        restore = new RestoreVote(runtime, membership, formation);
+        agreement = new Agreement(runtime, formation, election, restore);
         formation.voteBy(agreement);
         mover = new RingMover(runtime, messenger, membership, formation, agreement);
         Upgrade upgrade = new Upgrade(runtime, membership, formation, agreement);
@@ -64,6 +66,7 @@ public final class NodeRing {
         election.start();
         formation.start();
         formation.ring().ifPresent(copyNote::store);
+        restore.start(agreement);
         mover.start();
         readmission.start(readmitSeconds);
         joins.start();
@@ -76,6 +79,7 @@ public final class NodeRing {
         joins.close();
         readmission.close();
         mover.close();
+        restore.close();
         formation.close();
         election.close();
         elector.close();

@@ -48,7 +48,7 @@ import java.util.function.Supplier;
 
 /**
  * Finds the ring of this node: the stored one, that of others, or, for the first founder, a new one of epoch 1. A ring is
- * synced before it is used or announced, and one of a higher epoch always replaces one of a lower. {@link #start} and
+ * synced before it is used or announced, and one of a higher epoch replaces one of a lower if the {@link RingFence} allows it. {@link #start} and
  * {@link #close} on the event loop.
  */
 final class RingFormation implements RingService {
@@ -77,6 +77,7 @@ final class RingFormation implements RingService {
     private final long intervalNanos;
     private final FoundersCheck founders;
     private final DirectoryGuard directory;
+    private final RingFence fence;
     private final SupportedLevels levels;
     private final Whereabouts whereabouts;
     private final List<Consumer<RingState>> listeners = new CopyOnWriteArrayList<>();
@@ -92,9 +93,6 @@ final class RingFormation implements RingService {
     private Optional<String> trouble = Optional.empty();
 
     private final ForeignRings foreign = new ForeignRings();
-
-    /** The last ring that has given up this directory, or was restored without it. It counts before it is stored, and even if its epoch is too low to be adopted. */
-    private Optional<RingValue> excluding = Optional.empty();
 
     private Supplier<Optional<String>> voting = Optional::empty;
     private Optional<Agreement> agreement = Optional.empty();
@@ -126,6 +124,7 @@ final class RingFormation implements RingService {
         this.levels = new SupportedLevels(messenger, time, config.supportedLevel());
         this.whereabouts = new Whereabouts(membership);
         this.directory = new DirectoryGuard(runtime, messenger, membership, storage, this::evaluate);
+        this.fence = new RingFence(directory, membership);
     }
 
     /**
@@ -270,12 +269,8 @@ final class RingFormation implements RingService {
             RingValue value = RingCodec.decode(reply.ring());
             if (latest().filter(value::isForeignTo).isPresent()) {
                 refuse(from, value);
-            } else if (latest().filter(own -> LostDirectories.mayHaveChosen(value, from, own))
-                    .isEmpty()) {
-                adopt(value);
-                noteExclusion(value);
-            } else if (value.epoch() > epoch()) {
-                tell(from.endpoint());
+            } else {
+                receive(from, value);
             }
             return;
         }
@@ -291,18 +286,21 @@ final class RingFormation implements RingService {
         }
     }
 
-    private void noteExclusion(RingValue value) {
-        if (excludesThisNode(value)
-                && latest().filter(own -> own.epoch() > value.epoch() && LostDirectories.follows(own, value))
-                        .isEmpty()) {
-            excluding = Optional.of(value);
-            evaluate();
+    private void receive(Sender from, RingValue value) {
+        RingFence.Action action =
+                latest().map(own -> fence.receive(from, value, own)).orElse(RingFence.Action.ADOPT);
+        if (action == RingFence.Action.ADOPT) {
+            adopt(value);
+        } else if (action == RingFence.Action.CORRECT && value.epoch() > epoch()) {
+            tell(from.endpoint());
         }
+        ring.filter(used -> fence.refusal(used.value()).isPresent()).ifPresent(this::publishStanding);
     }
 
-    /** Sends a node the ring in use, if there is one. */
+    /** Sends a node the ring in use, unless a restore has discarded it. */
     void tell(Endpoint node) {
-        ring.ifPresent(known -> messenger.send(node, new RingReply(RingCodec.encodeForTransfer(known.value()))));
+        ring.filter(known -> !fence.isDiscarded())
+                .ifPresent(known -> messenger.send(node, new RingReply(RingCodec.encodeForTransfer(known.value()))));
     }
 
     /** One gossip message can bring news of every founder, and each evaluation of them is linear in their number. */
@@ -350,12 +348,6 @@ final class RingFormation implements RingService {
         if (value.epoch() <= Math.max(epoch(), persistingEpoch)) {
             return;
         }
-        if (latest().filter(own -> UndoneJoin.isShownBy(value, own, settings.node()))
-                .isPresent()) {
-            excluding = Optional.of(value);
-            evaluate();
-            return;
-        }
         latest = Optional.of(value);
         EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));
         byte[] bytes = RingCodec.encode(value);
@@ -397,9 +389,13 @@ final class RingFormation implements RingService {
     }
 
     private void use(EvenRing next) {
+        if (ring.filter(used -> !Restores.of(used.value()).equals(Restores.of(next.value())))
+                .isPresent()) {
+            directory.endRestore();
+        }
         directory.use(StandingCheck.facts(settings.node(), next.value()));
         ring = Optional.of(next);
-        excluding = excluding.filter(value -> !LostDirectories.follows(next.value(), value));
+        fence.use(next.value());
         foreign.forgetRivals();
         asked.clear();
         fetchedNanos = OptionalLong.empty();
@@ -455,10 +451,9 @@ final class RingFormation implements RingService {
 
     private void publishStanding(EvenRing used) {
         judgedViews = membership.members();
-        if (excluding.isPresent() || excludesThisNode(used.value())) {
-            String why =
-                    excludesThisNode(excluding.orElse(used.value())) ? LostDirectories.REFUSAL : UndoneJoin.REFUSAL;
-            publish(new RingState(Optional.of(used), Standing.CONFLICT, why));
+        Optional<String> refusal = fence.refusal(used.value());
+        if (refusal.isPresent()) {
+            publish(new RingState(Optional.of(used), Standing.CONFLICT, refusal.get()));
             return;
         }
         RingState judged = StandingCheck.judge(
@@ -467,10 +462,6 @@ final class RingFormation implements RingService {
                 .or(() -> voting.get().map(text -> "A vote on the next ring could not be stored: " + text))
                 .map(text -> new RingState(judged.ring(), judged.standing(), judged.explanation() + " " + text))
                 .orElse(judged));
-    }
-
-    private boolean excludesThisNode(RingValue value) {
-        return LostDirectories.exclude(value, directory.storeId(), directory.admittedId());
     }
 
     IllegalStateException noRing() {

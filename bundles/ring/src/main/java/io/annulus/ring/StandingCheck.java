@@ -27,7 +27,13 @@ record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
     static RingFacts facts(NodeId node, RingValue ring) {
         List<RingMember> members = new ArrayList<>(ring.layout().members());
         ring.move().ifPresent(move -> members.addAll(move.target().members()));
-        return RingFacts.of(node, ring.epoch(), ring.level(), members, ring.dead());
+        return RingFacts.of(
+                node,
+                ring.epoch(),
+                ring.level(),
+                members,
+                ring.dead(),
+                List.copyOf(Restores.of(ring).forks().values()));
     }
 
     /** The standing by the store id, unless the directory still waits for its witnesses. */

@@ -232,6 +232,11 @@ public final class LocalReplica {
         return rings.directoryCheck().isChecking();
     }
 
+    /** See {@link io.annulus.spi.identity.DirectoryCheck#mayBeLeftOut}. */
+    public boolean mayBeLeftOut(long storeId, long ringEpoch) {
+        return rings.directoryCheck().mayBeLeftOut(storeId, ringEpoch);
+    }
+
     /** Runs a task once the data directory has been checked. Returns false instead if too many tasks wait for that. */
     public boolean whenChecked(Runnable task) {
         return rings.directoryCheck().whenChecked(task);

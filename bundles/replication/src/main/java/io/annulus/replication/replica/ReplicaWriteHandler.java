@@ -83,7 +83,10 @@ final class ReplicaWriteHandler {
         Token token = Token.of(request.key());
         long epoch = node.ring().epoch();
         node.ring().learnFrom(from.endpoint(), request.ringEpoch());
-        Optional<ReplicaStatus> refusal = refusal(keyspace, request, token, epoch);
+        Optional<ReplicaStatus> refusal =
+                request.ringEpoch() != epoch && local.mayBeLeftOut(from.storeId(), request.ringEpoch())
+                        ? Optional.of(ReplicaStatus.WRONG_EPOCH)
+                        : refusal(keyspace, request, token, epoch);
         if (refusal.isPresent()) {
             reply(from, request, refusal.get(), Durability.MEMORY, false);
             return;

@@ -27,6 +27,9 @@ public final class DirectoryGuard implements DirectoryCheck {
     private static final long TICK_NANOS = 250_000_000L;
     private static final int MAX_HELD = 4_096;
 
+    /** The system value of {@link #isRestorePending}: the byte 1, or else empty. */
+    private static final String RESTORE_PENDING = "restore-pending";
+
     private final NodeRuntime runtime;
     private final Messenger messenger;
     private final Membership membership;
@@ -36,6 +39,7 @@ public final class DirectoryGuard implements DirectoryCheck {
     private final List<Cancellable> subscriptions = new ArrayList<>();
     private DurableValue<Lineage> lineage;
     private DurableValue<Marks> marks;
+    private DurableValue<Boolean> restorePending;
     private WitnessHandler handler;
     private Witnesses witnesses;
     private Optional<RingFacts> ring = Optional.empty();
@@ -68,6 +72,13 @@ public final class DirectoryGuard implements DirectoryCheck {
         marks = new DurableValue<>(
                 Marks.read(storage.system()),
                 (value, done) -> storage.system().write(Marks.NAME, value.encode(), done),
+                this::stepSoon);
+        restorePending = new DurableValue<>(
+                storage.system()
+                        .read(RESTORE_PENDING)
+                        .filter(bytes -> bytes.length > 0)
+                        .isPresent(),
+                (value, done) -> storage.system().write(RESTORE_PENDING, value ? new byte[] {1} : new byte[0], done),
                 this::stepSoon);
         handler = new WitnessHandler(messenger, marks);
         witnesses = newWitnesses();
@@ -120,6 +131,9 @@ public final class DirectoryGuard implements DirectoryCheck {
         boolean canReclaim = lineage.current().admittedId() != Lineage.NEVER
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
+        if (provenance == Provenance.DECLARED_LATEST || provenance == Provenance.COPIED) {
+            restorePending.set(lineage.current().restoredWithAll() && first.hasMarks());
+        }
         if (provenance == Provenance.DECLARED_LATEST) {
             long erasedMark = marks.current().highestIssued();
             marks.set(
@@ -140,6 +154,16 @@ public final class DirectoryGuard implements DirectoryCheck {
         }
     }
 
+    /** Whether the directory was restored with all nodes, and its ring does not record that yet. It outlasts restarts. */
+    public boolean isRestorePending() {
+        return restorePending.current();
+    }
+
+    /** The ring has recorded the restore, or a witness has disproved it. */
+    public void endRestore() {
+        restorePending.set(false);
+    }
+
     /** The id under which this node runs. */
     public long storeId() {
         return lineage.current().storeId();
@@ -155,7 +179,11 @@ public final class DirectoryGuard implements DirectoryCheck {
         List<Witness> missing = isMoved()
                 ? ring.map(facts -> witnesses.notVouching(facts.epoch())).orElse(List.of())
                 : List.of();
-        return Verdict.of(storeId(), staleness, missing, marks.failure().or(lineage::failure));
+        return Verdict.of(
+                storeId(),
+                staleness,
+                missing,
+                marks.failure().or(lineage::failure).or(restorePending::failure));
     }
 
     /**
@@ -181,6 +209,13 @@ public final class DirectoryGuard implements DirectoryCheck {
             return true;
         }
         return held.size() < MAX_HELD && held.add(task);
+    }
+
+    @Override
+    public boolean mayBeLeftOut(long storeId, long ringEpoch) {
+        return ring.filter(facts -> facts.mayBeDiscarded(ringEpoch) || isRestorePending() && ringEpoch > facts.epoch())
+                .filter(facts -> facts.members().stream().noneMatch(member -> member.storeId() == storeId))
+                .isPresent();
     }
 
     @Override
@@ -210,6 +245,7 @@ public final class DirectoryGuard implements DirectoryCheck {
 
     private void retire(String reason) {
         staleness = reason;
+        endRestore();
         runAs(runtime.random().nextLong(), Provenance.SETTLED);
     }
 
@@ -252,7 +288,10 @@ public final class DirectoryGuard implements DirectoryCheck {
         boolean isVouchedFor = isMoved()
                 && !facts.isAlone()
                 && witnesses.notVouching(facts.epoch()).isEmpty();
-        if (isVouchedFor || lineage.current().provenance() == Provenance.DECLARED_LATEST && marks.isSynced()) {
+        if (isVouchedFor
+                || lineage.current().provenance() == Provenance.DECLARED_LATEST
+                        && marks.isSynced()
+                        && restorePending.isSynced()) {
             settle();
         }
         // A crash before the lineage is settled would erase the new marks again.
@@ -287,6 +326,7 @@ public final class DirectoryGuard implements DirectoryCheck {
         timer = Optional.empty();
         lineage.write();
         marks.write();
+        restorePending.write();
         witnesses.askAgain();
         step();
     }

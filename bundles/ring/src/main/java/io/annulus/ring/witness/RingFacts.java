@@ -15,8 +15,15 @@ import java.util.TreeMap;
  * @param hasMarks whether the feature level allows the exchange of marks
  * @param namedIds the store ids by which the ring knows the node: none, one, or two while the node replaces itself
  * @param witnesses empty only if no other member that is alive owns data
+ * @param forks those of the restores in its history
  */
-public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<RingMember> witnesses) {
+public record RingFacts(
+        long epoch,
+        boolean hasMarks,
+        List<Long> namedIds,
+        List<RingMember> witnesses,
+        List<RingMember> members,
+        List<Fork> forks) {
 
     /** A recovered ring skips epochs, so that it wins over any ring that the lost voters chose and no survivor heard of. */
     public static final long RECOVERY_EPOCHS = 1_000;
@@ -24,13 +31,17 @@ public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<
     /** Keeps the traffic, and the chance that a moved node waits for a member that is down, independent of the cluster's size. */
     private static final int MAX_WITNESSES = 8;
 
+    /** A running node is seldom more epochs behind the others. */
+    private static final int USUAL_LAG = 4;
+
     /**
      * The facts for a node. Witnesses are chosen by rendezvous hashing, so that a change of members replaces few of them.
      *
      * @param members those of the present layout, then those of the target of a movement
      * @param dead store ids that an operator has declared lost
      */
-    public static RingFacts of(NodeId self, long epoch, int level, List<RingMember> members, Set<Long> dead) {
+    public static RingFacts of(
+            NodeId self, long epoch, int level, List<RingMember> members, Set<Long> dead, List<Fork> forks) {
         TreeMap<Token, RingMember> others = new TreeMap<>();
         for (RingMember member : members) {
             if (member.weight() > 0 && !member.node().equals(self) && !dead.contains(member.storeId())) {
@@ -48,7 +59,9 @@ public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<
                         .map(RingMember::storeId)
                         .distinct()
                         .toList(),
-                List.copyOf(others.values()));
+                List.copyOf(others.values()),
+                List.copyOf(members),
+                forks);
     }
 
     boolean names(long storeId) {
@@ -58,6 +71,13 @@ public record RingFacts(long epoch, boolean hasMarks, List<Long> namedIds, List<
     /** Whether another node's epoch is so far ahead that the ring may have been recovered without this node. */
     static boolean mayBeRecovered(long ownEpoch, long otherEpoch) {
         return otherEpoch - ownEpoch >= RECOVERY_EPOCHS / 2;
+    }
+
+    /** Whether a restore has skipped an epoch, or it is so far ahead that it may follow an earlier restore of the same snapshots. */
+    boolean mayBeDiscarded(long otherEpoch) {
+        return !forks.isEmpty() && otherEpoch > epoch + USUAL_LAG
+                || forks.stream()
+                        .anyMatch(fork -> fork.restoredEpoch() < otherEpoch && otherEpoch < fork.resumedEpoch());
     }
 
     boolean isAlone() {

@@ -1,7 +1,9 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.ring.Ring;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -13,15 +15,17 @@ import java.util.OptionalLong;
 final class Backups {
 
     /** @param tick when the first snapshot was taken */
-    private record Backup(long tick, boolean isHome, Map<SimulatedAnnulus, Runnable> snapshots) {}
+    private record Backup(long tick, boolean isHome, Map<SimulatedAnnulus, Runnable> snapshots, List<Ring> rings) {}
 
     private final Stage stage;
     private final NodeWork nodes;
+    private final LeftOutNodes leftOut;
     private final Map<Region, Backup> backups = new HashMap<>();
 
-    Backups(Stage stage, NodeWork nodes) {
+    Backups(Stage stage, NodeWork nodes, LeftOutNodes leftOut) {
         this.stage = stage;
         this.nodes = nodes;
+        this.leftOut = leftOut;
     }
 
     /** The nodes are visited one after another, while clients go on. */
@@ -34,10 +38,11 @@ final class Backups {
             return;
         }
         stage.note("OPERATOR takes snapshots of " + region);
-        Backup backup = new Backup(stage.tick(), region.isHome, new LinkedHashMap<>());
+        Backup backup = new Backup(stage.tick(), region.isHome, new LinkedHashMap<>(), new ArrayList<>());
         for (SimulatedAnnulus node : living) {
             node.node().store().backUp();
             backup.snapshots().put(node, node.node().store().keepBackup());
+            node.annulus().flatMap(annulus -> annulus.ring().ring()).ifPresent(backup.rings()::add);
             stage.pause(0, 100);
         }
         backups.put(region, backup);
@@ -68,24 +73,32 @@ final class Backups {
         }
         stage.note("OPERATOR restores all of " + region);
         region.change(Excuse.RESTORE, key -> true, () -> {
-            region.machines().stream().filter(SimulatedNode::isRunning).forEach(SimulatedNode::stop);
-            backup.snapshots().forEach((node, snapshot) -> {
-                snapshot.run();
-                node.node().restore();
-                node.node().store().declareLatest();
+            leftOut.choose(region, backup.rings()).ifPresent(node -> {
+                Map<SimulatedAnnulus, Runnable> others = new LinkedHashMap<>(backup.snapshots());
+                others.remove(node);
+                leftOut.restoreWithout(region, node, () -> restore(region, backup, others));
+                stage.note("OPERATOR repeats the restore with " + node.node());
             });
-            stage.ledger.release(Excuse.RESTORE, region, fact -> fact.since() > backup.tick());
-            stage.ledger
-                    .writes()
-                    .filter(write -> write.origin == region && write.end > backup.tick())
-                    .forEach(write -> write.generation = OptionalLong.empty());
-            region.writtenOff.clear();
-            nodes.bringBack(region);
-            stage.pause(0, 2_000);
-            backup.snapshots().keySet().stream()
-                    .filter(node -> !node.node().isRunning())
-                    .forEach(node -> nodes.start(region, node));
+            restore(region, backup, backup.snapshots());
         });
         return true;
+    }
+
+    private void restore(Region region, Backup backup, Map<SimulatedAnnulus, Runnable> snapshots) {
+        region.machines().stream().filter(SimulatedNode::isRunning).forEach(SimulatedNode::stop);
+        snapshots.forEach((node, snapshot) -> {
+            snapshot.run();
+            node.node().restore();
+            node.node().store().declareLatest();
+        });
+        stage.ledger.release(Excuse.RESTORE, region, fact -> fact.since() > backup.tick());
+        stage.ledger
+                .writes()
+                .filter(write -> write.origin == region && write.end > backup.tick())
+                .forEach(write -> write.generation = OptionalLong.empty());
+        region.writtenOff.clear();
+        nodes.bringBack(region);
+        stage.pause(0, 2_000);
+        snapshots.keySet().stream().filter(node -> !node.node().isRunning()).forEach(node -> nodes.start(region, node));
     }
 }

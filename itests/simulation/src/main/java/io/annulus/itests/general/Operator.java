@@ -35,7 +35,7 @@ final class Operator {
         weather = new Weather(stage);
         rings = new RingWork(stage);
         nodes = new NodeWork(stage, rings);
-        backups = new Backups(stage, nodes);
+        backups = new Backups(stage, nodes, new LeftOutNodes(stage, nodes, weather));
         transfers = new Transfers(stage, clients.registers, clients.leases, this::leap);
         generations = new Generations(stage);
         decisions = new Decisions(stage);

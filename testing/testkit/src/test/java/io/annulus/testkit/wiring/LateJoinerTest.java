@@ -1,19 +1,26 @@
 package io.annulus.testkit.wiring;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.SimulatedWorld;
 import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
-/** A restore of all nodes meets a node that was added after the snapshots. */
+/** A restore of all nodes meets a node that holds a ring from after the snapshots. */
 class LateJoinerTest {
 
     private static final List<String> KEYS =
@@ -27,12 +34,126 @@ class LateJoinerTest {
     }
 
     @Test
-    void restoredNodesDoNotCountBesideAJoinerThatIsLeftRunning() {
+    void aJoinerThatIsLeftRunningIsRefused() {
         join(4);
         deleteAll(1);
         restore();
 
-        assertEquals(Standing.AMNESIAC, nodes.annulus(1).ring().standing());
+        assertRefused(4);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNonMemberCannotImposeItsLaterRing(boolean isLeftRunning) {
+        join(4);
+        nodes.add(0);
+        nodes.awaitAllUp();
+        nodes.node(4).stop();
+        if (isLeftRunning) {
+            restore();
+        } else {
+            nodes.node(5).stop();
+            restore();
+            nodes.node(5).restart();
+        }
+
+        assertRefused(5);
+        assertEquals(3, nodes.ring(1).members().size());
+
+        nodes.node(5).stop();
+        nodes.node(5).wipe();
+        nodes.node(5).restart();
+        nodes.awaitAllUp();
+        assertEquals("value", nodes.get(5, "k0"));
+    }
+
+    @Test
+    void aNodeThatWasStillJoiningIsRefused() {
+        nodes.add();
+        nodes.awaitAllUp();
+        nodes.await(nodes.topology(1).add(new RingChange.Join(nodes.member(4))));
+        nodes.topology(1).commit(false);
+        nodes.until(() -> nodes.annulus(4).ring().standing() == Standing.JOINING);
+        nodes.node(4).stop();
+        restore();
+        nodes.node(4).restart();
+
+        assertRefused(4);
+    }
+
+    @Test
+    void aJoinerIsRefusedAfterManyJobsAndAnotherRestore() {
+        restoreWithoutJoiner();
+        for (int job = 0; job < 9; job++) {
+            commit(new RingChange.Reweigh(WholeNodes.id(1), 2 + job, "r1"));
+        }
+        IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).store().backUp());
+        restore();
+        nodes.node(4).restart();
+
+        assertRefused(4);
+    }
+
+    @Test
+    void aJoinerBetweenTwoRestoresOfTheSameSnapshotsIsRefusedDespiteItsHigherEpoch() {
+        restore();
+        long epoch = restoreWithoutJoiner();
+        for (int tries = 0; tries < 20 && nodes.ring(1).epoch() >= epoch; tries++) {
+            restore();
+        }
+        assertTrue(nodes.ring(1).epoch() < epoch);
+        nodes.node(4).restart();
+
+        assertRefused(4);
+    }
+
+    @Test
+    void aMemberThatLeftAfterTheSnapshotsIsRefused() {
+        join(4);
+        IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).store().backUp());
+        commit(new RingChange.Leave(WholeNodes.id(4)));
+        restore();
+
+        assertEquals(4, nodes.ring(1).members().size());
+        assertEquals(Standing.CONFLICT, nodes.annulus(4).ring().standing());
+        KEYS.forEach(key -> assertEquals("value", nodes.get(1, key)));
+    }
+
+    @Test
+    void restoredNodesRefuseToServeBesideALaterRingUntilTheyHaveVoted() {
+        join(4);
+        deleteAll(1);
+        long epoch = nodes.ring(4).epoch();
+        nodes.world.network().deliverOnly((from, message) -> message.verb() != Verb.RING_VOTE_REQUEST);
+        restore();
+        nodes.node(1).crash();
+        nodes.node(1).restart();
+        run(5);
+
+        assertTrue(nodes.ring(1).epoch() < epoch);
+        assertEquals(Standing.CONFLICT, nodes.annulus(1).ring().standing());
+        assertTrue(nodes.annulus(1).ring().explanation().contains("n4 holds a later ring"));
+        assertArrayEquals(
+                new byte[] {1},
+                nodes.node(1).storage().system().read("restore-pending").orElseThrow());
+
+        nodes.world.network().deliverOnly((from, message) -> true);
+        assertRefused(4);
+    }
+
+    @Test
+    void aMemberWithALaterSnapshotMayStartAfterTheVote() {
+        long epoch = nodes.ring(1).epoch();
+        commit(new RingChange.Reweigh(WholeNodes.id(1), 2, "r1"));
+        nodes.node(3).store().backUp();
+        Cancellable cut = nodes.world.network().isolate(nodes.node(3));
+        restore();
+        cut.cancel();
+
+        assertRestored();
+        assertEquals(Standing.OWNER, nodes.annulus(3).ring().standing());
+        String stored = nodes.ring(3).agreed().under("restored/").toString();
+        assertTrue(stored.matches("\\{\\d{13}=" + epoch + " " + nodes.ring(3).epoch() + "}"), stored);
     }
 
     @Test
@@ -40,9 +161,7 @@ class LateJoinerTest {
         outrunJoiner();
         for (int start = 0; start < 2; start++) {
             nodes.node(4).restart();
-            assertRestored();
-            assertEquals(Standing.CONFLICT, nodes.annulus(4).ring().standing());
-            assertTrue(nodes.annulus(4).ring().explanation().contains("before this node joined"));
+            assertRefused(4);
             nodes.node(4).crash();
         }
     }
@@ -62,6 +181,47 @@ class LateJoinerTest {
         nodes.node(4).restart();
 
         assertRestored();
+    }
+
+    @Test
+    void theHintsOfAJoinerThatIsLeftRunningDeleteNothing() {
+        join(4);
+        nodes.node(3).stop();
+        run(10);
+        deleteAll(4);
+        assertTrue(nodes.annulus(4).status().hints().records() > 0);
+        restore();
+
+        assertRefused(4);
+    }
+
+    @Test
+    void aCloneAtOtherAddressesNeitherFencesNorOverrulesTheCluster() {
+        join(4);
+        long hash = nodes.ring(3).hash();
+        List<SimulatedNode> clones = List.of(nodes.node(1), nodes.node(2));
+        for (int i = 1; i <= 2; i++) {
+            nodes.node(i).stop();
+            nodes.node(i).restore();
+            nodes.node(i).store().declareLatest();
+            nodes.node(i)
+                    .moveTo(
+                            SimulatedWorld.endpoint(10 + i),
+                            IntStream.of(11, 12, 3)
+                                    .mapToObj(SimulatedWorld::endpoint)
+                                    .toList());
+        }
+        Cancellable cut = nodes.world.network().partition(clones, List.of(nodes.node(3), nodes.node(4)));
+        clones.forEach(SimulatedNode::restart);
+        run(20);
+        assertTrue(nodes.ring(1).epoch() > nodes.ring(3).epoch());
+        cut.cancel();
+        run(20);
+
+        for (int i = 3; i <= 4; i++) {
+            assertEquals(hash, nodes.ring(i).hash());
+            assertEquals(Standing.OWNER, nodes.annulus(i).ring().standing());
+        }
     }
 
     @Test
@@ -93,7 +253,11 @@ class LateJoinerTest {
     private void join(int i) {
         nodes.add();
         nodes.awaitAllUp();
-        nodes.await(nodes.topology(1).add(new RingChange.Join(nodes.member(i))));
+        commit(new RingChange.Join(nodes.member(i)));
+    }
+
+    private void commit(RingChange change) {
+        nodes.await(nodes.topology(1).add(change));
         nodes.await(nodes.topology(1).commit(false));
         nodes.awaitAllUp();
     }
@@ -113,6 +277,12 @@ class LateJoinerTest {
         }
         IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).restart());
         run(10);
+    }
+
+    private void assertRefused(int i) {
+        assertRestored();
+        assertEquals(Standing.CONFLICT, nodes.annulus(i).ring().standing());
+        assertTrue(nodes.annulus(i).ring().explanation().contains("The cluster was restored"));
     }
 
     private void assertRestored() {

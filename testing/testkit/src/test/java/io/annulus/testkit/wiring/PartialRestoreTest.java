@@ -65,9 +65,11 @@ class PartialRestoreTest {
         nodes.await(nodes.topology(1).commit(false));
         nodes.awaitAllUp();
 
-        restore(1, 2, 3);
+        rewind(1, 2, 3);
+        IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).restart());
 
-        assertStandings(Standing.AMNESIAC, 1, 2, 3);
+        assertStandings(Standing.OWNER, 1, 2, 3);
+        assertStandings(Standing.CONFLICT, 4);
     }
 
     @Test
@@ -103,12 +105,16 @@ class PartialRestoreTest {
     }
 
     private void restore(int... numbers) {
+        rewind(numbers);
+        start(numbers);
+    }
+
+    private void rewind(int... numbers) {
         for (int i : numbers) {
             nodes.node(i).stop();
             nodes.node(i).restore();
             nodes.node(i).store().declareLatest();
         }
-        start(numbers);
     }
 
     private void start(int... numbers) {

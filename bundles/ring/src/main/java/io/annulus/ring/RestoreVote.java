@@ -1,0 +1,82 @@
+package io.annulus.ring;
+
+import io.annulus.api.cluster.Membership;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.ring.witness.RingFacts;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/** Has the first vote after a restore of all nodes record it among the {@link Restores}, and calls that vote if nothing else does. On the event loop. */
+final class RestoreVote {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RestoreVote.class);
+    private static final long LOOK_NANOS = 100_000_000L;
+
+    /** Other nodes leave the proposal to the voters for so many looks. */
+    private static final int VOTERS_FIRST = 100;
+
+    private final NodeRuntime runtime;
+    private final Membership membership;
+    private final RingFormation formation;
+    private Cancellable timer = () -> {};
+    private boolean isProposing;
+    private long looks;
+
+    RestoreVote(NodeRuntime runtime, Membership membership, RingFormation formation) {
+        this.runtime = runtime;
+        this.membership = membership;
+        this.formation = formation;
+    }
+
+    void start(Agreement agreement) {
+        if (formation.directoryCheck().isRestorePending()) {
+            timer = runtime.loop().schedule(LOOK_NANOS, () -> look(agreement));
+        }
+    }
+
+    void close() {
+        timer.cancel();
+    }
+
+    /** The ring from which a step is taken. A restore skips epochs, so that it wins over the rings of later snapshots and reuses no discarded epoch. */
+    RingValue baseOf(RingValue latest) {
+        if (!isMissingIn(latest)) {
+            return latest;
+        }
+        long highest = membership.members().stream()
+                .mapToLong(view -> view.member().ringEpoch())
+                .reduce(latest.epoch(), Math::max);
+        long skipped = RingFacts.RECOVERY_EPOCHS + runtime.random().nextInt((int) RingFacts.RECOVERY_EPOCHS);
+        return Restores.resumed(latest, highest + skipped, runtime.clock().millis());
+    }
+
+    /** The latest ring may have the record before it is in use. */
+    private boolean isMissingIn(RingValue latest) {
+        return formation.directoryCheck().isRestorePending()
+                && Restores.of(latest)
+                        .equals(Restores.of(formation.ring().orElseThrow().value()));
+    }
+
+    private void look(Agreement agreement) {
+        start(agreement);
+        boolean isVoter = formation.ring().orElseThrow().voters().stream()
+                .anyMatch(voter -> voter.node().equals(membership.self().node()));
+        if (isProposing || formation.directoryCheck().isChecking() || !isVoter && ++looks < VOTERS_FIRST) {
+            return;
+        }
+        isProposing = true;
+        agreement.take(this::step, Completion.of(ring -> isProposing = false, failure -> {
+            LOG.debug("A vote on the restore did not change the ring: {}", failure.getMessage());
+            isProposing = false;
+        }));
+    }
+
+    private RingValue step(RingValue base) {
+        if (!isMissingIn(formation.latest().orElseThrow())) {
+            throw new IllegalStateException("The ring of epoch " + base.epoch() + " needs no change.");
+        }
+        return base;
+    }
+}

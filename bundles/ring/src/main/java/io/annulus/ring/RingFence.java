@@ -1,0 +1,159 @@
+package io.annulus.ring;
+
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.Membership;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.runtime.Sender;
+import io.annulus.ring.witness.DirectoryGuard;
+import java.util.Optional;
+
+/**
+ * Keeps apart the histories that a {@link Recovery} or one of the {@link Restores} has forked: decides which received rings count, and whether this
+ * node is on the side that was given up. Owned by the event loop.
+ */
+final class RingFence {
+
+    /** What to do with a received ring. */
+    enum Action {
+        /** Adopt it if its epoch is higher. */
+        ADOPT,
+        /** Ignore it. The sender needs this node's ring, whatever the epochs say. */
+        CORRECT,
+        /** Ignore it. */
+        IGNORE,
+    }
+
+    private static final String DISCARDED =
+            "The cluster was restored from snapshots without this node. Its newer ring and data would undo the restore, so it serves nothing."
+                    + " Restore it with kv:restore --all-nodes, or start it on an empty data directory and, if it is to own data, add it with kv:join.";
+
+    private final DirectoryGuard directory;
+    private final Membership membership;
+
+    /** The last ring that has given up this directory. It counts before it is stored, and even if its epoch is too low to be adopted. */
+    private Optional<RingValue> excluding = Optional.empty();
+
+    /** The last node whose later ring was ignored because the restore of this node is not recorded yet. */
+    private Optional<NodeId> doubted = Optional.empty();
+
+    private boolean isDiscarded;
+
+    RingFence(DirectoryGuard directory, Membership membership) {
+        this.directory = directory;
+        this.membership = membership;
+    }
+
+    /** Takes a ring of this cluster, which may change the {@link #refusal}. */
+    Action receive(Sender from, RingValue received, RingValue own) {
+        Action action =
+                directory.isRestorePending() ? whilePending(from, received, own) : byRestores(from, received, own);
+        if (action != Action.ADOPT) {
+            return action;
+        }
+        if (LostDirectories.mayHaveChosen(received, from, own)) {
+            return Action.CORRECT;
+        }
+        if (excludesThisNode(received) && !(own.epoch() > received.epoch() && LostDirectories.follows(own, received))) {
+            excluding = Optional.of(received);
+        }
+        return Action.ADOPT;
+    }
+
+    /**
+     * Nothing in a later ring says whether it is from a later snapshot or from the discarded history. So only an owner in both rings is believed:
+     * it was restored too, or its marks show that it was not.
+     */
+    private Action whilePending(Sender from, RingValue received, RingValue own) {
+        boolean wasOwner = own.layout()
+                .member(from.node())
+                .filter(member -> member.weight() > 0)
+                .isPresent();
+        boolean isLater = received.epoch() > own.epoch();
+        if (wasOwner && owns(received, from.storeId())) {
+            return isLater ? Action.ADOPT : byRestores(from, received, own);
+        }
+        if (isLater) {
+            doubted = Optional.of(from.node());
+        }
+        return Action.IGNORE;
+    }
+
+    private Action byRestores(Sender from, RingValue received, RingValue own) {
+        Restores restores = Restores.of(received);
+        long ownId = Restores.of(own).lastId();
+        if (restores.lastId() <= ownId) {
+            return restores.lastId() == ownId ? Action.ADOPT : Action.CORRECT;
+        }
+        if (mayBeClone(from, received, own)) {
+            return Action.IGNORE;
+        }
+        // An owner that was left out may hold the only copy of the newer data. Its marks make the restored nodes
+        // amnesiac instead.
+        boolean staysOwner = owns(own, directory.admittedId()) && owns(received, directory.admittedId());
+        if (!restores.discard(own) || staysOwner && received.epoch() > own.epoch()) {
+            return Action.ADOPT;
+        }
+        isDiscarded = true;
+        return Action.IGNORE;
+    }
+
+    /** Snapshots may be restored on other machines while the cluster runs on. Only the addresses tell such a clone from the cluster. */
+    private boolean mayBeClone(Sender from, RingValue received, RingValue own) {
+        if (isAt(own, from.node(), from.endpoint())) {
+            return false;
+        }
+        return owns(own, directory.storeId()) && owns(received, directory.storeId())
+                || membership.members().stream()
+                        .anyMatch(view -> view.status() != MemberStatus.DOWN
+                                && !view.member()
+                                        .node()
+                                        .equals(membership.self().node())
+                                && isAt(own, view.member().node(), view.member().endpoint()));
+    }
+
+    void use(RingValue next) {
+        excluding = excluding.filter(value -> !LostDirectories.follows(next, value));
+        doubted = Optional.empty();
+    }
+
+    /** Whether a restore has discarded this node's ring. */
+    boolean isDiscarded() {
+        return isDiscarded;
+    }
+
+    /** Why this node must serve nothing. */
+    Optional<String> refusal(RingValue used) {
+        if (isDiscarded) {
+            return Optional.of(DISCARDED);
+        }
+        if (excluding.isPresent() || excludesThisNode(used)) {
+            return Optional.of(LostDirectories.REFUSAL);
+        }
+        return doubted.filter(node -> directory.isRestorePending()
+                        && membership
+                                .member(node)
+                                .filter(view -> view.status() == MemberStatus.DOWN)
+                                .isEmpty())
+                .map(node -> "This node was restored with --all-nodes, and " + node
+                        + " holds a later ring. It serves nothing until a majority of the restored voters has recorded the restore."
+                        + " Start them. If only this node was to be restored, restore it again without --all-nodes.");
+    }
+
+    private boolean excludesThisNode(RingValue ring) {
+        return LostDirectories.exclude(ring, directory.storeId(), directory.admittedId());
+    }
+
+    private static boolean owns(RingValue ring, long storeId) {
+        return ring.layout().members().stream().anyMatch(member -> member.storeId() == storeId && member.weight() > 0);
+    }
+
+    private static boolean isAt(RingValue ring, NodeId node, Endpoint endpoint) {
+        return ring.layout()
+                .member(node)
+                .map(RingMember::endpoint)
+                .filter(endpoint::equals)
+                .isPresent();
+    }
+}

@@ -1,0 +1,62 @@
+package io.annulus.itests.general;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.simulator.Fault;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+
+/** A restore of all nodes forgets a node that was no member at the snapshots and holds a later ring. That node must be refused, and no other. */
+record LeftOutNodes(Stage stage, NodeWork nodes, Weather weather) {
+
+    private static final Duration NOTICE = Duration.ofSeconds(20);
+
+    /** @param rings those in the snapshots */
+    Optional<SimulatedAnnulus> choose(Region region, List<Ring> rings) {
+        // A restore at other addresses may be a clone, and only the clocks order two restores of the same snapshots.
+        if (region.absent.isPresent() || stage.struck.contains(Fault.ADDRESS_CHANGED)) {
+            return Optional.empty();
+        }
+        boolean hasWrongClocks = stage.plan.has(Ingredient.CLOCK_FAULTS) || stage.plan.has(Ingredient.WRONG_BOOT);
+        return stage.oneOf(region.serving()
+                .filter(node -> !hasWrongClocks
+                        || Region.ringOf(node).agreed().under("restored/").isEmpty())
+                .filter(node -> rings.stream().allMatch(ring -> isOutsideAndAhead(node, ring))));
+    }
+
+    /** A snapshot may hold a vote for the next ring, which then outlasts the restore. */
+    private static boolean isOutsideAndAhead(SimulatedAnnulus node, Ring ring) {
+        return ring.featureLevel() >= FeatureLevel.SECOND
+                && ring.movement().isEmpty()
+                && ring.members().stream().noneMatch(member -> member.node().equals(Region.idOf(node)))
+                && Region.ringOf(node).epoch() > ring.epoch() + 1;
+    }
+
+    /** @param restore stops all nodes, and restores and starts the others */
+    void restoreWithout(Region region, SimulatedAnnulus leftOut, Runnable restore) {
+        weather.calm();
+        stage.note("OPERATOR leaves " + leftOut.node() + " out of the restore");
+        restore.run();
+        if (stage.oneIn(2)) {
+            stage.pause(0, 2_000);
+        }
+        nodes.start(region, leftOut);
+        if (!stage.poll(() -> refused(region).equals(List.of(leftOut)), NOTICE)) {
+            stage.violation(
+                    "refusals",
+                    leftOut.node() + " was left out of the restore, but the refused nodes are "
+                            + refused(region).stream().map(Region::idOf).toList());
+        }
+    }
+
+    private static List<SimulatedAnnulus> refused(Region region) {
+        return region.nodes.stream()
+                .filter(node -> node.annulus()
+                        .filter(annulus -> annulus.ring().standing() == Standing.CONFLICT)
+                        .isPresent())
+                .toList();
+    }
+}
