@@ -6,6 +6,8 @@ import static io.annulus.rig.sim.TestData.value;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.Token;
+import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.Table;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.itests.figures.Figure;
@@ -92,7 +94,10 @@ public record LargeArcs(long arcBytes, int scale) implements Measurement {
         byte[] record = versioning.register(
                 new Stamp(new Dot(1, 1), store.node(1).clock().next(), 0), Optional.of(new byte[VALUE_BYTES]));
         for (int node : List.of(1, 2)) {
-            byArc.values().forEach(key -> store.table(node).append(key, record));
+            Table table = store.table(node).open();
+            for (byte[] key : byArc.values()) {
+                store.<Durability>call(node, done -> table.append(Token.of(key), key, record, done));
+            }
         }
         store.restart(3);
         return List.copyOf(byArc.values());
