@@ -2,26 +2,25 @@ package io.annulus.itests.figures;
 
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Message;
-import io.annulus.api.message.Verb;
-import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.MessageHandler;
 import io.annulus.api.runtime.Messenger;
+import io.annulus.api.runtime.Sender;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.simulator.SimulatedNode;
 import java.time.Duration;
-import java.util.Set;
 
 /** Keeps the loop of a node busy for a while with each message that it sends or gets, as a real processor is. */
-final class BusyMessenger implements Messenger {
+final class BusyMessenger extends ForwardingMessenger {
 
     private final SimulatedNode node;
-    private final Messenger real;
+
     private final long costNanos;
     private long untilNanos;
 
     /** @param costNanos how long a message takes */
     BusyMessenger(SimulatedNode node, Messenger real, long costNanos) {
+        super(real);
         this.node = node;
-        this.real = real;
         this.costNanos = costNanos;
     }
 
@@ -34,19 +33,12 @@ final class BusyMessenger implements Messenger {
     @Override
     public boolean send(Endpoint to, Message message) {
         work();
-        return real.send(to, message);
+        return super.send(to, message);
     }
 
     @Override
-    public Cancellable listen(Set<Verb> verbs, MessageHandler handler) {
-        return real.listen(verbs, (from, message) -> {
-            work();
-            handler.onMessage(from, message);
-        });
-    }
-
-    @Override
-    public Endpoint local() {
-        return real.local();
+    protected void received(Sender from, Message message, MessageHandler handler) {
+        work();
+        handler.onMessage(from, message);
     }
 }

@@ -3,20 +3,18 @@ package io.annulus.itests.figures;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
-import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.MessageHandler;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.itests.simulation.ClusterRun;
 import io.annulus.itests.simulation.RingLife;
 import io.annulus.itests.simulation.RunConfig;
 import io.annulus.itests.simulation.RunResult;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.history.Answer;
 import io.annulus.simulator.history.Operation;
 import io.annulus.testkit.wiring.Seams;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 
 /** What clients notice while no elector can be reached. */
 final class OutageFigures implements Measurement {
@@ -40,7 +38,7 @@ final class OutageFigures implements Measurement {
                 calm.withDuration(OUTAGE).withRing(RingLife.CHANGING).withSeams(new Seams() {
                     @Override
                     public Messenger messenger(SimulatedNode node, Messenger real) {
-                        return new WithoutVotes(real);
+                        return withoutVotes(real);
                     }
                 }));
         long failed = result.history().operations().stream()
@@ -63,21 +61,13 @@ final class OutageFigures implements Measurement {
     }
 
     /** Loses every request for a vote. */
-    private record WithoutVotes(Messenger real) implements Messenger {
+    private static Messenger withoutVotes(Messenger real) {
+        return new ForwardingMessenger(real) {
 
-        @Override
-        public boolean send(Endpoint to, Message message) {
-            return message.verb() == Verb.RING_VOTE_REQUEST || real.send(to, message);
-        }
-
-        @Override
-        public Cancellable listen(Set<Verb> verbs, MessageHandler handler) {
-            return real.listen(verbs, handler);
-        }
-
-        @Override
-        public Endpoint local() {
-            return real.local();
-        }
+            @Override
+            public boolean send(Endpoint to, Message message) {
+                return message.verb() == Verb.RING_VOTE_REQUEST || real.send(to, message);
+            }
+        };
     }
 }

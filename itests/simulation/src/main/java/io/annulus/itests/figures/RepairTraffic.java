@@ -6,12 +6,9 @@ import io.annulus.api.message.CopyRequest;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.SumsReply;
 import io.annulus.api.message.SumsRequest;
-import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteRequest;
-import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.MessageHandler;
 import io.annulus.api.runtime.Messenger;
-import java.util.Set;
+import io.annulus.rig.sim.ForwardingMessenger;
 
 /** Counts the bytes by which nodes compare and copy records, as the schema of messages has them. */
 final class RepairTraffic {
@@ -46,23 +43,13 @@ final class RepairTraffic {
 
     /** A messenger whose messages are counted. */
     Messenger counting(Messenger real) {
-        return new Messenger() {
+        return new ForwardingMessenger(real) {
             @Override
             public boolean send(Endpoint to, Message message) {
                 long size = bytesOf(message);
                 bytes += size;
                 messages += size > 0 ? 1 : 0;
                 return real.send(to, message);
-            }
-
-            @Override
-            public Cancellable listen(Set<Verb> verbs, MessageHandler handler) {
-                return real.listen(verbs, handler);
-            }
-
-            @Override
-            public Endpoint local() {
-                return real.local();
             }
         };
     }

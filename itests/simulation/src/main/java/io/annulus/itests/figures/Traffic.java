@@ -3,16 +3,13 @@ package io.annulus.itests.figures;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Gossip;
 import io.annulus.api.message.Message;
-import io.annulus.api.message.Verb;
-import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.runtime.MessageHandler;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Sender;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.simulator.FrameSize;
 import io.annulus.simulator.SimulatedNode;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 
 /** Counts the bytes of gossip that nodes send, as they would be in frames. */
 final class Traffic {
@@ -45,14 +42,13 @@ final class Traffic {
         return senders.stream().mapToLong(sender -> sender.bytes).max().orElse(0);
     }
 
-    private final class Counting implements Messenger {
+    private final class Counting extends ForwardingMessenger {
 
-        private final Messenger real;
         private final Sender sender;
         private long bytes;
 
         private Counting(SimulatedNode node) {
-            real = node.messenger();
+            super(node.messenger());
             sender = new Sender(
                     node.settings().node(),
                     node.storage().identity().storeId(),
@@ -64,17 +60,7 @@ final class Traffic {
             if (counts && message instanceof Gossip gossip) {
                 bytes += FrameSize.of(sender, gossip);
             }
-            return real.send(to, message);
-        }
-
-        @Override
-        public Cancellable listen(Set<Verb> verbs, MessageHandler handler) {
-            return real.listen(verbs, handler);
-        }
-
-        @Override
-        public Endpoint local() {
-            return real.local();
+            return super.send(to, message);
         }
     }
 }

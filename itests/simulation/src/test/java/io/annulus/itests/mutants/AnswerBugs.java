@@ -10,6 +10,7 @@ import io.annulus.api.message.WriteRequest;
 import io.annulus.api.runtime.MessageHandler;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Sender;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.testkit.wiring.Seams;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,7 +70,7 @@ final class AnswerBugs {
         }
 
         @Override
-        void received(Sender from, Message message, MessageHandler handler) {
+        protected void received(Sender from, Message message, MessageHandler handler) {
             handler.onMessage(from, message instanceof ReadReply reply ? matched(from, reply) : message);
         }
 
@@ -104,7 +105,7 @@ final class AnswerBugs {
         }
 
         @Override
-        void received(Sender from, Message message, MessageHandler handler) {
+        protected void received(Sender from, Message message, MessageHandler handler) {
             senders.put(from.endpoint(), from);
             handler.onMessage(from, message);
             if (message instanceof WriteReply reply && reply.status() == ReplicaStatus.DONE) {

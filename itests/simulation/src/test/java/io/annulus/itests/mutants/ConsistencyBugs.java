@@ -13,6 +13,7 @@ import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.itests.simulation.ForwardingVersioning;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.fake.ForwardingRuntime;
 import io.annulus.spi.consensus.AcceptorState;
@@ -159,7 +160,7 @@ public final class ConsistencyBugs {
             }
 
             @Override
-            void received(Sender from, Message message, MessageHandler handler) {
+            protected void received(Sender from, Message message, MessageHandler handler) {
                 handlers.put(message.verb(), handler);
                 third = from.node().name().equals("east3") ? Optional.of(from) : third;
                 super.received(from, message, handler);

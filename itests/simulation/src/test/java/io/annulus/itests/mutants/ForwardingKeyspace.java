@@ -17,11 +17,11 @@ import java.util.List;
 import java.util.concurrent.CompletionStage;
 
 /** A keyspace that passes everything on; bugs override what they change. */
-abstract class ForwardingKeyspace implements Keyspace {
+public abstract class ForwardingKeyspace implements Keyspace {
 
     final Keyspace real;
 
-    ForwardingKeyspace(Keyspace real) {
+    protected ForwardingKeyspace(Keyspace real) {
         this.real = real;
     }
 

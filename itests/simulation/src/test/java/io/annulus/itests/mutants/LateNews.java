@@ -5,6 +5,7 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.MessageHandler;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Sender;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.testkit.wiring.Seams;
 import java.time.Duration;
@@ -31,7 +32,7 @@ final class LateNews extends ForwardingMessenger {
     }
 
     @Override
-    void received(Sender from, Message message, MessageHandler handler) {
+    protected void received(Sender from, Message message, MessageHandler handler) {
         long phase = Math.floorMod(node.settings().node().hashCode(), PHASES) * PERIOD_NANOS / PHASES;
         boolean hears = (node.world().nanos() + phase) % PERIOD_NANOS < HEARS_NANOS;
         if (hears || message.verb() != Verb.RING_REPLY) {

@@ -20,6 +20,7 @@ import static io.annulus.itests.mutants.Profile.WRONG_CLOCKS;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.testkit.wiring.Seams;
 import java.util.ArrayList;
 import java.util.List;

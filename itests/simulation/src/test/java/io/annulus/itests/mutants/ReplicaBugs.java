@@ -12,6 +12,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.version.Versioning;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.versioning.RecordVersioning;
@@ -64,7 +65,7 @@ final class ReplicaBugs {
         }
 
         @Override
-        void received(Sender from, Message message, MessageHandler handler) {
+        protected void received(Sender from, Message message, MessageHandler handler) {
             if (message instanceof WriteRequest write) {
                 super.send(from.endpoint(), done(write.requestId()));
                 node.loop().schedule(WRITE_BEHIND_NANOS, () -> handler.onMessage(from, message));
@@ -87,7 +88,7 @@ final class ReplicaBugs {
         }
 
         @Override
-        void received(Sender from, Message message, MessageHandler handler) {
+        protected void received(Sender from, Message message, MessageHandler handler) {
             if (message instanceof WriteRequest write && isOld(write.record())) {
                 send(from.endpoint(), done(write.requestId()));
             } else {
@@ -111,7 +112,7 @@ final class ReplicaBugs {
 
         /** The second copy goes under a number of its own, so that the guard against doubled ones does not know it. */
         @Override
-        void received(Sender from, Message message, MessageHandler handler) {
+        protected void received(Sender from, Message message, MessageHandler handler) {
             boolean second = message instanceof CoordinateRequest request && !seen.add(request.requestId());
             handler.onMessage(from, second ? renumbered((CoordinateRequest) message) : message);
         }

@@ -5,6 +5,7 @@ import io.annulus.api.message.Message;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.version.Versioning;
+import io.annulus.rig.sim.ForwardingMessenger;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.testkit.wiring.Seams;

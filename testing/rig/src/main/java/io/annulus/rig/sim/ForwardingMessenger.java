@@ -1,4 +1,4 @@
-package io.annulus.itests.mutants;
+package io.annulus.rig.sim;
 
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Message;
@@ -9,7 +9,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Sender;
 import java.util.Set;
 
-/** A messenger that passes everything on; bugs override what they change. */
+/** A messenger that passes everything on; a subclass overrides what it observes or changes. */
 public abstract class ForwardingMessenger implements Messenger {
 
     private final Messenger real;
@@ -39,7 +39,7 @@ public abstract class ForwardingMessenger implements Messenger {
     }
 
     /** Takes a message that arrived. */
-    void received(Sender from, Message message, MessageHandler handler) {
+    protected void received(Sender from, Message message, MessageHandler handler) {
         handler.onMessage(from, message);
     }
 }
