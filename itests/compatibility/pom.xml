@@ -27,6 +27,11 @@
       <artifactId>annulus-testkit</artifactId>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-rig</artifactId>
+      <scope>test</scope>
+    </dependency>
     <!-- annulus-embedded has their classes, but not their manifests and metatypes. -->
     <dependency>
       <groupId>io.annulus</groupId>

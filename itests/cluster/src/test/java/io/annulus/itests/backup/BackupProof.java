@@ -1,35 +1,36 @@
 package io.annulus.itests.backup;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.backup.BackupStatus;
 import io.annulus.api.backup.Backups;
 import io.annulus.api.transfer.Progress;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.CommandResult;
+import io.annulus.rig.process.Directories;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
 import io.annulus.spi.health.Blocking;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.Callable;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 
 /** Three embedded nodes take backups, and two Karaf nodes restore them. The script provides the working directory, and ends all processes. */
 public final class BackupProof {
     private static final Path BACKUPS = Path.of("backups").toAbsolutePath();
 
     private final long startNanos = System.nanoTime();
-    private final Map<String, Process> nodes = new TreeMap<>();
+
     private final Writes writes = new Writes();
     private final Set<String> verified = new TreeSet<>();
 
@@ -52,14 +53,22 @@ public final class BackupProof {
     }
 
     private BackupStatus.Attempt backUp() throws Exception {
-        for (int number = 1; number <= 3; number++) {
-            nodes.put("old" + number, SourceNode.start(number));
-        }
-        try (AnnulusNode client = Annulus.start(client("writer").withSeeds(SourceNode.SEEDS))) {
-            client.awaitServing(60);
-            client.awaitMembersUp(4, 60);
+        try (LocalCluster source = LocalCluster.in(Path.of("source"), 3)) {
+            List<LocalNode> nodes = source.nodes();
+            for (LocalNode node : nodes) {
+                node.set("rack", node.name())
+                        .set("annulus.backup/path", BACKUPS)
+                        .set("annulus.backup/every", "10s")
+                        .set("annulus.backup/max.age", "1m")
+                        .set("annulus.backup/keep", 2)
+                        .property("org.slf4j.simpleLogger.defaultLogLevel", "info")
+                        .spawn();
+            }
+            AnnulusNode client = source.add().start().embedded();
+            source.awaitServing();
             Writes.MODES.forEach(mode -> Blocking.await(client.annulus().createKeyspace(mode, Map.of("mode", mode))));
-            await("the keyspaces", () -> client.annulus().keyspaces().size() == 4);
+            Await.until(
+                    "the keyspaces are open", () -> client.annulus().keyspaces().size() == 4);
             writes.load(client);
             ScheduledExecutorService writer = Executors.newSingleThreadScheduledExecutor();
             ScheduledFuture<?> writing =
@@ -67,14 +76,14 @@ public final class BackupProof {
             Backups backups = client.backups();
             awaitGood(backups);
             fillDisk(backups);
-            killRunner(backups);
+            killRunner(backups, nodes);
             BackupStatus.Attempt last = awaitGood(backups);
             require(!writing.isDone(), "the writer has stopped");
             writer.shutdown();
-            for (Process node : nodes.values()) {
-                node.destroyForcibly().waitFor();
+            nodes.stream().filter(LocalNode::isRunning).forEach(LocalNode::kill);
+            for (LocalNode node : nodes) {
+                Directories.deleteTree(node.directory());
             }
-            run("rm", "-r", "source");
             say("Destroyed the cluster. All " + verified.size()
                     + " backups that it reported as good passed verification.");
             return last;
@@ -83,7 +92,7 @@ public final class BackupProof {
 
     private void fillDisk(Backups backups) throws Exception {
         Path filler = Files.createFile(BACKUPS.resolve("filler"));
-        await("a full disk", () -> {
+        Await.until("the disk is full", () -> {
             // Retention may free space meanwhile. What is left holds only part of a backup.
             while (Files.getFileStore(BACKUPS).getUsableSpace() > 3 << 20) {
                 Files.write(filler, new byte[1 << 18], StandardOpenOption.APPEND);
@@ -96,9 +105,9 @@ public final class BackupProof {
         awaitGood(backups);
     }
 
-    private void killRunner(Backups backups) throws Exception {
+    private void killRunner(Backups backups, List<LocalNode> nodes) throws Exception {
         AtomicReference<String> name = new AtomicReference<>();
-        await("a backup with its first slice", () -> {
+        Await.until("a backup has its first slice", () -> {
             backups.list(BACKUPS).stream()
                     .map(BackupFolder::path)
                     .filter(folder ->
@@ -106,20 +115,22 @@ public final class BackupProof {
                     .forEach(folder -> name.set(folder.getFileName().toString().replace(".partial", "")));
             return name.get() != null;
         });
-        for (String node : nodes.keySet()) {
-            if (Files.readString(Path.of(node + ".log")).contains(name.get() + " has begun")) {
-                nodes.get(node).destroyForcibly().waitFor();
-                say("Killed " + node + " during " + name.get() + ".");
+        for (LocalNode node : nodes) {
+            if (node.process().output().contains(name.get() + " has begun")) {
+                node.kill();
+                say("Killed " + node.name() + " during " + name.get() + ".");
             }
         }
-        await("the failure", () -> status(backups).failure().orElse("").contains(name.get()));
+        Await.until(
+                "the failure is reported",
+                () -> status(backups).failure().orElse("").contains(name.get()));
         say(status(backups).failure().orElseThrow());
         require(!Files.exists(BACKUPS.resolve(name.get())), "the killed backup has finished");
     }
 
     private BackupStatus.Attempt awaitGood(Backups backups) throws Exception {
         long now = System.currentTimeMillis();
-        await("a good backup", () -> status(backups)
+        Await.until("a backup is good", () -> status(backups)
                 .lastGood()
                 .filter(good -> good.startMillis() > now)
                 .isPresent());
@@ -147,15 +158,20 @@ public final class BackupProof {
                 "./annulus",
                 "cluster",
                 "2");
-        try (AnnulusNode client = Annulus.start(
-                client("reader").withSeeds("127.0.0.1:7800").withClusterKey(Path.of(".annulus/annulus.key")))) {
-            client.awaitServing(60);
-            await(
-                    "a backup of the empty cluster",
+        try (LocalCluster reader = LocalCluster.in(Path.of("reader"), 1)
+                .set("seeds", "127.0.0.1:7800")
+                .set(
+                        "annulus.transport/key.file",
+                        Path.of(".annulus/annulus.key").toAbsolutePath())
+                .start()) {
+            AnnulusNode client = reader.embedded(0);
+            Await.until(
+                    "the empty cluster has a backup",
                     () -> status(client.backups()).lastGood().isPresent());
             say("The new cluster has backed itself up to the same directory, with keep = 1.");
             run("./annulus", "exec", "2", "kv:backup restore");
-            await("the keyspaces", () -> client.annulus().keyspaces().size() == 4);
+            Await.until(
+                    "the keyspaces are open", () -> client.annulus().keyspaces().size() == 4);
             say("None of these acknowledged writes is missing: " + writes.check(client, last.startMillis()));
             awaitGood(client.backups());
             run(
@@ -168,22 +184,12 @@ public final class BackupProof {
         }
     }
 
-    private static AnnulusConfig client(String name) {
-        return AnnulusConfig.in(Path.of(name)).withName(name).withAddress("127.0.0.1", 7710);
-    }
-
     private static void run(String... command) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(command).inheritIO();
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().put("HOME", BACKUPS.getParent().toString());
-        require(builder.start().waitFor() == 0, List.of(command) + " failed");
-    }
-
-    private static void await(String what, Callable<Boolean> condition) throws Exception {
-        for (long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(90);
-                !condition.call();
-                LockSupport.parkNanos(20_000_000)) {
-            require(System.nanoTime() < end, "waited in vain for " + what);
-        }
+        CommandResult result = CommandResult.of(builder, BACKUPS.resolveSibling("command.log"), Duration.ofMinutes(10));
+        System.out.print(result.text());
+        require(result.status() == 0, List.of(command) + " failed");
     }
 
     private void say(String text) {

@@ -4,17 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.NodeId;
-import io.annulus.api.cluster.NodeSettings;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -23,6 +20,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -34,38 +33,42 @@ class BadInputTest {
     @TempDir
     Path state;
 
+    private LocalCluster cluster;
+
+    @BeforeEach
+    void create() throws IOException {
+        cluster = LocalCluster.in(state, 1).set("seeds", "");
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        cluster.close();
+    }
+
     @Test
     void portInUse() throws Exception {
-        int port = Ports.free(1).get(0);
-        try (AnnulusNode first = start("first", port)) {
-            assertTrue(first.annulus().status().self().node().name().equals("first"));
-            Exception refused =
-                    assertThrows(Exception.class, () -> start("second", port).close());
-            assertTrue(refused.getMessage().contains("127.0.0.1:" + port), refused.toString());
-        }
+        LocalNode first = node("first", "first").start();
+        assertTrue(first.embedded().annulus().status().self().node().name().equals("first"));
+
+        assertNames(
+                first.address(),
+                assertThrows(Exception.class, node("second", "second").set("annulus.node/port", first.port())::start));
     }
 
     @Test
     void directoryInUse() throws Exception {
-        List<Integer> ports = Ports.free(2);
-        try (AnnulusNode first = Annulus.start(AnnulusConfig.of(settings("one", ports.get(0), "shared")))) {
-            assertEquals("one", first.annulus().status().self().node().name());
-            Exception refused = assertThrows(
-                    Exception.class, () -> Annulus.start(AnnulusConfig.of(settings("one", ports.get(1), "shared")))
-                            .close());
-            assertTrue(refused.getMessage().contains(state.resolve("shared").toString()), refused.toString());
-        }
+        AnnulusNode first = node("one", "shared").start().embedded();
+        assertEquals("one", first.annulus().status().self().node().name());
+
+        assertNames(state.resolve("shared").toString(), assertThrows(Exception.class, node("one", "shared")::start));
     }
 
     @Test
     void directoryOfAnotherNode() throws Exception {
-        List<Integer> ports = Ports.free(2);
-        Annulus.start(AnnulusConfig.of(settings("one", ports.get(0), "shared"))).close();
+        node("one", "shared").start().stop();
         List<String> before = contents();
 
-        Exception refused = assertThrows(
-                Exception.class, () -> Annulus.start(AnnulusConfig.of(settings("two", ports.get(1), "shared")))
-                        .close());
+        Exception refused = assertThrows(Exception.class, node("two", "shared")::start);
 
         assertNames("'one'", refused);
         assertNames("'two'", refused);
@@ -74,16 +77,16 @@ class BadInputTest {
 
     @Test
     void addressThatStrangersReach() {
-        NodeSettings open = new NodeSettings(
-                new NodeId("open"), new Endpoint("0.0.0.0", 7899), "rack1", 1, List.of(), state.resolve("open"));
-        Exception refused = assertThrows(
-                Exception.class, () -> Annulus.start(AnnulusConfig.of(open)).close());
-        assertTrue(refused.getMessage().contains("0.0.0.0"), refused.toString());
+        LocalNode open = node("open", "open");
+
+        assertNames(
+                "0.0.0.0",
+                assertThrows(Exception.class, () -> open.start(config -> config.withAddress("0.0.0.0", open.port()))));
     }
 
     @Test
     void operationsThatMakeNoSense() throws Exception {
-        try (AnnulusNode node = start("alone", Ports.free(1).get(0))) {
+        try (AnnulusNode node = node("alone", "alone").start().embedded()) {
             node.awaitServing(30);
             Keyspace keyspace = node.keyspace("default");
 
@@ -122,13 +125,8 @@ class BadInputTest {
         return type.cast(failed.getCause());
     }
 
-    private AnnulusNode start(String name, int port) {
-        return Annulus.start(AnnulusConfig.of(settings(name, port, name)));
-    }
-
-    private NodeSettings settings(String name, int port, String directory) {
-        return new NodeSettings(
-                new NodeId(name), new Endpoint("127.0.0.1", port), "rack1", 1, List.of(), state.resolve(directory));
+    private LocalNode node(String name, String directory) {
+        return cluster.add().set("annulus.node/name", name).in(state.resolve(directory));
     }
 
     /** Names, sizes and times of all files but the lock, which says who tried last. */

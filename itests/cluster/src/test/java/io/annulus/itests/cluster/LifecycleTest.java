@@ -4,14 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.management.UnixOperatingSystemMXBean;
-import io.annulus.api.Annulus;
-import io.annulus.api.KeyspaceMode;
-import io.annulus.api.KeyspaceSettings;
-import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.NodeId;
-import io.annulus.api.cluster.NodeSettings;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
@@ -32,19 +27,15 @@ class LifecycleTest {
 
     @Test
     void tenLivesLeaveNothingBehindButTheData() throws Exception {
-        NodeSettings settings = new NodeSettings(
-                new NodeId("again"),
-                new Endpoint("127.0.0.1", Ports.free(1).get(0)),
-                "rack1",
-                1,
-                List.of(),
-                state.resolve("again"));
-        live(settings, 0);
+        LocalNode node = LocalCluster.in(state, 1)
+                .set("annulus.keyspace-default/copies", 1)
+                .node(0);
+        live(node, 0);
         List<String> threads = nodeThreads();
         long files = openFiles();
 
         for (int life = 1; life <= 10; life++) {
-            live(settings, life);
+            live(node, life);
         }
 
         assertEquals(List.of(), threads, "threads of a closed node");
@@ -52,9 +43,9 @@ class LifecycleTest {
         assertTrue(openFiles() <= files + SPARE_FILES, openFiles() + " open files, and " + files + " after one life");
     }
 
-    private static void live(NodeSettings settings, int life) throws Exception {
-        try (AnnulusNode node = Annulus.start(
-                AnnulusConfig.of(settings).withKeyspaces(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 1)))) {
+    private static void live(LocalNode local, int life) throws Exception {
+        AnnulusNode node = local.start().embedded();
+        try {
             node.awaitServing(30);
             byte[] key = ("life" + life).getBytes(StandardCharsets.UTF_8);
             node.keyspace("default").put(key, key).toCompletableFuture().get(30, TimeUnit.SECONDS);
@@ -67,6 +58,8 @@ class LifecycleTest {
                         .value()
                         .isPresent());
             }
+        } finally {
+            local.stop();
         }
     }
 

@@ -3,30 +3,27 @@ package io.annulus.itests.cluster;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.Annulus;
-import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
 import io.annulus.benchmarks.churn.Churn;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.Ports;
 import java.io.IOException;
 import java.io.PipedInputStream;
 import java.io.PipedOutputStream;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -40,32 +37,24 @@ class MemberChangeTest {
     @TempDir
     Path state;
 
-    private final List<NodeProcess> nodes = new ArrayList<>();
-    private List<Integer> ports;
-    private String seeds;
+    private LocalCluster cluster;
+
     private AnnulusNode operator;
 
     @BeforeEach
     void startThree() throws IOException, InterruptedException {
-        ports = Ports.free(7);
-        seeds = ports.stream().limit(3).map(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        start(3);
-        operator = Annulus.start(AnnulusConfig.of(new NodeSettings(
-                new NodeId("operator"),
-                new Endpoint("127.0.0.1", ports.get(5)),
-                "rack1",
-                0,
-                List.of(seeds.split(",")).stream().map(Endpoint::parse).toList(),
-                state.resolve("operator"))));
-        operator.awaitServing(60);
+        cluster = LocalCluster.in(state, 3).withKeyspace("default", "causal").withKeyspace("latest", "last-write-wins");
+        cluster.nodes().forEach(node -> node.set("rack", node.name()));
+        cluster.spawn();
+        // These two serve clients at first, and start under load.
+        cluster.add().set("rack", "node0");
+        cluster.add().set("rack", "node1");
+        operator = cluster.add().set("weight", 0).start().awaitServing().embedded();
     }
 
     @AfterEach
-    void stopAll() throws InterruptedException {
-        operator.close();
-        for (NodeProcess node : nodes) {
-            node.close();
-        }
+    void stopAll() throws IOException {
+        cluster.close();
     }
 
     /** One joins; while it copies, an owner is killed for ever, and another takes its place. */
@@ -74,13 +63,11 @@ class MemberChangeTest {
         try (PipedOutputStream end = new PipedOutputStream();
                 PipedInputStream input = new PipedInputStream(end)) {
             CompletableFuture<Boolean> load = CompletableFuture.supplyAsync(() -> load(input));
-            start(2);
-            // The operator's node, and perhaps that of the load.
-            operator.awaitMembersUp(nodes.size() + 1, 60);
+            cluster.spawn();
 
-            commit(new RingChange.Join(member("node4")));
-            nodes.get(1).kill();
-            commit(new RingChange.Replace(new NodeId("node2"), member("node5")));
+            commit(new RingChange.Join(member("node3")));
+            cluster.node(1).kill();
+            commit(new RingChange.Replace(new NodeId("node1"), member("node4")));
             awaitEndOfJobs();
 
             end.write('\n');
@@ -88,7 +75,7 @@ class MemberChangeTest {
             assertTrue(load.get(LIMIT.toSeconds(), TimeUnit.SECONDS), "the output says what is missing");
         }
         assertEquals(
-                List.of("node1", "node3", "node4", "node5"),
+                List.of("node0", "node2", "node3", "node4"),
                 operator.annulus().ring().ring().orElseThrow().members().stream()
                         .map(member -> member.node().name())
                         .toList());
@@ -96,23 +83,19 @@ class MemberChangeTest {
 
     private boolean load(PipedInputStream input) {
         try {
-            return Churn.run(input, "--seeds", seeds, "--endpoint", "127.0.0.1:" + ports.get(6), "--per-second", "400");
+            return Churn.run(
+                    input,
+                    "--seeds",
+                    cluster.seeds(),
+                    "--endpoint",
+                    "127.0.0.1:" + Ports.free(),
+                    "--per-second",
+                    "400");
         } catch (IOException | ExecutionException e) {
             throw new CompletionException(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new CompletionException(e);
-        }
-    }
-
-    /** Starts so many more; those after the third serve clients at first. */
-    private void start(int count) throws IOException, InterruptedException {
-        int first = nodes.size();
-        for (int i = first; i < first + count; i++) {
-            nodes.add(new NodeProcess("node" + (i + 1), ports.get(i), "rack" + (i % 3 + 1), seeds, state).start());
-        }
-        for (NodeProcess node : nodes.subList(first, first + count)) {
-            node.awaitReady();
         }
     }
 
@@ -140,12 +123,10 @@ class MemberChangeTest {
     }
 
     private void awaitEndOfJobs() throws Exception {
-        long deadline = System.nanoTime() + LIMIT.toNanos();
-        List<RingJob> jobs = jobs();
-        while (!jobs.stream().allMatch(job -> job.state().isEnd())) {
-            assertTrue(System.nanoTime() < deadline, "after " + LIMIT + ": " + jobs);
-            jobs = jobs();
-        }
+        assertTrue(
+                Await.holdsWithin(
+                        LIMIT, () -> jobs().stream().allMatch(job -> job.state().isEnd())),
+                "after " + LIMIT + ": " + jobs());
     }
 
     private List<RingJob> jobs() throws Exception {

@@ -4,11 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.watch.NodeWatch;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.itests.compatibility.osgi.Container;
 import io.annulus.itests.compatibility.osgi.Overrides;
 import io.annulus.resp.RespServer;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.NodeProgram;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,11 +49,11 @@ class ReleasedOutputTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        AnnulusConfig config = SingleNode.config(directory);
-        node = Annulus.start(config);
-        node.awaitServing(60);
+        LocalNode local = SingleNode.start(directory);
+        node = local.embedded();
         redisPort = RespServer.start(node.annulus(), Map.of());
-        container = new Container(node, OVERRIDES, config.node(), SingleNode.changedSettings());
+        container = new Container(
+                node, OVERRIDES, NodeProgram.config(local.settings()).node(), SingleNode.changedSettings());
     }
 
     @AfterAll

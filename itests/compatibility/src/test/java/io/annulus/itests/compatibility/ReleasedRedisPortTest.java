@@ -37,10 +37,10 @@ class ReleasedRedisPortTest {
     private record Reply(String type, List<String> texts) {}
 
     @Test
-    void commandsAndReplies(@TempDir Path directory) throws IOException {
+    void commandsAndReplies(@TempDir Path directory) throws IOException, InterruptedException {
         Surface surface = new Surface();
-        try (AnnulusNode node = SingleNode.config(directory).start()) {
-            node.awaitServing(60);
+        try (AnnulusNode node = SingleNode.start(directory).embedded()) {
+
             try (RespServer server = RespServer.start(node.annulus(), Map.of("databases", "locks"));
                     Socket socket = new Socket(InetAddress.getLoopbackAddress(), server.port())) {
                 socket.setSoTimeout(60_000);

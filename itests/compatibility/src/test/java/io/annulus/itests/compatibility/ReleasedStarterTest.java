@@ -41,10 +41,10 @@ class ReleasedStarterTest {
     }
 
     @Test
-    void metersAndHealthDetails(@TempDir Path directory) throws IOException {
-        try (AnnulusNode node = SingleNode.config(directory).start();
+    void metersAndHealthDetails(@TempDir Path directory) throws IOException, InterruptedException {
+        try (AnnulusNode node = SingleNode.start(directory).embedded();
                 AnnotationConfigApplicationContext context = new AnnotationConfigApplicationContext()) {
-            node.awaitServing(60);
+
             context.getBeanFactory().registerSingleton("annulusNode", node);
             context.register(AnnulusActuatorAutoConfiguration.class);
             context.refresh();

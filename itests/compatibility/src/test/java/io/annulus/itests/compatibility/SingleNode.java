@@ -5,11 +5,11 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.NodeLimits;
 import io.annulus.itests.compatibility.osgi.Overrides;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
 import io.annulus.shell.setting.Change;
 import io.annulus.shell.setting.Settings;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -22,15 +22,18 @@ final class SingleNode {
     private SingleNode() {}
 
     /** Has the causal keyspace {@code default} and the linearizable keyspace {@code locks}. */
-    static AnnulusConfig config(Path directory) throws IOException {
-        int port;
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
-        return AnnulusConfig.in(directory)
-                .withName("self")
-                .withAddress("127.0.0.1", port)
-                .withKeyspaces(
+    static LocalNode start(Path directory) throws IOException, InterruptedException {
+        return LocalCluster.in(directory, 1)
+                .node(0)
+                .in(directory)
+                .set("annulus.node/name", "self")
+                .set("seeds", "")
+                .start(SingleNode::adjust)
+                .awaitServing();
+    }
+
+    private static AnnulusConfig adjust(AnnulusConfig config) {
+        return config.withKeyspaces(
                         new KeyspaceSettings(
                                 "default",
                                 KeyspaceMode.CAUSAL,

@@ -9,10 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Annulus;
 import io.annulus.api.HintStatus;
 import io.annulus.api.Keyspace;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.itests.compatibility.osgi.Container;
 import io.annulus.itests.compatibility.osgi.Overrides;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.NodeProgram;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.management.ManagementFactory;
@@ -80,11 +81,14 @@ class ViewerTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws Exception {
-        AnnulusConfig config = SingleNode.config(directory);
-        node = config.start();
-        node.awaitServing(60);
+        LocalNode local = SingleNode.start(directory);
+        node = local.embedded();
         container = new Container(
-                node, OVERRIDES, config.node(), SingleNode.changedSettings(), Container.withCommandAcl(ACL));
+                node,
+                OVERRIDES,
+                NodeProgram.config(local.settings()).node(),
+                SingleNode.changedSettings(),
+                Container.withCommandAcl(ACL));
         console = new Console(container);
         OVERRIDES.answer(Annulus.class, "heldHints", new HintStatus(1, 1, 1));
         OVERRIDES.answer(Annulus.class, "hotKeys", CompletableFuture.completedFuture(List.of()));

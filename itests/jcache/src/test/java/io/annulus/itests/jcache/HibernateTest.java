@@ -3,8 +3,8 @@ package io.annulus.itests.jcache;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.embedded.AnnulusNode;
 import io.annulus.jcache.AnnulusCachingProvider;
+import io.annulus.rig.process.LocalCluster;
 import jakarta.persistence.Embeddable;
 import jakarta.persistence.EmbeddedId;
 import jakarta.persistence.Entity;
@@ -46,7 +46,7 @@ class HibernateTest {
             new Place(DayOfWeek.MONDAY, "a"),
             new Place(DayOfWeek.FRIDAY, "a"),
             new Place(DayOfWeek.FRIDAY, "b"));
-    private static List<AnnulusNode> nodes;
+    private static LocalCluster nodes;
     private static List<SessionFactory> factories;
 
     private final AtomicLongArray committed = new AtomicLongArray(IDS.size());
@@ -81,16 +81,19 @@ class HibernateTest {
     }
 
     @BeforeAll
-    static void start() throws IOException {
-        nodes = Nodes.start(2);
+    static void start() throws Exception {
+        nodes = LocalCluster.inTarget(2)
+                .withKeyspace("jcache", "linearizable")
+                .set("annulus.keyspace-jcache/copies", 2)
+                .start();
         factories = List.of(factory(0), factory(1));
         IDS.forEach(HibernateTest::insert);
     }
 
     @AfterAll
-    static void stop() {
+    static void stop() throws IOException {
         factories.forEach(SessionFactory::close);
-        nodes.forEach(AnnulusNode::close);
+        nodes.close();
     }
 
     @Test
@@ -186,7 +189,7 @@ class HibernateTest {
                 .getProperties()
                 .put(
                         "hibernate.javax.cache.cache_manager",
-                        new AnnulusCachingProvider(nodes.get(node).keyspace(Nodes.KEYSPACE)).getCacheManager());
+                        new AnnulusCachingProvider(nodes.embedded(node).keyspace("jcache")).getCacheManager());
         return configuration.buildSessionFactory();
     }
 }

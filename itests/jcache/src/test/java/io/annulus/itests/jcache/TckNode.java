@@ -2,6 +2,9 @@ package io.annulus.itests.jcache;
 
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.jcache.AnnulusCachingProvider;
+import io.annulus.rig.process.LocalCluster;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestPlan;
 
@@ -11,8 +14,19 @@ public final class TckNode implements TestExecutionListener {
 
     @Override
     public void testPlanExecutionStarted(TestPlan plan) {
-        node = Nodes.start(1).get(0);
-        AnnulusCachingProvider.use(node.keyspace(Nodes.KEYSPACE));
+        try {
+            node = LocalCluster.inTarget(1)
+                    .withKeyspace("jcache", "linearizable")
+                    .set("annulus.keyspace-jcache/copies", 1)
+                    .node(0)
+                    .start()
+                    .embedded();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+        node.awaitServing(60);
+        node.awaitMembersUp(1, 60);
+        AnnulusCachingProvider.use(node.keyspace("jcache"));
     }
 
     @Override

@@ -4,8 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.embedded.AnnulusNode;
 import io.annulus.jcache.AnnulusCachingProvider;
+import io.annulus.rig.process.LocalCluster;
+import java.io.IOException;
 import java.io.Serializable;
 import java.time.DayOfWeek;
 import java.util.List;
@@ -29,7 +30,7 @@ import org.springframework.context.annotation.AnnotationConfigApplicationContext
 
 /** Caches that two real nodes share. */
 class TwoNodesTest {
-    private static List<AnnulusNode> nodes;
+    private static LocalCluster nodes;
 
     record Price(String item, int cents) implements Serializable {}
 
@@ -57,13 +58,16 @@ class TwoNodesTest {
     }
 
     @BeforeAll
-    static void start() {
-        nodes = Nodes.start(2);
+    static void start() throws Exception {
+        nodes = LocalCluster.inTarget(2)
+                .withKeyspace("jcache", "linearizable")
+                .set("annulus.keyspace-jcache/copies", 2)
+                .start();
     }
 
     @AfterAll
-    static void stop() {
-        nodes.forEach(AnnulusNode::close);
+    static void stop() throws IOException {
+        nodes.close();
     }
 
     @Test
@@ -146,7 +150,7 @@ class TwoNodesTest {
     private static Cache<Object, Object> cache(int node, String name, String allowed) {
         Properties properties = new Properties();
         properties.setProperty(AnnulusCachingProvider.ALLOW, allowed);
-        return new AnnulusCachingProvider(nodes.get(node).keyspace(Nodes.KEYSPACE))
+        return new AnnulusCachingProvider(nodes.embedded(node).keyspace("jcache"))
                 .getCacheManager(null, null, properties)
                 .createCache(name, new MutableConfiguration<>());
     }

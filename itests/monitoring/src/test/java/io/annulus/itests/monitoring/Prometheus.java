@@ -4,7 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
-import io.annulus.benchmarks.harness.ChildProcess;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.ChildProcess;
 import java.io.IOException;
 import java.net.URI;
 import java.net.URLEncoder;
@@ -16,8 +17,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 
 /** A Prometheus process that scrapes and evaluates every two seconds. */
 final class Prometheus implements AutoCloseable {
@@ -56,7 +55,7 @@ final class Prometheus implements AutoCloseable {
     }
 
     void awaitReady() throws IOException, InterruptedException {
-        process.awaitReady(() -> process.output().contains("ready to receive web requests"));
+        process.awaitOutput("ready to receive web requests");
     }
 
     /** The series of an instant query. */
@@ -73,8 +72,7 @@ final class Prometheus implements AutoCloseable {
                 throw new AssertionError(
                         "No result for " + expression + ". Alerts and problems: " + query("ALERTS or annulus_problem"));
             }
-            CompletableFuture.runAsync(() -> {}, CompletableFuture.delayedExecutor(500, TimeUnit.MILLISECONDS))
-                    .join();
+            Await.millis(500);
         }
     }
 

@@ -5,6 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.annulus.rig.process.JavaCommand;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.Ports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -27,34 +31,65 @@ class PrometheusTest {
     @Test
     void alertsAndPanelsFollowTheCluster() throws IOException, InterruptedException {
         Path directory = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "run");
-        try (TwoRegions nodes = new TwoRegions()) {
-            nodes.start(directory);
-            nodes.tell("singleton report", 0, 1);
-            nodes.tell("work", 0, 3);
-            try (Prometheus prometheus =
-                    new Prometheus(directory, nodes.spareAddress(), SHIPPED.resolve("alerts.yml"), nodes.addresses())) {
+        try (LocalCluster east = LocalCluster.in(directory.resolve("east"), 3);
+                LocalCluster west = LocalCluster.in(directory.resolve("west"), 3)) {
+            east.set("annulus.backup/path", Files.createDirectories(directory.resolve("backups")))
+                    .set("annulus.backup/every", 15)
+                    .set("annulus.backup/max.age", 60)
+                    .set("annulus.backup/slices", 2);
+            int eastGateway = spawn(east, "east");
+            int westGateway = spawn(west, "west");
+            east.node(0).ask("credentials");
+            east.node(0).ask("link east west", westGateway);
+            west.node(0).ask("link west east", eastGateway);
+            east.node(0).ask("singleton report");
+            east.node(1).ask("singleton report");
+            east.node(0).ask("work");
+            west.node(0).ask("work");
+            List<String> targets = List.of((east.seeds() + "," + west.seeds()).split(","));
+            try (Prometheus prometheus = new Prometheus(
+                    directory, Ports.HOST + ":" + Ports.free(), SHIPPED.resolve("alerts.yml"), targets)) {
                 prometheus.awaitReady();
                 assertQuiet(prometheus);
 
-                nodes.kill(2, 3, 4, 5);
+                east.node(2).kill();
+                west.nodes().forEach(LocalNode::kill);
                 Files.move(directory.resolve("backups"), directory.resolve("unmounted"));
-                nodes.tell("singleton broken", 0, 1);
+                east.node(0).ask("singleton broken");
+                east.node(1).ask("singleton broken");
                 assertFaultsShow(prometheus);
                 assertEveryQueryWorks(prometheus);
                 assertEquals(
                         List.of("problem/found"),
-                        nodes.output(0)
+                        east.node(0)
+                                .process()
+                                .output()
                                 .lines()
                                 .filter(line -> line.matches("problem/\\w+ regions .*"))
                                 .map(line -> line.split(" ")[0])
                                 .toList());
 
-                nodes.kill(0, 1);
+                east.node(0).kill();
+                east.node(1).kill();
                 prometheus.await("ALERTS{alertname='AnnulusAllNodesDown',alertstate='firing'}");
                 System.out.println("Firing with all nodes dead: "
                         + prometheus.query("ALERTS{alertstate='firing'}").findValuesAsText("alertname"));
             }
         }
+    }
+
+    /** Returns the gateway port of the first node. */
+    private static int spawn(LocalCluster region, String name) throws IOException, InterruptedException {
+        region.nodes().forEach(node -> node.set("annulus.node/name", name + node.port())
+                .set("gateway.port", Ports.free()));
+        int gateway = Ports.free();
+        region.node(0).set("gateway.port", gateway);
+        region.withProgram(MonitoredNode.class, JavaCommand.SMALL)
+                .withKeyspace("default", "causal")
+                .withKeyspace("locks", "linearizable")
+                .set("credentials.directory", region.directory().resolveSibling("keys"))
+                .spawn();
+        return gateway;
     }
 
     private static void assertQuiet(Prometheus prometheus) throws IOException, InterruptedException {
