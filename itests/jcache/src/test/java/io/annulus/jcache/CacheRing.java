@@ -1,17 +1,15 @@
 package io.annulus.jcache;
 
-import static org.junit.jupiter.api.Assertions.assertTrue;
-
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
-import io.annulus.testkit.wiring.Seams;
-import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.lang.reflect.Proxy;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -20,49 +18,38 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.stream.IntStream;
 import javax.cache.Cache;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
 
-/** Three whole simulated nodes, numbered from 0, with JCache providers. */
+/** JCache providers on the three nodes of a {@link SimulatedRing}, numbered from 0. */
 final class CacheRing {
-    private static final String KEYSPACE = "jcache";
 
     final SimulatedWorld world;
     final VirtualHost host;
     int conditionalWrites;
 
-    private final List<SimulatedAnnulus> nodes;
+    private final SimulatedRing nodes;
     private final Map<Integer, List<CompletableFuture<?>>> callsOfIncarnation = new HashMap<>();
-    private int level;
 
     CacheRing(long seed) {
         this(seed, FeatureLevel.highest());
     }
 
     CacheRing(long seed, int firstLevel) {
-        level = firstLevel;
-        world = new SimulatedWorld(seed);
+        nodes = SimulatedRing.of(3)
+                .seed(seed)
+                .keyspaces(KeyspaceSettings.ofLinearizable("jcache", 3))
+                .featureLevel(firstLevel)
+                .poll(Duration.ofMillis(100))
+                .boot();
+        world = nodes.world;
         host = new VirtualHost(world);
-        Seams seams = new Seams() {
-            @Override
-            public int featureLevel(SimulatedNode node, int real) {
-                return level;
-            }
-        };
-        nodes = world.addNodes(3).stream()
-                .map(node -> new SimulatedAnnulus(node, List.of(KeyspaceSettings.ofLinearizable(KEYSPACE, 3)), seams))
-                .toList();
         awaitAllUp();
     }
 
-    boolean serves(int node) {
-        return nodes.get(node).serves() && nodes.get(node).keyspace(KEYSPACE).isPresent();
-    }
-
     SimulatedNode node(int node) {
-        return nodes.get(node).node();
+        return nodes.node(node + 1);
     }
 
     /** The cache {@code rows} on the node's present incarnation. */
@@ -82,7 +69,7 @@ final class CacheRing {
 
     /** It fails all calls once the node was killed. */
     Keyspace keyspace(int node) {
-        Keyspace real = nodes.get(node).keyspace(KEYSPACE).orElseThrow();
+        Keyspace real = nodes.keyspace(node + 1);
         List<CompletableFuture<?>> calls = callsOfIncarnation.computeIfAbsent(node, any -> new ArrayList<>());
         return (Keyspace) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Keyspace.class}, (proxy, method, arguments) -> {
@@ -110,8 +97,8 @@ final class CacheRing {
 
     /** Restarts the nodes as the present version, but leaves the ring's level. */
     void installUpgrade() {
-        level = FeatureLevel.highest();
-        for (int node = 0; node < nodes.size(); node++) {
+        nodes.installNewest();
+        for (int node = 0; node < nodes.nodes().size(); node++) {
             kill(node);
             node(node).restart();
             awaitAllUp();
@@ -119,21 +106,13 @@ final class CacheRing {
     }
 
     void commitUpgrade() {
-        host.joinable(nodes.get(0).topology().orElseThrow().commitUpgrade()).join();
-        host.pass(2_000);
+        nodes.await(nodes.topology(1).commitUpgrade());
+        nodes.seconds(2);
     }
 
     void awaitAllUp() {
-        for (int tries = 0; !IntStream.range(0, nodes.size()).allMatch(this::seesAll); tries++) {
-            assertTrue(tries < 1_000, "the nodes do not find each other");
-            host.pass(100);
-        }
-    }
-
-    private boolean seesAll(int node) {
-        return serves(node)
-                && !nodes.get(node).isCheckingDirectory()
-                && nodes.get(node).annulus().orElseThrow().status().membersUp() == nodes.size();
+        nodes.awaitAllUp();
+        nodes.awaitChecked();
     }
 
     private static StoreClosedException killed() {

@@ -24,6 +24,7 @@ import java.util.Optional;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -145,12 +146,28 @@ public final class RingSetup {
     /** The highest level that the nodes announce until {@link SimulatedRing#installNewest}. */
     public RingSetup featureLevel(int level) {
         featureLevel = level;
+        return featureLevel(node -> featureLevel);
+    }
+
+    /** The highest level that a node announces, which it asks for at each start. */
+    public RingSetup featureLevel(ToIntFunction<SimulatedNode> ofNode) {
         return seams(new Seams() {
             @Override
             public int featureLevel(SimulatedNode node, int real) {
-                return featureLevel;
+                return ofNode.applyAsInt(node);
             }
         });
+    }
+
+    /** How many version ids a node reserves at a time. */
+    public RingSetup dotsReserved(int dots) {
+        seams = new Seams() {
+            @Override
+            public int dotsReserved() {
+                return dots;
+            }
+        }.under(seams);
+        return this;
     }
 
     /** How long a wait may take; two minutes by default. */
@@ -185,13 +202,8 @@ public final class RingSetup {
     /** The links lie below the other seams, which may wrap them. */
     RingSetup linkedBy(SimulatedLinks links) {
         int dots = seams.dotsReserved();
-        seams = new Seams() {
-            @Override
-            public int dotsReserved() {
-                return dots;
-            }
-        }.under(links).under(seams);
-        return this;
+        seams = links.under(seams);
+        return dotsReserved(dots);
     }
 
     List<SimulatedNode> machines() {

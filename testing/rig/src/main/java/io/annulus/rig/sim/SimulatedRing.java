@@ -5,6 +5,7 @@ import static io.annulus.rig.sim.TestData.texts;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
+import io.annulus.api.Lease;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
@@ -21,6 +22,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Cancellable;
@@ -37,7 +39,9 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
@@ -86,6 +90,18 @@ public class SimulatedRing extends WorldDriver {
         return all().filter(i -> node(i).isRunning()).boxed().toList();
     }
 
+    public List<Integer> founders() {
+        return all().limit(setup.founders).boxed().toList();
+    }
+
+    public List<Integer> except(List<Integer> some) {
+        return all().filter(i -> !some.contains(i)).boxed().toList();
+    }
+
+    public List<SimulatedNode> machines(List<Integer> some) {
+        return some.stream().map(this::node).toList();
+    }
+
     /** The stores of the running nodes. */
     public Stream<Annulus> stores() {
         return nodes.stream().flatMap(node -> node.annulus().stream());
@@ -119,8 +135,25 @@ public class SimulatedRing extends WorldDriver {
         return at(i).repairs().orElseThrow();
     }
 
+    public <T> T repairs(int i, BiConsumer<Repairs, Completion<T>> request) {
+        return call(i, done -> request.accept(repairs(i), done));
+    }
+
     public Ring ring(int i) {
         return annulus(i).ring().ring().orElseThrow();
+    }
+
+    public Standing standing(int i) {
+        return annulus(i).ring().standing();
+    }
+
+    /** Why a node has its {@link #standing}. */
+    public String explanation(int i) {
+        return annulus(i).ring().explanation();
+    }
+
+    public List<RingJob> jobs() {
+        return await(topology(1).jobs());
     }
 
     public NodeTable table(int i) {
@@ -188,6 +221,10 @@ public class SimulatedRing extends WorldDriver {
         return texts(await(keyspace(i).get(key, options)).values());
     }
 
+    public Optional<Lease> acquire(int i, String lease, Duration duration, Duration wait) {
+        return await(keyspace(i).leases().acquire(lease, id(i).name(), duration, wait));
+    }
+
     /** Makes a call on a node's loop, and waits for its completion. */
     public <T> T call(int i, Consumer<Completion<T>> call) {
         CompletableFuture<T> done = new CompletableFuture<>();
@@ -201,9 +238,11 @@ public class SimulatedRing extends WorldDriver {
     }
 
     public RingMember add(int weight, IntStream seeds) {
-        Stream<Endpoint> endpoints =
-                seeds.mapToObj(seed -> node(seed).settings().endpoint());
-        nodes.add(setup.wire(setup.machine(nodes.size() + 1, weight, endpoints)));
+        return add(weight, seeds.mapToObj(seed -> node(seed).settings().endpoint()));
+    }
+
+    public RingMember add(int weight, Stream<Endpoint> seeds) {
+        nodes.add(setup.wire(setup.machine(nodes.size() + 1, weight, seeds)));
         return member(nodes.size());
     }
 
@@ -239,6 +278,25 @@ public class SimulatedRing extends WorldDriver {
         return await(topology(i).commit(true));
     }
 
+    /** Commits a change that must not need force, and waits until it has begun. */
+    public RingJob commitUnforced(RingChange change) {
+        await(topology(1).add(change));
+        return await(topology(1).commit(false));
+    }
+
+    /** Starts one more node, and waits until it has joined the ring. */
+    public void grow() {
+        add();
+        awaitSteady();
+        commitUnforced(joining(nodes.size()));
+        awaitSteady();
+    }
+
+    /** Gives up the lost voters, and waits until the recovery has begun. */
+    public void recover(int i) {
+        await(topology(i).recover(await(topology(i).planRecovery())));
+    }
+
     /** Commits changes, and waits for their end. */
     public void change(RingChange... changes) {
         commit(changes);
@@ -267,6 +325,23 @@ public class SimulatedRing extends WorldDriver {
     public void bootWithSkew(int i, Duration skew) {
         node(i).crash();
         node(i).skewWall(skew);
+        node(i).restart();
+    }
+
+    public void stop(int... numbers) {
+        IntStream.of(numbers).forEach(i -> node(i).stop());
+    }
+
+    /** Starts stopped nodes together, and waits until the ring is {@linkplain #awaitSteady steady}. */
+    public void start(int... numbers) {
+        IntStream.of(numbers).forEach(i -> node(i).restart());
+        awaitSteady();
+    }
+
+    /** Kills a node, and starts it on an empty directory. No time passes. */
+    public void loseDisk(int i) {
+        node(i).kill();
+        node(i).wipe();
         node(i).restart();
     }
 
@@ -363,6 +438,19 @@ public class SimulatedRing extends WorldDriver {
                         && hasRing(i)
                         && ring(i).movement().isEmpty()
                         && ring(i).epoch() == ring(first).epoch());
+    }
+
+    /** Waits for a moment in which the running nodes serve, see each other and use identical rings in which nothing moves. */
+    public void awaitSteady() {
+        List<Integer> running = running();
+        int first = running.get(0);
+        untilAll(
+                "a steady ring",
+                i -> serves(first)
+                        && serves(i)
+                        && ring(i).movement().isEmpty()
+                        && ring(i).hash() == ring(first).hash()
+                        && annulus(i).status().membersUp() == running.size());
     }
 
     private boolean hasRing(int i) {

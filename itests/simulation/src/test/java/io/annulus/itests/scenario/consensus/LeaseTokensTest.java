@@ -1,0 +1,103 @@
+package io.annulus.itests.scenario.consensus;
+
+import static io.annulus.itests.scenario.consensus.LinearizableRings.NAME;
+import static io.annulus.itests.scenario.consensus.LinearizableRings.backUpStopped;
+import static io.annulus.itests.scenario.consensus.LinearizableRings.formed;
+import static io.annulus.itests.scenario.consensus.LinearizableRings.linearizable;
+import static io.annulus.itests.scenario.consensus.LinearizableRings.restore;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.Lease;
+import io.annulus.api.LeaseHolder;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.SimulatedNode;
+import java.time.Duration;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class LeaseTokensTest {
+    private static final Duration LEASE = Duration.ofSeconds(10);
+
+    @Test
+    void tokensRiseAcrossRepeatedRestoresOfOneBackup() {
+        SimulatedRing cluster = formed(3);
+        backUpStopped(cluster);
+        long last = next(cluster, 0);
+        for (int i = 0; i < 4; i++) {
+            restore(cluster, cluster.founders(), i > 0);
+            last = next(cluster, last);
+        }
+    }
+
+    /** An import and a region's failover bring no lease along, so the other ring begins without any. */
+    @Test
+    void tokensRiseInAnotherClusterWhoseRingIsYounger() {
+        SimulatedRing old = formed(3);
+        for (int i = 0; i < 3; i++) {
+            old.await(old.annulus(1).truncate(NAME));
+        }
+        long last = next(old, 0);
+
+        next(formed(linearizable(1).in(old.world, "other")), last);
+    }
+
+    @Test
+    void tokensOfOneKeyRiseAlthoughTheClocksDiffer() {
+        SimulatedRing cluster = formed(3);
+        cluster.node(1).skewWall(Duration.ofMillis(200));
+        cluster.node(2).skewWall(Duration.ofMillis(-200));
+        long last = 0;
+        for (int i = 0; i < 6; i++) {
+            last = next(cluster, 1 + i % 2, last);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void tokensRiseAcrossTruncationsAfterAllClocksWereSetBack(boolean restarts) {
+        SimulatedRing cluster = formed(3);
+        long last = next(cluster, 0);
+        cluster.seconds(1);
+        for (SimulatedNode node : cluster.machines(cluster.founders())) {
+            node.skewWall(Duration.ofHours(-1));
+            if (restarts) {
+                node.crash();
+                node.restart();
+            }
+        }
+        cluster.seconds(20);
+
+        for (int i = 0; i < 3; i++) {
+            cluster.await(cluster.annulus(1).truncate(NAME));
+            last = next(cluster, next(cluster, last));
+            cluster.seconds(2);
+        }
+    }
+
+    @Test
+    void belowLevelThreeATokenIsTheVersionAsOlderNodesExpect() {
+
+        SimulatedRing cluster = formed(linearizable(3).seed(1).featureLevel(FeatureLevel.SECOND));
+        int at = 1;
+
+        Lease lease = cluster.acquire(at, "job", LEASE, Duration.ZERO).orElseThrow();
+
+        LeaseHolder listed = cluster.await(cluster.keyspace(at).leases().list()).get(0);
+        assertEquals(listed.version(), lease.token());
+        assertEquals(listed.token(), lease.token());
+    }
+
+    private static long next(SimulatedRing cluster, long last) {
+        return next(cluster, 1, last);
+    }
+
+    private static long next(SimulatedRing cluster, int at, long last) {
+        Lease lease = cluster.acquire(at, "job", LEASE, Duration.ofMinutes(1)).orElseThrow();
+        assertTrue(lease.token() > last, lease.token() + " after " + last);
+        assertTrue(cluster.await(lease.release()));
+        return lease.token();
+    }
+}

@@ -1,0 +1,205 @@
+package io.annulus.itests.scenario.keyspaces;
+
+import static io.annulus.itests.scenario.JobsKeyspace.NAME;
+import static io.annulus.itests.scenario.JobsKeyspace.assertAllPresent;
+import static io.annulus.itests.scenario.JobsKeyspace.edit;
+import static io.annulus.itests.scenario.JobsKeyspace.putAll;
+import static io.annulus.itests.scenario.JobsKeyspace.ringWith;
+import static io.annulus.rig.sim.TestData.bytes;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.repair.Repairs;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
+import io.annulus.itests.scenario.JobsKeyspace;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.DiskSettings;
+import java.time.Duration;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Work on a keyspace that exists while nodes do not serve it. */
+@Tag("slow")
+class AbsentKeyspaceTest {
+
+    private static final String ONE = "copies=1";
+    private static final String THREE = "copies=3";
+
+    private SimulatedRing nodes;
+
+    @ParameterizedTest
+    @CsvSource({"2, true", "3, true", "4, true", "4, false"})
+    void aJobWaitsForAKeyspaceWhoseFilesAreAway(int level, boolean wasDropped) {
+        nodes = ringWith(level, TombstoneConfig.defaults(), 1, ONE, ONE, ONE);
+        if (wasDropped) {
+            dropAndRelease();
+        }
+        putAll(nodes, 1);
+        edit(nodes, "", 1, 2, 3);
+
+        nodes.commit(nodes.joining(3), new RingChange.Leave(nodes.id(2)));
+        nodes.seconds(70);
+
+        assertNamed(nodes.jobs().get(0).explanation());
+        assertNamed(problems(1, "job"));
+        edit(nodes, ONE, 1, 2, 3);
+        awaitEnd();
+        nodes.node(2).die();
+        assertAllPresent(nodes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aJobWaitsForAKeyspaceThatReopensForANewDefinition(boolean wasDropped) {
+        nodes = ringWith(FeatureLevel.highest(), TombstoneConfig.defaults(), 1, "", "");
+        Map<String, String> settings = Map.of("copies", "1", "feed", "true");
+        nodes.await(nodes.annulus(1).createKeyspace(NAME, settings));
+        if (wasDropped) {
+            nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+            nodes.await(nodes.annulus(1).createKeyspace(NAME, settings));
+        }
+        putAll(nodes, 1);
+        for (int i = 0; i < 200; i++) {
+            nodes.await(nodes.keyspace(1).put(bytes("large" + i), new byte[5_000]));
+        }
+
+        RingJob job = nodes.commit(nodes.joining(2));
+        nodes.node(2).crash();
+        nodes.await(nodes.topology(1).throttle(job.id(), 1_024));
+        edit(nodes, "", 2);
+        DiskSettings slow = new DiskSettings(100_000_000, 200_000_000, 100_000, 65_536);
+        nodes.node(1).store().set(slow);
+        nodes.node(2).store().set(slow);
+
+        for (int i = 0; i < 30; i++) {
+            nodes.await(nodes.annulus(1).changeKeyspace(NAME, Map.of("feed", Boolean.toString(i % 2 == 1))));
+            nodes.world.runFor(Duration.ofMillis(1_500 + 37 * i));
+            assertEquals(RingJob.State.COPYING, nodes.jobs().get(0).state());
+        }
+
+        nodes.await(nodes.topology(1).throttle(job.id(), 32 << 20));
+        awaitEnd();
+        assertAllPresent(nodes);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 4})
+    void aJobDoesNotWaitForAReleasedName(int level) {
+        nodes = ringWith(level, TombstoneConfig.defaults(), 1, ONE, ONE);
+        nodes.seconds(2);
+        edit(nodes, "", 1, 2);
+        dropAndRelease();
+
+        nodes.change(nodes.joining(2));
+
+        assertEquals(2, nodes.ring(1).owningMembers());
+    }
+
+    @Test
+    void creatingTheKeyspaceLetsAJobGoOnWithoutFiles() {
+        nodes = ringWith(FeatureLevel.highest(), TombstoneConfig.defaults(), 1, ONE, "");
+        putAll(nodes, 1);
+        edit(nodes, "", 1);
+        nodes.commit(nodes.joining(2));
+        nodes.seconds(15);
+        assertNamed(problems(2, "repair"));
+
+        nodes.await(nodes.annulus(1).createKeyspace(NAME, Map.of("copies", "1")));
+
+        awaitEnd();
+        assertAllPresent(nodes);
+    }
+
+    @Test
+    void aFormerOwnerCountsTheLeftoversThatItCannotHandOver() {
+        nodes = ringWith(ONE, ONE, ONE);
+        putAll(nodes, 1);
+        nodes.commit(new RingChange.Leave(nodes.id(3)));
+        nodes.until(() -> nodes.ring(3).members().size() == 2);
+        edit(nodes, "", 3);
+        nodes.seconds(15);
+
+        assertTrue(ask(3, Repairs::cleanup).pending() > 0);
+        assertNamed(ask(3, Repairs::cleanup).problem());
+        assertNamed(problems(3, "repair"));
+        edit(nodes, ONE, 3);
+        nodes.seconds(15);
+        edit(nodes, "", 3);
+        nodes.seconds(15);
+        assertEquals(0, ask(3, Repairs::cleanup).pending());
+        assertEquals("", problems(3, "repair"));
+    }
+
+    @Test
+    void antiEntropyAndPurgeNameItUntilItIsDropped() {
+        TombstoneConfig periods = new TombstoneConfig(20_000, 8_000, 10_000);
+        nodes = ringWith(FeatureLevel.highest(), periods, 0, THREE, THREE, "");
+
+        ask(3, repairs -> repairs.compare(true));
+        nodes.seconds(15);
+
+        assertNamed(ask(3, Repairs::status).requested().orElseThrow().problem());
+        assertNamed(nodes.annulus(3).tombstones().problem());
+        assertNamed(problems(3, "repair"));
+        nodes.await(nodes.annulus(3).dropKeyspace(NAME));
+        nodes.seconds(5);
+        assertEquals("", nodes.annulus(3).tombstones().problem() + problems(3, "repair"));
+    }
+
+    @Test
+    void oldHintsOutlastTheAbsence() {
+        TombstoneConfig periods = new TombstoneConfig(600_000, 8_000, 300_000);
+        nodes = ringWith(FeatureLevel.highest(), periods, 0, ONE, ONE);
+        nodes.node(2).stop();
+        nodes.seconds(10);
+        for (int i = 0; i < JobsKeyspace.KEYS; i++) {
+            nodes.await(nodes.keyspace(1)
+                    .put(bytes("k" + i), bytes("v" + i), WriteOptions.acks(1).withSloppy(true)));
+        }
+
+        nodes.seconds(2);
+        long hints = nodes.annulus(1).status().hints().records();
+
+        edit(nodes, "", periods, 1, 2);
+        nodes.node(1).pause(Duration.ofHours(1));
+        nodes.node(2).pause(Duration.ofHours(1));
+        nodes.seconds(3_660);
+
+        assertTrue(hints > 0);
+        assertEquals(hints, nodes.annulus(1).status().hints().records());
+    }
+
+    private void dropAndRelease() {
+        nodes.await(nodes.annulus(1).dropKeyspace(NAME));
+        nodes.await(nodes.annulus(1).reuseKeyspace(NAME));
+        nodes.seconds(5);
+    }
+
+    private void awaitEnd() {
+        nodes.untilAll(
+                "the end of the job", number -> nodes.ring(number).movement().isEmpty());
+    }
+
+    private <T> T ask(int number, Function<Repairs, T> question) {
+        return nodes.await(CompletableFuture.supplyAsync(
+                () -> question.apply(nodes.repairs(number)), nodes.node(number).loop()::execute));
+    }
+
+    private String problems(int number, String kind) {
+        return String.join("", nodes.problems(number, kind));
+    }
+
+    private static void assertNamed(String text) {
+        assertTrue(text.contains("does not serve keyspace '" + NAME + "'"), text);
+    }
+}

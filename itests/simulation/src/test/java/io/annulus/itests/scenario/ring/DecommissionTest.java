@@ -1,0 +1,94 @@
+package io.annulus.itests.scenario.ring;
+
+import static io.annulus.itests.scenario.UnitRing.unitRing;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.WriteOptions;
+import io.annulus.api.ring.Movement;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.rig.sim.SimulatedRing;
+import java.time.Duration;
+import java.util.Map;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+/** The job of a decommission ends only when the node that left holds nothing. */
+class DecommissionTest {
+
+    private final SimulatedRing nodes = unitRing(1, 4).start();
+
+    /** The node is a stand-in for some of the keys, and an owner of the others. It is down while the job streams. */
+    @Test
+    void writesThatOnlyTheLeavingNodeAcknowledgedOutliveIt() {
+        Cancellable cut = nodes.isolate(4);
+        nodes.seconds(10);
+        IntStream.range(0, 20).forEach(i -> nodes.put(4, "key" + i, "value", WriteOptions.acks(1)));
+        nodes.node(4).stop();
+        cut.cancel();
+        long job = nodes.commitUnforced(new RingChange.Leave(nodes.id(4))).id();
+        nodes.until(() -> nodes.ring(1)
+                .movement()
+                .filter(move -> move.phase() == Movement.Phase.SWITCHED)
+                .isPresent());
+        nodes.node(4).restart();
+        nodes.until(
+                () -> nodes.serves(4) && nodes.ring(4).epoch() == nodes.ring(1).epoch());
+        nodes.world.runFor(Duration.ofMillis(400));
+        nodes.node(4).pause(Duration.ofSeconds(20));
+
+        awaitEnd(job);
+        nodes.node(4).die();
+
+        IntStream.range(0, 20).forEach(i -> assertEquals("value", nodes.get(1, "key" + i)));
+    }
+
+    @Test
+    void jobWaitsForAnOwnerThatIsDownAndSurvivesARestart() {
+        long job = leaveWhileDown(3);
+        nodes.node(4).crash();
+        nodes.node(4).restart();
+        nodes.seconds(10);
+
+        assertEquals(RingJob.State.FINISHING, job(job).state());
+        assertEquals(Map.of("n4", "2"), nodes.ring(1).agreed().under("leaver/"), "the stored form");
+
+        nodes.node(3).restart();
+        awaitEnd(job);
+        nodes.node(4).die();
+        assertEquals(RingJob.State.DONE, job(job).state());
+    }
+
+    @Test
+    void nodeThatDiesBeforeItsHandoverIsReportedAndCanBeRemoved() {
+        long job = leaveWhileDown(4);
+        nodes.seconds(70);
+        assertTrue(job(job).explanation().contains("kv:remove n4"), job(job).explanation());
+        assertTrue(nodes.annulus(1).diagnose().stream()
+                .anyMatch(problem -> problem.message().contains("kv:remove n4")));
+
+        nodes.commitUnforced(new RingChange.Remove(nodes.id(4)));
+
+        assertEquals(RingJob.State.DONE, job(job).state());
+    }
+
+    private long leaveWhileDown(int down) {
+        IntStream.range(0, 20).forEach(i -> nodes.put(1, "key" + i, "value", WriteOptions.quorum()));
+        long job = nodes.commitUnforced(new RingChange.Leave(nodes.id(4))).id();
+        nodes.until(() -> nodes.ring(1).movement().isEmpty());
+        nodes.node(down).crash();
+        return job;
+    }
+
+    private RingJob job(long id) {
+        return nodes.jobs().stream().filter(job -> job.id() == id).findFirst().orElseThrow();
+    }
+
+    private void awaitEnd(long id) {
+        for (int polls = 0; !job(id).state().isEnd(); polls++) {
+            assertTrue(polls < 400, () -> job(id).explanation());
+        }
+    }
+}

@@ -1,0 +1,159 @@
+package io.annulus.itests.scenario.ring;
+
+import static io.annulus.itests.scenario.UnitRing.unitRing;
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.NodeReport;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.admin.NodeVersion;
+import io.annulus.api.admin.UpgradeStatus;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.rig.sim.SimulatedRing;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletionStage;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Feature levels on whole nodes. An old node announces level 1, as the first release does. */
+class FeatureLevelTest {
+
+    private static final int HIGHEST = FeatureLevel.highest();
+
+    private final Set<NodeId> old = new HashSet<>();
+    private SimulatedRing nodes;
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 5})
+    void newClusterStartsAtTheHighestLevel(int founders) {
+        found(founders);
+
+        assertEquals(HIGHEST, nodes.ring(founders).featureLevel());
+        assertEquals(founders == 1 ? 2 : 1, nodes.ring(founders).epoch(), "only a lone founder votes on its keyspaces");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void oneOldFounderKeepsTheClusterAtItsLevel(int founder) {
+        found(3, founder);
+
+        assertEquals(FeatureLevel.FIRST, nodes.ring(1).featureLevel());
+    }
+
+    @Test
+    void commitIsRefusedWhileAMemberIsOld() {
+        found(3, 3);
+
+        UpgradeStatus status = nodes.await(nodes.topology(1).upgradeStatus());
+        String refusal = nodes.refusal(nodes.topology(1).commitUpgrade());
+
+        assertEquals(Map.of(nodes.id(1), HIGHEST, nodes.id(2), HIGHEST, nodes.id(3), 1), status.supported());
+        assertEquals(List.of("n3 supports only level 1: upgrade it."), status.obstacles());
+        assertEquals("The feature level stays at 1. n3 supports only level 1: upgrade it.", refusal);
+        assertEquals(1, nodes.ring(1).featureLevel());
+    }
+
+    @Test
+    void commitIsRefusedWhileAMemberIsDown() {
+        found(3, 3);
+        upgrade(3);
+        nodes.await(nodes.topology(1).upgradeStatus());
+        nodes.node(3).kill();
+
+        assertTrue(nodes.refusal(nodes.topology(1).commitUpgrade()).contains("n3 did not answer"));
+    }
+
+    @Test
+    void commitIsRefusedWhileAnOldNodeOutsideTheRingRuns() {
+        found(3, 3, 4);
+        upgrade(3);
+        nodes.add();
+        nodes.awaitSteady();
+
+        assertTrue(nodes.refusal(nodes.topology(1).commitUpgrade()).contains("n4 supports only level 1"));
+    }
+
+    @Test
+    void raisedLevelReachesAllNodesAndOutlastsRestartsAndRingChanges() {
+        found(3, 1, 2, 3);
+        nodes.put(1, "key", "value", WriteOptions.quorum());
+        List.of(1, 2, 3).forEach(this::upgrade);
+        assertEquals(1, nodes.ring(1).featureLevel());
+
+        CompletionStage<UpgradeStatus> rival = nodes.topology(3).commitUpgrade();
+        assertEquals(HIGHEST, nodes.await(nodes.topology(2).commitUpgrade()).level());
+        assertEquals(HIGHEST, nodes.await(rival).level());
+        List.of(1, 2, 3).forEach(this::upgrade);
+        nodes.grow();
+
+        assertEquals(4, nodes.ring(4).members().size());
+        assertEquals(HIGHEST, nodes.ring(4).featureLevel());
+        assertEquals("value", nodes.get(4, "key"));
+    }
+
+    @Test
+    void secondCommitChangesNothing() {
+        found(3);
+
+        assertEquals(HIGHEST, nodes.await(nodes.topology(1).commitUpgrade()).level());
+        assertEquals(1, nodes.ring(1).epoch());
+    }
+
+    @Test
+    void oldNodeCannotJoinARaisedCluster() {
+        found(3, 4);
+        nodes.add();
+        nodes.awaitSteady();
+        nodes.await(nodes.topology(1).add(nodes.joining(4)));
+
+        assertTrue(nodes.refusal(nodes.topology(1).commit(true)).startsWith("n4 supports feature level 1"));
+    }
+
+    @Test
+    void featureUsedTooEarlyNamesTheCommand() {
+        found(3, 3);
+
+        IllegalStateException early = assertThrows(
+                IllegalStateException.class, () -> FeatureLevel.require(nodes.ring(1), HIGHEST, "This feature"));
+        upgrade(3);
+        nodes.await(nodes.topology(1).commitUpgrade());
+
+        assertTrue(early.getMessage().contains("kv:upgrade --commit"), early.getMessage());
+        assertDoesNotThrow(() -> FeatureLevel.require(nodes.ring(1), HIGHEST, "This feature"));
+    }
+
+    @Test
+    void reportsCarryTheVersion() {
+        found(2);
+
+        NodeVersion version =
+                NodeVersion.of(nodes.await(nodes.annulus(1).reports(1_000)).get(nodes.id(2)));
+
+        assertEquals(HIGHEST, version.featureLevel());
+        assertTrue(version.version().matches("\\d+\\.\\d+\\.\\d+.*"), version.version());
+        assertEquals(1, NodeVersion.of(new NodeReport(Map.of(), Map.of())).featureLevel());
+    }
+
+    private void found(int founders, int... oldNodes) {
+        for (int i : oldNodes) {
+            old.add(new NodeId("n" + i));
+        }
+        nodes = unitRing(founders, founders)
+                .featureLevel(node -> old.contains(node.settings().node()) ? FeatureLevel.FIRST : HIGHEST)
+                .start();
+    }
+
+    private void upgrade(int i) {
+        old.remove(nodes.id(i));
+        nodes.node(i).stop();
+        nodes.until(() -> !nodes.node(i).isRunning());
+        nodes.start(i);
+    }
+}

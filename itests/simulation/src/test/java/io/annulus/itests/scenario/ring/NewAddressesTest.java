@@ -1,0 +1,114 @@
+package io.annulus.itests.scenario.ring;
+
+import static io.annulus.itests.scenario.UnitRing.unitRing;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.annulus.api.WriteOptions;
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.SimulatedWorld;
+import java.time.Duration;
+import java.util.List;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node is its name and its data directory; its address may change at any restart. */
+class NewAddressesTest {
+
+    private static final WriteOptions ALL = WriteOptions.acks(3).withSloppy(false);
+
+    @ParameterizedTest
+    @ValueSource(strings = {"11 12 13", "2 3 1", "1 12 13"})
+    void ringLearnsNewAddressesAndCanStillChange(String addresses) {
+        SimulatedRing nodes = unitRing(1, 3).start();
+        nodes.put(1, "key", "value", ALL);
+        List<Endpoint> moved = List.of(addresses.split(" ")).stream()
+                .map(number -> SimulatedWorld.endpoint(Integer.parseInt(number)))
+                .toList();
+
+        IntStream.rangeClosed(1, 3).forEach(i -> nodes.node(i).stop());
+        IntStream.rangeClosed(1, 3).forEach(i -> nodes.node(i).moveTo(moved.get(i - 1), moved));
+        IntStream.rangeClosed(1, 3).forEach(i -> nodes.node(i).restart());
+        nodes.until(() -> nodes.serves(2)
+                && nodes.ring(2).members().stream()
+                        .map(RingMember::endpoint)
+                        .toList()
+                        .equals(moved));
+        nodes.grow();
+
+        assertEquals(4, nodes.ring(1).members().size());
+        assertEquals("value", nodes.get(4, "key"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void runningJobFinishesAfterAllNodesHaveMoved(long seed) {
+        SimulatedRing nodes = unitRing(seed, 3).start();
+        nodes.put(1, "key", "value", ALL);
+        nodes.add();
+        nodes.awaitSteady();
+        nodes.commitUnforced(nodes.joining(4));
+        List<Endpoint> moved =
+                IntStream.rangeClosed(11, 14).mapToObj(SimulatedWorld::endpoint).toList();
+
+        IntStream.rangeClosed(1, 4).forEach(i -> nodes.node(i).kill());
+        IntStream.rangeClosed(1, 4).forEach(i -> nodes.node(i).moveTo(moved.get(i - 1), moved.subList(0, 3)));
+        IntStream.rangeClosed(1, 4).forEach(i -> nodes.node(i).restart());
+        nodes.until(() -> nodes.serves(1)
+                && nodes.ring(1).members().stream()
+                        .map(RingMember::endpoint)
+                        .toList()
+                        .equals(moved));
+
+        assertEquals("value", nodes.get(1, "key"));
+    }
+
+    @Test
+    void theOnlySeedFindsTheOtherMembersAfterItHasMoved() {
+        SimulatedRing nodes = unitRing(1, 1).start();
+        nodes.grow();
+        Endpoint moved = SimulatedWorld.endpoint(11);
+
+        nodes.node(1).kill();
+        nodes.node(1).moveTo(moved, List.of(moved));
+        nodes.start(1);
+
+        nodes.put(1, "key", "value", WriteOptions.all());
+        assertEquals("value", nodes.get(2, "key"));
+    }
+
+    /** The coordinator still has the old address, where it believes the node up. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3, 4, 5})
+    void writeRightAfterARestartAtANewAddressReachesTheNode(long seed) {
+        SimulatedRing nodes = unitRing(seed, 3).start();
+        nodes.node(3).kill();
+        nodes.node(3)
+                .moveTo(SimulatedWorld.endpoint(13), nodes.node(3).settings().seeds());
+        nodes.node(3).restart();
+        nodes.until(() -> nodes.serves(3) && nodes.annulus(3).status().membersUp() == 3);
+
+        nodes.put(1, "key", "value", ALL);
+
+        assertEquals("value", nodes.get(3, "key"));
+    }
+
+    /** A node gossips before it takes writes, and a new stream misses what was sent before it was set up. */
+    @ParameterizedTest
+    @ValueSource(longs = {1, 2, 3})
+    void writeThatAStartingNodeMissesIsSentAgain(long seed) {
+        SimulatedRing nodes = unitRing(seed, 3).start();
+        nodes.stopAndStart(3);
+        nodes.awaitSteady();
+        Cancellable deaf = nodes.world.network().cut(nodes.node(1), nodes.node(3));
+        nodes.world.after(Duration.ofMillis(100), deaf::cancel);
+
+        nodes.put(1, "key", "value", ALL);
+
+        assertEquals("value", nodes.get(3, "key"));
+    }
+}

@@ -1,0 +1,24 @@
+package io.annulus.itests.scenario.ring;
+
+import static io.annulus.itests.scenario.UnitRing.unitRing;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+
+import io.annulus.api.message.Verb;
+import io.annulus.api.runtime.Messenger;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** Handlers register at run time in several bundles, so the compiler cannot find a verb that has none. */
+class VerbHandlersTest {
+
+    @Test
+    void aRunningNodeHandlesEveryVerb() {
+        Messenger messenger = unitRing(29, 3).start().node(1).messenger();
+        for (Verb verb : Verb.values()) {
+            assertThrows(
+                    IllegalStateException.class,
+                    () -> messenger.listen(Set.of(verb), (from, message) -> {}),
+                    verb + " has no handler");
+        }
+    }
+}
