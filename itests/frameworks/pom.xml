@@ -37,14 +37,8 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
-      <artifactId>annulus-benchmarks</artifactId>
+      <artifactId>annulus-rig</artifactId>
       <scope>test</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
     </dependency>
     <dependency>
       <groupId>org.springframework.boot</groupId>

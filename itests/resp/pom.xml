@@ -29,7 +29,13 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
-      <artifactId>annulus-benchmarks</artifactId>
+      <artifactId>annulus-rig</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-simple</artifactId>
+      <version>${slf4j.version}</version>
       <scope>test</scope>
     </dependency>
     <dependency>

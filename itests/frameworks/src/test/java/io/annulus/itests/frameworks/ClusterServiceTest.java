@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.lock.Leadership;
 import io.annulus.api.lock.Locks;
 import io.annulus.camel.AnnulusClusterService;
+import io.annulus.rig.process.Await;
 import java.time.Duration;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;

@@ -4,7 +4,13 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.itests.frameworks.Journal.Line;
-import io.annulus.itests.frameworks.Members.Failure;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.JavaCommand;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.Relay;
+import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -14,11 +20,39 @@ import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Three real JVMs under kills, pauses, partitions and clean stops. */
 class FaultsProof {
     private static final int ROUNDS = Integer.getInteger("annulus.rounds", 2);
+
+    private Relay network;
+    private LocalCluster members;
+    private Journal journal;
+
+    private enum Failure {
+        KILL,
+        PAUSE,
+        PARTITION,
+        CLEAN_STOP
+    }
+
+    @BeforeEach
+    void create() throws IOException {
+        network = new Relay();
+        members = LocalCluster.inTarget(3)
+                .withProgram(Member.class, JavaCommand.SMALL)
+                .through(network::portFor);
+        journal = new Journal(members.directory());
+    }
+
+    @AfterEach
+    void stop() throws IOException {
+        members.close();
+        network.close();
+    }
 
     @Test
     void springLeader() throws Exception {
@@ -32,65 +66,57 @@ class FaultsProof {
 
     @Test
     void messages() throws Exception {
-        try (Members members = new Members("messages")) {
-            members.startAll();
-            Journal journal = members.journal();
-            for (int batch = 0; batch < Member.BATCHES; batch++) {
-                Failure failure = Failure.values()[batch % Failure.values().length];
-                int before = journal.read("passed").size();
-                int sent = batch + 1;
-                journal.append("sent", 0, batch);
+        start("messages");
+        for (int batch = 0; batch < Member.BATCHES; batch++) {
+            Failure failure = Failure.values()[batch % Failure.values().length];
+            int before = journal.read("passed").size();
+            int sent = batch + 1;
+            journal.append("sent", 0, batch);
+            Await.until(
+                    "the batch is being consumed", () -> journal.read("passed").size() > before + Member.BATCH / 10);
+            inflict(failure, batch % 3);
+            if (failure == Failure.PAUSE || failure == Failure.PARTITION) {
+                // Longer than the keyspace's timeout, so that writes end undecided.
+                Await.millis(6_000);
+            }
+            recover(failure, batch % 3);
+            for (int member : List.of(0, 1, 2)) {
                 Await.until(
-                        "the batch is being consumed",
-                        () -> journal.read("passed").size() > before + Member.BATCH / 10);
-                members.inflict(failure, batch % 3);
-                if (failure == Failure.PAUSE || failure == Failure.PARTITION) {
-                    // Longer than the keyspace's timeout, so that writes end undecided.
-                    Await.millis(6_000);
-                }
-                members.recover(failure, batch % 3);
-                for (int member : List.of(0, 1, 2)) {
-                    Await.until(
-                            "all have had the batch",
-                            () -> journal.read("acknowledged" + member).size() == sent);
-                }
+                        "all have had the batch",
+                        () -> journal.read("acknowledged" + member).size() == sent);
             }
-            List<Long> passed = journal.read("passed").stream().map(Line::value).toList();
-            int missing = Member.BATCHES * Member.BATCH - Set.copyOf(passed).size();
-            System.out.printf(
-                    Locale.ROOT,
-                    "messages: %d passed, %d twice, %d never; %d deliveries undecided, %d refused%n",
-                    passed.size(),
-                    passed.size() - Set.copyOf(passed).size(),
-                    missing,
-                    journal.read("undecided").size(),
-                    journal.read("failed").size());
-            assertEquals(Set.copyOf(passed).size(), passed.size());
-            assertTrue(
-                    missing <= Member.CONSUMERS * Member.BATCHES / Failure.values().length,
-                    "Only messages in flight on a killed node may be lost.");
         }
+        List<Long> passed = journal.read("passed").stream().map(Line::value).toList();
+        int missing = Member.BATCHES * Member.BATCH - Set.copyOf(passed).size();
+        System.out.printf(
+                Locale.ROOT,
+                "messages: %d passed, %d twice, %d never; %d deliveries undecided, %d refused%n",
+                passed.size(),
+                passed.size() - Set.copyOf(passed).size(),
+                missing,
+                journal.read("undecided").size(),
+                journal.read("failed").size());
+        assertEquals(Set.copyOf(passed).size(), passed.size());
+        assertTrue(
+                missing <= Member.CONSUMERS * Member.BATCHES / Failure.values().length,
+                "Only messages in flight on a killed node may be lost.");
     }
 
-    private static void replaceLeaders(String work) throws Exception {
-        try (Members members = new Members(work)) {
-            members.startAll();
-            Journal journal = members.journal();
-            Await.until("a leader writes", () -> !journal.read("writes").isEmpty());
-            for (int round = 0; round < ROUNDS; round++) {
-                for (Failure failure : Failure.values()) {
-                    replaceLeader(members, failure);
-                }
+    private void replaceLeaders(String work) throws Exception {
+        start(work);
+        Await.until("a leader writes", () -> !journal.read("writes").isEmpty());
+        for (int round = 0; round < ROUNDS; round++) {
+            for (Failure failure : Failure.values()) {
+                replaceLeader(failure);
             }
-            checkResource(journal.read("writes"));
         }
+        checkResource(journal.read("writes"));
     }
 
-    private static void replaceLeader(Members members, Failure failure) throws Exception {
-        Journal journal = members.journal();
+    private void replaceLeader(Failure failure) throws Exception {
         Line leader = Collections.max(journal.read("writes"), Comparator.comparingLong(Line::value));
         long start = System.currentTimeMillis();
-        members.inflict(failure, leader.member());
+        inflict(failure, leader.member());
         Predicate<Line> isNew = line -> line.millis() > start && line.member() != leader.member();
         Await.until(
                 "another leader writes", () -> journal.read("writes").stream().anyMatch(isNew));
@@ -111,8 +137,44 @@ class FaultsProof {
         assertTrue(
                 grantMillis <= (failure == Failure.CLEAN_STOP ? 1_000 : 2 * Member.LEASE.toMillis()),
                 failure + " took " + grantMillis + " ms");
-        members.recover(failure, leader.member());
+        recover(failure, leader.member());
         Await.millis(1_000);
+    }
+
+    private void start(String work) throws Exception {
+        for (int member = 0; member < 3; member++) {
+            members.node(member)
+                    .property("work", work)
+                    .property("member", member)
+                    .spawn();
+        }
+        awaitWhole();
+    }
+
+    private void inflict(Failure failure, int member) throws Exception {
+        ChildProcess process = members.node(member).process();
+        switch (failure) {
+            case KILL -> process.kill();
+            case PAUSE -> process.signal("STOP");
+            case PARTITION -> network.isolate(process.pid());
+            case CLEAN_STOP -> process.signal("TERM");
+        }
+    }
+
+    private void recover(Failure failure, int member) throws Exception {
+        switch (failure) {
+            case PAUSE -> members.node(member).process().signal("CONT");
+            case PARTITION -> network.heal();
+            case KILL, CLEAN_STOP -> members.node(member).stop().spawn();
+        }
+        awaitWhole();
+    }
+
+    private void awaitWhole() throws Exception {
+        for (LocalNode member : members.nodes()) {
+            Await.until(member.directory() + " sees all members up", () -> member.ask("whole")
+                    .equals("true"));
+        }
     }
 
     /** Replays the writes against a resource that refuses lower tokens. It must refuse only replaced leaders, and see one writer for each token. */

@@ -7,14 +7,14 @@ import com.hazelcast.core.HazelcastInstance;
 import com.hazelcast.map.IMap;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.lock.Locks;
 import io.annulus.api.map.Codecs;
-import io.annulus.benchmarks.harness.ChildProcess;
-import io.annulus.benchmarks.harness.JavaCommand;
-import io.annulus.embedded.AnnulusConfig;
-import io.annulus.embedded.AnnulusNode;
-import java.nio.file.Path;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.JavaCommand;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.NodeProgram;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,55 +38,34 @@ class LockRateBenchmark {
 
     @Test
     void compare() throws Exception {
-        Path directory = Members.newDirectory("rate");
-        String seeds = Members.seeds(List.of(Members.freePort(), Members.freePort(), Members.freePort()));
         List<String> options = new ArrayList<>(
                 JavaCommand.opens("java.base/java.lang", "java.base/sun.nio.ch", "java.base/jdk.internal.ref"));
         options.addAll(List.of("-Xms1g", "-Xmx1g", "-XX:+UseParallelGC", "-Dannulus.turn.millis=" + TURN_MILLIS));
-        List<ChildProcess> members = new ArrayList<>();
-        try {
-            for (String member : List.of("0", "1", "2")) {
-                members.add(ChildProcess.start(
-                        JavaCommand.of(
-                                directory,
-                                options,
-                                System.getProperty("java.class.path"),
-                                getClass().getName(),
-                                List.of(member, seeds)),
-                        directory.resolve(member + ".log")));
-            }
-            members.get(0).awaitSuccess(Duration.ofMillis(100L * TURN_MILLIS).plusMinutes(1));
-            members.get(0)
-                    .output()
-                    .lines()
-                    .filter(line -> line.startsWith("rate"))
-                    .forEach(System.out::println);
-        } finally {
-            members.forEach(ChildProcess::kill);
+        try (LocalCluster members = LocalCluster.inTarget(3)
+                .withKeyspace("locks", "linearizable")
+                .withProgram(getClass(), options)
+                .spawn()) {
+            ChildProcess first = members.node(0).process();
+            first.request("measure");
+            first.awaitReply(Duration.ofMillis(100L * TURN_MILLIS).plusMinutes(1));
+            first.output().lines().filter(line -> line.startsWith("rate")).forEach(System.out::println);
         }
     }
 
-    /** Arguments: the member's number and the addresses of all. Hazelcast takes the TCP port with the number of our UDP port. */
-    public static void main(String[] arguments) throws Exception {
-        String[] seeds = arguments[1].split(",");
-        int port = Integer.parseInt(seeds[Integer.parseInt(arguments[0])].split(":")[1]);
-        HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(hazelcastConfig(port, seeds));
-        AnnulusNode node = AnnulusConfig.in(Path.of("node" + port))
-                .withAddress("127.0.0.1", port)
-                .withSeeds(seeds)
-                .withKeyspaces(KeyspaceSettings.ofLinearizable("locks", 3))
-                .start();
-        if (arguments[0].equals("0")) {
-            try (node) {
+    /** Hazelcast takes the TCP port with the number of our UDP port. */
+    public static void main(String[] settings) {
+        NodeProgram.run(settings, node -> {
+            HazelcastInstance hazelcast = Hazelcast.newHazelcastInstance(
+                    hazelcastConfig(NodeProgram.config(List.of(settings)).node()));
+            return request -> {
                 node.awaitMembersUp(3, 60);
                 Await.until(
                         "Hazelcast has three members",
                         () -> hazelcast.getCluster().getMembers().size() == 3);
                 takeTurns(node.keyspace("locks"), hazelcast.getMap("locks"));
-            } finally {
-                hazelcast.getLifecycleService().terminate();
-            }
-        }
+                return "done";
+            };
+        });
     }
 
     private static void takeTurns(Keyspace keyspace, IMap<String, String> map) {
@@ -140,7 +119,7 @@ class LockRateBenchmark {
         return counts.stream().mapToLong(CompletableFuture::join).sum() * 1e9 / (System.nanoTime() - start);
     }
 
-    private static Config hazelcastConfig(int port, String[] seeds) {
+    private static Config hazelcastConfig(NodeSettings node) {
         Config config = new Config()
                 .setClusterName("annulus-locks")
                 .setProperty("hazelcast.phone.home.enabled", "false")
@@ -148,12 +127,14 @@ class LockRateBenchmark {
                 .setProperty("hazelcast.socket.bind.any", "false")
                 .setProperty("hazelcast.local.localAddress", "127.0.0.1");
         JoinConfig join = config.getNetworkConfig()
-                .setPort(port)
+                .setPort(node.endpoint().port())
                 .setPortAutoIncrement(false)
                 .getJoin();
         join.getAutoDetectionConfig().setEnabled(false);
         join.getMulticastConfig().setEnabled(false);
-        join.getTcpIpConfig().setEnabled(true).setMembers(List.of(seeds));
+        join.getTcpIpConfig()
+                .setEnabled(true)
+                .setMembers(node.seeds().stream().map(String::valueOf).toList());
         config.getMapConfig("locks").setBackupCount(1).setAsyncBackupCount(1);
         return config;
     }

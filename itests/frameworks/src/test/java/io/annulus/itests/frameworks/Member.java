@@ -6,8 +6,10 @@ import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.lock.FencedLock;
 import io.annulus.camel.AnnulusClusterService;
 import io.annulus.camel.AnnulusIdempotentRepository;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.ChildProgram;
+import io.annulus.rig.process.NodeProgram;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -15,8 +17,8 @@ import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.ProducerTemplate;
@@ -35,7 +37,7 @@ import org.springframework.integration.support.locks.LockRegistry;
 import org.springframework.scheduling.annotation.EnableScheduling;
 import org.springframework.scheduling.annotation.Scheduled;
 
-/** An application under faults. Arguments: its work, its number, and settings such as {@code node.port=7801}. */
+/** An application under faults. The system properties {@code work} and {@code member} give its work and number. */
 final class Member {
     static final Duration LEASE = Duration.ofSeconds(4);
     static final int BATCHES = 8;
@@ -81,17 +83,26 @@ final class Member {
         this.number = number;
     }
 
-    public static void main(String[] arguments) throws Exception {
-        Member member = new Member(Integer.parseInt(arguments[1]));
-        List<String> settings = List.of(arguments).subList(2, arguments.length);
-        if (arguments[0].equals("spring")) {
-            member.reportWhole(new SpringApplicationBuilder(SpringLeader.class)
-                    .properties("member=" + member.number, "annulus.spring.lease-time=" + LEASE)
-                    .run(settings.stream().map("--annulus."::concat).toArray(String[]::new))
-                    .getBean(AnnulusNode.class));
-        } else {
-            member.runCamel(arguments[0], settings);
-        }
+    /** Answers each request with whether its node serves and sees all three up. */
+    public static void main(String[] settings) {
+        ChildProgram.run(() -> {
+            Member member = new Member(Integer.getInteger("member"));
+            String work = System.getProperty("work");
+            AnnulusNode node = work.equals("spring") ? runSpring(settings) : member.runCamel(work, settings);
+            ChildProgram.serve(
+                    request -> Boolean.toString(node.annulus().status().membersUp() == 3
+                            && node.annulus().status().serving()));
+            return 0;
+        });
+    }
+
+    private static AnnulusNode runSpring(String[] settings) {
+        return new SpringApplicationBuilder(SpringLeader.class)
+                .properties("annulus.spring.lease-time=" + LEASE)
+                .run(Stream.of(settings)
+                        .map(setting -> "--" + setting.replaceFirst("/", "."))
+                        .toArray(String[]::new))
+                .getBean(AnnulusNode.class);
     }
 
     /** The delay lets a pause fall between the check of the leadership and the write. */
@@ -100,12 +111,10 @@ final class Member {
         JOURNAL.append("writes", number, token);
     }
 
-    private void runCamel(String work, List<String> settings) throws Exception {
-        AnnulusConfig config = AnnulusConfig.in(Path.of("")).withKeyspaces(KeyspaceSettings.ofLinearizable("camel", 3));
-        for (String setting : settings) {
-            config = config.with(setting.split("=")[0].split("\\.", 2)[1], setting.split("=")[1]);
-        }
-        AnnulusNode node = config.start();
+    private AnnulusNode runCamel(String work, String[] settings) throws Exception {
+        AnnulusNode node = NodeProgram.config(List.of(settings))
+                .withKeyspaces(KeyspaceSettings.ofLinearizable("camel", 3))
+                .start();
         node.awaitServing(120);
         CamelContext camel = new DefaultCamelContext();
         Runtime.getRuntime().addShutdownHook(new Thread(() -> {
@@ -114,11 +123,17 @@ final class Member {
         }));
         if (work.equals("camel")) {
             lead(camel, node.keyspace("camel"));
-            reportWhole(node);
         } else {
-            reportWhole(node);
-            consume(camel, node.keyspace("camel"));
+            new Thread(() -> {
+                        try {
+                            consume(camel, node.keyspace("camel"));
+                        } catch (Exception e) {
+                            throw new IllegalStateException("The consumer failed.", e);
+                        }
+                    })
+                    .start();
         }
+        return node;
     }
 
     private void lead(CamelContext camel, Keyspace keyspace) throws Exception {
@@ -169,20 +184,5 @@ final class Member {
                     result.getException() instanceof OutcomeUnknownException ? "undecided" : "failed", number, id);
             Await.millis(200);
         }
-    }
-
-    private void reportWhole(AnnulusNode node) {
-        Executors.newSingleThreadScheduledExecutor()
-                .scheduleWithFixedDelay(
-                        () -> {
-                            long now = System.currentTimeMillis();
-                            if (node.annulus().status().membersUp() == 3
-                                    && node.annulus().status().serving()) {
-                                JOURNAL.append("whole", number, now);
-                            }
-                        },
-                        0,
-                        500,
-                        TimeUnit.MILLISECONDS);
     }
 }

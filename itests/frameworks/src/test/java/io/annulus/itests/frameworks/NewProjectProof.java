@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.benchmarks.harness.ChildProcess;
-import io.annulus.benchmarks.harness.JavaCommand;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.JavaCommand;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -45,12 +48,12 @@ class NewProjectProof {
                 project.resolve("maven.log"),
                 Duration.ofMinutes(5));
 
-        List<Integer> ports = List.of(Members.freePort(), Members.freePort(), Members.freePort());
-        for (int port : ports) {
+        LocalCluster addresses = LocalCluster.in(project, 3);
+        for (LocalNode node : addresses.nodes()) {
             start(
-                    "--annulus.node.port=" + port,
-                    "--annulus.node.data-directory=data" + port,
-                    "--annulus.node.seeds=" + Members.seeds(ports));
+                    "--annulus.node.port=" + node.port(),
+                    "--annulus.node.data-directory=" + node.name(),
+                    "--annulus.node.seeds=" + addresses.seeds());
         }
         assertEquals(priceOf(shops.get(0)), priceOf(shops.get(1)));
         assertEquals(priceOf(shops.get(0)), priceOf(shops.get(2)));
@@ -60,7 +63,7 @@ class NewProjectProof {
 
         ChildProcess lone = start("--spring.config.name=none");
         assertNotEquals(priceOf(shops.get(0)), priceOf(lone));
-        lone.awaitReady(() -> lone.output().contains(REPORT));
+        lone.awaitOutput(REPORT);
         System.out.println("project: " + lines.size() + " lines; an instance without properties runs too");
     }
 
@@ -72,7 +75,7 @@ class NewProjectProof {
     private ChildProcess start(String... arguments) throws IOException {
         List<String> command = JavaCommand.of(
                 project,
-                Members.JVM,
+                JavaCommand.SMALL,
                 "target/shop-1.jar",
                 "org.springframework.boot.loader.launch.JarLauncher",
                 List.of(arguments));

@@ -9,6 +9,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.camel.AnnulusAggregationRepository;
 import io.annulus.camel.AnnulusIdempotentRepository;
 import io.annulus.jcache.AnnulusCachingProvider;
+import io.annulus.rig.process.Await;
 import io.annulus.testkit.Fault;
 import java.io.Serializable;
 import java.time.Duration;

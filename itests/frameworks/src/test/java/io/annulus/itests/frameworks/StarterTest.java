@@ -14,6 +14,8 @@ import io.annulus.api.lock.Locks;
 import io.annulus.api.map.TypedMap;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.Ports;
 import io.annulus.spring.AnnulusAutoConfiguration;
 import io.annulus.spring.Keyspaces;
 import io.annulus.testkit.TestCluster;
@@ -111,7 +113,7 @@ class StarterTest {
         try (ConfigurableApplicationContext context = new SpringApplicationBuilder(Shop.class, LastCustomer.class)
                 .bannerMode(Banner.Mode.OFF)
                 .initializers(starting -> starting.getBeanFactory().registerSingleton("paid", paid))
-                .run("--annulus.node.data-directory=" + data, "--annulus.node.port=" + Members.freePort())) {
+                .run("--annulus.node.data-directory=" + data, "--annulus.node.port=" + Ports.free())) {
             price = context.getBean(Shop.class).price("tea");
             context.getBean("defaultKeyspace", Keyspace.class)
                     .put(new byte[1], new byte[1])

@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.benchmarks.harness.ChildProcess;
+import io.annulus.rig.process.ChildProcess;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.rig.process.Await;
 import io.lettuce.core.RedisClient;
 import io.lettuce.core.SetArgs;
 import io.lettuce.core.api.sync.RedisCommands;
@@ -73,11 +74,11 @@ class ClientsTest extends OnOneNode {
         assertEquals("Lisbon", cache.get(1, () -> "Lisbon"));
         assertEquals("Lisbon", cache.putIfAbsent(1, "Porto").get());
         cache.put(2, "Faro");
-        Nodes.await("the entry is stored", () -> "Faro".equals(cache.get(2, String.class)));
+        Await.until("the entry is stored", () -> "Faro".equals(cache.get(2, String.class)));
         cache.evict(2);
-        Nodes.await("the entry is evicted", () -> cache.get(2) == null);
+        Await.until("the entry is evicted", () -> cache.get(2) == null);
         cache.clear();
-        Nodes.await("the cache is empty", () -> cache.get(1) == null);
+        Await.until("the cache is empty", () -> cache.get(1) == null);
     }
 
     private LettuceConnectionFactory spring() {

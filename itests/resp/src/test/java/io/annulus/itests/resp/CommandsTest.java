@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
+import io.annulus.rig.process.Await;
 import java.io.EOFException;
 import java.io.IOException;
 import java.time.Instant;
@@ -32,7 +33,7 @@ class CommandsTest extends OnOneNode {
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 2})
     void plainCommandsShareKeysWithJavaInEveryMode(int database) throws IOException {
-        Keyspace keys = node.keyspace(Nodes.DATABASES.get(database));
+        Keyspace keys = node.keyspace(RedisNode.DATABASES.get(database));
         keys.put(bytes("java"), bytes("j"), WriteOptions.defaults().withTtlMillis(100_000))
                 .toCompletableFuture()
                 .join();
@@ -78,7 +79,7 @@ class CommandsTest extends OnOneNode {
                 "INCRBYFLOAT n 0.5 -> 1.5");
         assertEquals(85, number("TTL n"), 16);
         client.expect("PERSIST n -> :1", "PERSIST n -> :0", "TTL n -> :-1", "SET n 5 PX 300 -> +OK");
-        Nodes.await("a busy counter expires", () -> number("INCR n") == 1);
+        Await.until("a busy counter expires", () -> number("INCR n") == 1);
     }
 
     @Test
@@ -92,7 +93,7 @@ class CommandsTest extends OnOneNode {
                 "INCRBYFLOAT exact 1 -> 7");
         assertEquals(
                 Optional.of(end),
-                node.keyspace(Nodes.DATABASES.get(0))
+                node.keyspace(RedisNode.DATABASES.get(0))
                         .getTimed(bytes("exact"), ReadOptions.defaults())
                         .toCompletableFuture()
                         .join()

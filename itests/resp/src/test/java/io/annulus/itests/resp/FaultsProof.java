@@ -3,9 +3,11 @@ package io.annulus.itests.resp;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.benchmarks.harness.Partitions;
 import io.annulus.itests.resp.CounterHistory.Event;
 import io.annulus.itests.resp.CounterHistory.Kind;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.Relay;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -45,15 +47,13 @@ class FaultsProof {
     @Test
     void historiesAreLinearizable() throws Exception {
         ExecutorService threads = Executors.newCachedThreadPool();
-        try (Partitions network = new Partitions();
-                Processes nodes = new Processes(
-                        NODES, network::portFor, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")) {
-            for (int node = 0; node < NODES; node++) {
-                nodes.start(node);
-            }
-            nodes.awaitServing();
+        try (Relay network = new Relay();
+                LocalCluster nodes = RedisNode.cluster(NODES, "-Xmx256m", "-XX:TieredStopAtLevel=1", "-XX:+UseSerialGC")
+                        .through(network::portFor)
+                        .spawn()) {
             List<Future<Void>> clients = IntStream.range(0, CLIENTS)
-                    .mapToObj(i -> threads.submit(() -> work(i % NODES, nodes.port(i % NODES))))
+                    .mapToObj(i -> threads.submit(
+                            () -> work(i % NODES, nodes.node(i % NODES).port())))
                     .toList();
             awaitAllServing();
             for (int round = 0; round < Integer.getInteger("annulus.rounds", NODES); round++) {
@@ -63,25 +63,24 @@ class FaultsProof {
             for (Future<Void> client : clients) {
                 client.get();
             }
-            check(nodes.port(0));
+            check(nodes.node(0).port());
         } finally {
             threads.shutdownNow();
         }
     }
 
-    private void strike(Processes nodes, Partitions network, int node) throws Exception {
-        network.isolate(nodes.pid(node));
+    private void strike(LocalCluster nodes, Relay network, int node) throws Exception {
+        network.isolate(nodes.node(node).process().pid());
         awaitOutage(node);
         network.heal();
         awaitAllServing();
-        network.deafen(nodes.port(node));
+        network.deafen(nodes.node(node).port());
         awaitOutage(node);
         network.heal();
         awaitAllServing();
-        nodes.kill(node);
+        nodes.node(node).kill();
         awaitOutage(node);
-        nodes.start(node);
-        nodes.awaitServing();
+        nodes.spawn();
         awaitAllServing();
     }
 
@@ -98,7 +97,7 @@ class FaultsProof {
 
     private static void awaitMore(AtomicIntegerArray counts, int node, int more) throws Exception {
         int goal = counts.get(node) + more;
-        Nodes.await("node " + node + " has " + more + " more results", () -> counts.get(node) >= goal);
+        Await.until("node " + node + " has " + more + " more results", () -> counts.get(node) >= goal);
     }
 
     private Void work(int node, int port) throws InterruptedException {

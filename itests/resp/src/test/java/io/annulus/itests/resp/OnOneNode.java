@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.resp.RespServer;
+import io.annulus.rig.process.Await;
 import java.io.IOException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
@@ -40,8 +41,13 @@ abstract class OnOneNode {
     }
 
     @BeforeAll
-    static void startNode() throws IOException {
-        node = Nodes.single(directory.resolve("node"));
+    static void startNode() throws Exception {
+        node = RedisNode.cluster(1)
+                .node(0)
+                .in(directory.resolve("node"))
+                .start()
+                .awaitServing()
+                .embedded();
     }
 
     @AfterAll
@@ -53,7 +59,7 @@ abstract class OnOneNode {
     void allMemoryIsReturned() throws Exception {
         while (!opened.isEmpty()) {
             if (opened.peek() instanceof RespServer each) {
-                Nodes.await("all memory is returned", () -> each.metrics().get("resp.buffer.bytes") == 0);
+                Await.until("all memory is returned", () -> each.metrics().get("resp.buffer.bytes") == 0);
             }
             opened.pop().close();
         }
@@ -65,7 +71,7 @@ abstract class OnOneNode {
     }
 
     int serve(Map<String, String> settings) {
-        server = closing(Nodes.serve(node.annulus(), settings));
+        server = closing(RedisNode.serve(node.annulus(), settings));
         return server.port();
     }
 
@@ -81,7 +87,7 @@ abstract class OnOneNode {
                 (method, real) -> method.getName().equals("keyspace") && method.getParameterCount() == 2
                         ? ((Optional<?>) real.get()).map(Keyspace.class::cast).map(wrap)
                         : real.get());
-        server = closing(Nodes.serve(annulus, Map.of("max.buffer.bytes", "16MiB")));
+        server = closing(RedisNode.serve(annulus, Map.of("max.buffer.bytes", "16MiB")));
         return connect(server.port());
     }
 

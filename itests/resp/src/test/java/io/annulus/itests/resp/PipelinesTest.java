@@ -10,6 +10,7 @@ import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
+import io.annulus.rig.process.Await;
 import java.io.EOFException;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -56,7 +57,7 @@ class PipelinesTest extends OnOneNode {
         }
 
         RawClient delayed =
-                intercepted((method, real) -> CompletableFuture.supplyAsync(real, Nodes.after(random.nextInt(4)))
+                intercepted((method, real) -> CompletableFuture.supplyAsync(real, Await.after(random.nextInt(4)))
                         .thenCompose(stage -> stage));
 
         assertEquals(expected, delayed.pipeline(commands), "seed " + seed);
@@ -68,7 +69,7 @@ class PipelinesTest extends OnOneNode {
         AtomicInteger most = new AtomicInteger();
         RawClient client = intercepted((method, real) -> {
             most.accumulateAndGet(running.incrementAndGet(), Math::max);
-            return real.get().whenCompleteAsync((result, failure) -> running.decrementAndGet(), Nodes.after(10));
+            return real.get().whenCompleteAsync((result, failure) -> running.decrementAndGet(), Await.after(10));
         });
         client.call("SELECT 1");
         assertEquals(
@@ -157,7 +158,7 @@ class PipelinesTest extends OnOneNode {
         for (int i = 0; i < 3; i++) {
             connect(port).write("*2\r\n$4\r\nECHO\r\n$4000000\r\nv");
         }
-        Nodes.await("the buffers are full", () -> server.metrics().get("resp.buffer.bytes") > 12_000_000);
+        Await.until("the buffers are full", () -> server.metrics().get("resp.buffer.bytes") > 12_000_000);
         assertEquals(
                 4_000_000, connect(port).call("ECHO " + "v".repeat(4_000_000)).length());
         assertTrue(server.problems().get(0).message().contains("max.buffer.bytes"));
@@ -183,7 +184,7 @@ class PipelinesTest extends OnOneNode {
         } finally {
             node.annulus().undoDrain();
         }
-        Nodes.await("the node serves", () -> node.annulus().drainStatus().phase() == DrainStatus.Phase.NONE);
+        Await.until("the node serves", () -> node.annulus().drainStatus().phase() == DrainStatus.Phase.NONE);
         connect(server.port()).expect("PING -> +PONG");
     }
 }

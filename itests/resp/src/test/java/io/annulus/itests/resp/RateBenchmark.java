@@ -8,6 +8,8 @@ import io.annulus.api.OverloadedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.resp.RespServer;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
@@ -56,15 +58,11 @@ class RateBenchmark {
         assertFalse(
                 ManagementFactory.getRuntimeMXBean().getInputArguments().contains("-XX:TieredStopAtLevel=1"),
                 "Add -Dannulus.test.tuning='-Xmx2g -XX:+UseParallelGC'");
-        try (Processes others = new Processes(3, same -> same, "-Xmx2g", "-XX:+UseParallelGC")) {
-            others.start(1);
-            others.start(2);
-            try (AnnulusNode node = Nodes.member(others.arguments(0));
-                    RespServer server = Nodes.serve(node.annulus(), Map.of("siblings", "newest"))) {
-                others.awaitServing();
-                node.awaitServing(60);
-                node.awaitMembersUp(3, 60);
-                Nodes.runTool("redis-benchmark", server.port(), "-t set -d 1000 -n 1 -c 1");
+        try (LocalCluster nodes = RedisNode.cluster(3, "-Xmx2g", "-XX:+UseParallelGC")) {
+            AnnulusNode node = nodes.node(0).start().embedded();
+            nodes.spawn();
+            try (RespServer server = RedisNode.serve(node.annulus(), Map.of("siblings", "newest"))) {
+                RedisTools.run("redis-benchmark", server.port(), "-t set -d 1000 -n 1 -c 1");
                 System.arraycopy(
                         node.keyspace("redis")
                                 .get("key:__rand_int__".getBytes(UTF_8))
@@ -83,7 +81,7 @@ class RateBenchmark {
     }
 
     private void measure(AnnulusNode node, int port, int database) throws Exception {
-        Keyspace keyspace = node.keyspace(Nodes.DATABASES.get(database));
+        Keyspace keyspace = node.keyspace(RedisNode.DATABASES.get(database));
         keyspace.putAll(Stream.of(keys).map(key -> Map.entry(key, value)).toList(), WriteOptions.defaults())
                 .toCompletableFuture()
                 .join();
@@ -131,7 +129,7 @@ class RateBenchmark {
         double javaRate = done.get() * 1e9 / (System.nanoTime() - start);
         double listener = listenerMicros();
         double client = childMicros();
-        String csv = Nodes.runTool(
+        String csv = RedisTools.run(
                 "redis-benchmark",
                 port,
                 "--csv -d 1000 -c " + CONNECTIONS + " -r " + KEYS + " -n " + done + " -P " + cell.depth() + " -t "
@@ -153,7 +151,7 @@ class RateBenchmark {
                 done.incrementAndGet();
                 loop(call, endNanos, done, caller);
             } else if (failure instanceof OverloadedException overload) {
-                Nodes.after(Math.min(100, overload.retryAfterMillis()))
+                Await.after(Math.min(100, overload.retryAfterMillis()))
                         .execute(() -> loop(call, endNanos, done, caller));
             } else {
                 caller.completeExceptionally(failure);

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.LocalCluster;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -21,7 +23,7 @@ class SmallHeapProof {
     private static final String LARGE = "v".repeat(1_000_000);
 
     private final List<RawClient> clients = new ArrayList<>();
-    private Processes nodes;
+    private LocalCluster nodes;
     private int port;
     private RawClient good;
 
@@ -40,7 +42,8 @@ class SmallHeapProof {
         for (int i = 0; i < 10_000; i++) {
             connect().expect("PING -> +PONG");
         }
-        try (Stream<Path> threads = Files.list(Path.of("/proc/" + nodes.pid(0) + "/task"))) {
+        try (Stream<Path> threads =
+                Files.list(Path.of("/proc/" + nodes.node(0).process().pid() + "/task"))) {
             assertTrue(threads.count() < 100);
         }
         serves("10,000 idle connections");
@@ -52,7 +55,7 @@ class SmallHeapProof {
             idle.write("*2\r\n$4\r\nECHO\r\n$4000000\r\nv");
         }
         serves("5,000 unfinished arguments of 4 MB");
-        Nodes.await("stalled clients are gone", () -> good.metric("connections_evicted") > 4900);
+        Await.until("stalled clients are gone", () -> good.metric("connections_evicted") > 4900);
         assertTrue(LARGE.equals(good.call("GET big0")));
         clients.get(9000).expect("PING -> +PONG");
         serves("their eviction");
@@ -68,22 +71,18 @@ class SmallHeapProof {
             for (RawClient slow : clients.subList(1, clients.size())) {
                 slow.close();
             }
-            Nodes.await("the memory is returned", () -> good.metric("buffer_bytes") < 10_000);
+            Await.until("the memory is returned", () -> good.metric("buffer_bytes") < 10_000);
         }
         for (int node = 1; node < 3; node++) {
-            port = nodes.port(node);
+            port = nodes.node(node).port();
             connect().expect("GET small -> 1");
         }
     }
 
     private void start(int count) throws Exception {
-        nodes = new Processes(
-                count, same -> same, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");
-        for (int node = 0; node < count; node++) {
-            nodes.start(node);
-        }
-        nodes.awaitServing();
-        port = nodes.port(0);
+        nodes = RedisNode.cluster(count, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");
+        nodes.spawn();
+        port = nodes.node(0).port();
         good = connect();
     }
 
@@ -116,7 +115,7 @@ class SmallHeapProof {
                     .mapToObj(key -> "GET big" + key)
                     .toList());
         }
-        Nodes.await(
+        Await.until(
                 "replies wait",
                 () -> count == 1
                         ? good.metric("buffer_bytes") > 2_000_000

@@ -2,7 +2,8 @@ package io.annulus.itests.resp;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.annulus.benchmarks.harness.ChildProcess;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Ports;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -60,10 +61,10 @@ class ValkeyProof extends OnOneNode {
 
     @Test
     void repliesAreEqual() throws Exception {
-        int port = Nodes.freePort();
+        int port = Ports.free();
         ChildProcess process = closing(ChildProcess.start(
                 List.of(
-                        Nodes.tool("valkey-server"),
+                        RedisTools.path("valkey-server"),
                         "--bind",
                         "127.0.0.1",
                         "--port",
