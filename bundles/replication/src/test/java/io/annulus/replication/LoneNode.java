@@ -18,6 +18,7 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.simulator.DiskSettings;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.simulator.fake.TestClock;
 import io.annulus.simulator.fake.TestMembership;
 import io.annulus.simulator.fake.TestRing;
 import io.annulus.simulator.fake.TestRings;
@@ -72,7 +73,17 @@ final class LoneNode {
     private void start(KeyspaceSettings settings, ReplicationConfig config) {
         rings = new TestRings(ring, asked -> {});
         rings.check = check;
-        clock = new TestClock(self.clock());
+        clock = new TestClock(self.clock()::next) {
+            @Override
+            public long millis() {
+                return self.clock().millis();
+            }
+
+            @Override
+            public boolean observe(long timestamp) {
+                return self.clock().observe(timestamp);
+            }
+        };
         ProblemBoard problems = new ProblemBoard();
         NodeRuntime runtime = (NodeRuntime) Proxy.newProxyInstance(
                 getClass().getClassLoader(),

@@ -2,7 +2,7 @@ package io.annulus.storage.disk;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.annulus.api.runtime.HybridClock;
+import io.annulus.simulator.fake.TestClock;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.StepWorld;
 import org.junit.jupiter.api.Test;
@@ -11,7 +11,7 @@ class ExpiryClockTest {
     private static final long NOW = 5000;
 
     private final StepWorld world = new StepWorld(Seed.random("ExpiryClockTest"));
-    private final NodeClock node = new NodeClock();
+    private final TestClock node = new TestClock(() -> NOW << 16);
     private final ExpiryClock clock = new ExpiryClock();
 
     @Test
@@ -21,7 +21,7 @@ class ExpiryClockTest {
         world.settle();
         assertEquals(NOW, clock.getAsLong());
 
-        node.compare(-NOW, true);
+        node.isWrong = true;
         world.ring();
         world.settle();
 
@@ -37,43 +37,5 @@ class ExpiryClockTest {
         world.settle();
 
         assertEquals(0, world.timers());
-    }
-
-    /** Stands still, and is trusted until others differ. */
-    private static final class NodeClock implements HybridClock {
-        private boolean isTrusted = true;
-
-        @Override
-        public long next() {
-            return NOW << 16;
-        }
-
-        @Override
-        public long millis() {
-            return NOW;
-        }
-
-        @Override
-        public void compare(long aheadMillis, boolean certain) {
-            isTrusted = aheadMillis == 0;
-        }
-
-        @Override
-        public boolean isTrusted() {
-            return isTrusted;
-        }
-
-        @Override
-        public void askingOthers() {}
-
-        @Override
-        public boolean isUndecided() {
-            return false;
-        }
-
-        @Override
-        public boolean observe(long timestamp) {
-            return true;
-        }
     }
 }

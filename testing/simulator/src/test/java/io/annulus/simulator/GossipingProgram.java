@@ -5,6 +5,7 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.TableSpec;
+import io.annulus.simulator.contract.GreatestRecord;
 import java.util.List;
 import java.util.Set;
 
@@ -34,7 +35,7 @@ final class GossipingProgram {
     private void store(long number) {
         byte[] key = {(byte) number, (byte) (number >>> 8)};
         node.storage()
-                .openTable(new TableSpec("numbers", new GreatestJoin()))
+                .openTable(new TableSpec("numbers", new GreatestRecord()))
                 .append(Token.of(key), key, key, Completion.of(done -> {}, failure -> {}));
     }
 }

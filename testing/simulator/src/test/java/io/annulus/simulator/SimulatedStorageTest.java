@@ -9,6 +9,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
+import io.annulus.simulator.contract.GreatestRecord;
 import io.annulus.simulator.fake.Seeds;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -24,7 +25,7 @@ class SimulatedStorageTest {
     private final List<Object> ended = new ArrayList<>();
 
     private Table table() {
-        return node.storage().openTable(new TableSpec("_t", new GreatestJoin()));
+        return node.storage().openTable(new TableSpec("_t", new GreatestRecord()));
     }
 
     private <T> Completion<T> ended() {

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.WriteId;
-import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.simulator.fake.TestClock;
 import io.annulus.simulator.fake.TestTime;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -25,43 +25,7 @@ final class WriteIdsTest {
 
     private final WriteIds ids = new WriteIds(STANDING, 42, 1 << 18);
     private long shown = 5_000L << 16;
-    private boolean trusted = true;
-    private final HybridClock clock = new HybridClock() {
-        @Override
-        public long next() {
-            return shown;
-        }
-
-        @Override
-        public long millis() {
-            return shown >>> 16;
-        }
-
-        @Override
-        public void compare(long aheadMillis, boolean certain) {
-            trusted = !certain;
-        }
-
-        @Override
-        public boolean isTrusted() {
-            return trusted;
-        }
-
-        @Override
-        public void askingOthers() {
-            throw new UnsupportedOperationException();
-        }
-
-        @Override
-        public boolean isUndecided() {
-            return false;
-        }
-
-        @Override
-        public boolean observe(long timestamp) {
-            return false;
-        }
-    };
+    private final TestClock clock = new TestClock(() -> shown);
 
     @Test
     void keyThatIsWrittenToAllTheTimeKeepsItsOrigin() {
@@ -175,7 +139,7 @@ final class WriteIdsTest {
         shown = 7;
         ids.read(clock, 6);
         assertEquals(8, next().timestamp(), "a clock that was wrong may go back");
-        clock.compare(0, true);
+        clock.isWrong = true;
         ids.read(clock, 6);
         assertEquals(0, next().timestamp());
     }

@@ -40,6 +40,8 @@ import io.annulus.shell.Keyspaces;
 import io.annulus.shell.Node;
 import io.annulus.shell.doctor.FakeHost;
 import io.annulus.shell.doctor.Host;
+import io.annulus.simulator.SimulatedWorld;
+import io.annulus.simulator.fake.ForwardingRuntime;
 import io.annulus.simulator.fake.Layout;
 import io.annulus.simulator.fake.TestRing;
 import io.annulus.spi.ring.AgreedValues;
@@ -131,7 +133,13 @@ final class FakeNode implements Annulus {
                             keys,
                             storage,
                             access,
-                            new FakeRuntime(storage.loop()),
+                            new ForwardingRuntime(
+                                    new SimulatedWorld(1).addNodes(1).get(0)) {
+                                @Override
+                                public EventLoop loop() {
+                                    return storage.loop();
+                                }
+                            },
                             SETTINGS,
                             settings,
                             new FakeWatch())

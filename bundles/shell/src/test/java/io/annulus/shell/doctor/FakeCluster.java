@@ -20,11 +20,10 @@ import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.storage.StorageStatus;
-import java.lang.reflect.Proxy;
+import io.annulus.simulator.fake.TestRing;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -98,15 +97,7 @@ final class FakeCluster implements Annulus {
 
     @Override
     public RingState ring() {
-        Ring ring = (Ring) Proxy.newProxyInstance(
-                Ring.class.getClassLoader(),
-                new Class<?>[] {Ring.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "epoch" -> EPOCH;
-                    case "members" -> owners();
-                    default -> throw new UnsupportedOperationException(method.getName());
-                });
-        return new RingState(Optional.of(ring), standing, "its disk is new");
+        return new RingState(Optional.of(new TestRing(EPOCH, owners())), standing, "its disk is new");
     }
 
     @Override

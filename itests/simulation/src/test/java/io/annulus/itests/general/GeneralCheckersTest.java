@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Keyspace;
 import io.annulus.itests.mutants.ConsistencyBugs;
 import io.annulus.itests.simulation.ForwardingVersioning;
+import io.annulus.rig.sim.TappedLinks;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;

@@ -5,6 +5,7 @@ import io.annulus.api.message.ForgetRequest.Tombstone;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
+import io.annulus.rig.sim.TappedLinks;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.OtherRegions;

@@ -5,7 +5,7 @@ import io.annulus.api.version.RecordJoin;
 import java.util.Arrays;
 
 /** Keeps the greater record; an empty one counts as damaged. */
-final class GreatestRecord implements RecordJoin {
+public final class GreatestRecord implements RecordJoin {
 
     @Override
     public byte[] join(byte[] left, byte[] right) {

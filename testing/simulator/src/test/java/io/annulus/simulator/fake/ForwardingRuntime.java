@@ -40,7 +40,7 @@ public abstract class ForwardingRuntime implements NodeRuntime {
     }
 
     @Override
-    public final Executor callbacks() {
+    public Executor callbacks() {
         return real.callbacks();
     }
 

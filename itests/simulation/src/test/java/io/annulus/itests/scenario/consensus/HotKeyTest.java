@@ -16,13 +16,10 @@ import io.annulus.api.WriteResult;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.message.Verb;
-import io.annulus.api.runtime.EventLoop;
-import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.NodeRuntime;
-import io.annulus.api.runtime.RandomSource;
-import io.annulus.api.runtime.TimeSource;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.simulator.fake.ForwardingRuntime;
 import io.annulus.testkit.wiring.Seams;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -47,9 +44,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** Many callers on many nodes add 1 to one linearizable key. */
 class HotKeyTest {
     private static final byte[] KEY = bytes("hot");
-
-    private record Runtime(EventLoop loop, TimeSource time, RandomSource random, HybridClock clock, Executor callbacks)
-            implements NodeRuntime {}
 
     private final Map<Integer, Duration> callbackDelays = new HashMap<>();
     private final Map<Integer, Integer> successes = new HashMap<>();
@@ -168,15 +162,19 @@ class HotKeyTest {
             @Override
             public NodeRuntime runtime(SimulatedNode node, NodeRuntime real) {
                 int number = node.world().nodes().indexOf(node) + 1;
-                Executor delayed = task -> {
-                    if (callbackDelays.containsKey(number)) {
-                        node.world().after(callbackDelays.get(number), () -> real.callbacks()
-                                .execute(task));
-                    } else {
-                        real.callbacks().execute(task);
+                return new ForwardingRuntime(real) {
+                    @Override
+                    public Executor callbacks() {
+                        return task -> {
+                            if (callbackDelays.containsKey(number)) {
+                                node.world().after(callbackDelays.get(number), () -> real.callbacks()
+                                        .execute(task));
+                            } else {
+                                real.callbacks().execute(task);
+                            }
+                        };
                     }
                 };
-                return new Runtime(real.loop(), real.time(), real.random(), real.clock(), delayed);
             }
         }));
     }

@@ -5,21 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
-import io.annulus.api.cluster.Endpoint;
-import io.annulus.regions.LinkNetwork;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.rig.sim.TappedLinks;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.region.RegionRequest;
-import io.annulus.testkit.wiring.Seams;
-import java.io.IOException;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
@@ -33,6 +29,7 @@ final class CutLinkTest {
     private static final int LARGE_VALUES = 1_200;
 
     private final SimulatedRegions regions = new SimulatedRegions(1, Duration.ofMillis(80));
+    private final Map<SimulatedNode, Long> freeNanos = new HashMap<>();
     private final Map<String, Integer> failures = new TreeMap<>();
     private final List<CompletableFuture<?>> writes = new ArrayList<>();
 
@@ -68,61 +65,21 @@ final class CutLinkTest {
                 .toCompletableFuture());
     }
 
+    /** Keeps the node's loop busy for the time that it takes to send each request. */
+    private void charge(SimulatedNode node, RegionRequest request) {
+        long now = node.world().nanos();
+        long free = Math.max(freeNanos.getOrDefault(node, 0L), now) + request.bytes() * NANOS_PER_BYTE;
+        freeNanos.put(node, free);
+        node.pause(Duration.ofNanos(free - now));
+    }
+
     private SimulatedRegion region(String name) {
-        Seams costly = new Seams() {
-            @Override
-            public LinkNetwork links(SimulatedNode node, LinkNetwork real) {
-                return new CostlyNetwork(node, real);
-            }
-        };
         return regions.region(
                 name,
                 SimulatedRing.of(3)
                         .mode(KeyspaceMode.LAST_WRITE_WINS)
-                        .seams(costly)
+                        .seams(new TappedLinks((node, own, request, client) -> charge(node, request)))
                         .dotsReserved(1 << 16)
                         .limit(Duration.ofMinutes(1)));
-    }
-
-    /** Keeps the node's loop busy for the time that it takes to send each request. */
-    private static final class CostlyNetwork implements LinkNetwork {
-
-        private final SimulatedNode node;
-        private final LinkNetwork real;
-        private long freeNanos;
-
-        CostlyNetwork(SimulatedNode node, LinkNetwork real) {
-            this.node = node;
-            this.real = real;
-        }
-
-        @Override
-        public void serve(Server server) {
-            real.serve(server);
-        }
-
-        @Override
-        public Connection open(String ownName, String region, Endpoint gateway, Client client) {
-            Connection connection = real.open(ownName, region, gateway, client);
-            return new Connection() {
-                @Override
-                public void send(RegionRequest request) {
-                    long now = node.world().nanos();
-                    freeNanos = Math.max(freeNanos, now) + request.bytes() * NANOS_PER_BYTE;
-                    node.pause(Duration.ofNanos(freeNanos - now));
-                    connection.send(request);
-                }
-
-                @Override
-                public void close() {
-                    connection.close();
-                }
-            };
-        }
-
-        @Override
-        public List<Path> createCredentials(String one, String other, Optional<Path> directory) throws IOException {
-            return real.createCredentials(one, other, directory);
-        }
     }
 }

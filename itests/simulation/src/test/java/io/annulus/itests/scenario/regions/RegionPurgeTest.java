@@ -13,13 +13,11 @@ import io.annulus.replication.TombstoneConfig;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.rig.sim.TappedLinks;
 import io.annulus.simulator.SimulatedNode;
-import io.annulus.spi.region.Links;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -187,35 +185,18 @@ class RegionPurgeTest {
 
     /** A gateway that can be given its first shipment again. */
     private LinkNetwork repeating(LinkNetwork real, List<Runnable> stuck) {
-        InvocationHandler handler = (proxy, method, arguments) -> method.invoke(
-                real,
-                !(arguments[0] instanceof LinkNetwork.Server server)
-                        ? arguments
-                        : new Object[] {
-                            new LinkNetwork.Server() {
-                                @Override
-                                public Links links() {
-                                    return server.links();
-                                }
-
-                                @Override
-                                public LinkNetwork.Session accept(String region) {
-                                    LinkNetwork.Session session = server.accept(region);
-                                    SimulatedNode gateway = rings.world.nodes().stream()
-                                            .filter(node -> node.loop().onLoop())
-                                            .findAny()
-                                            .orElseThrow();
-                                    return (request, reply) -> {
-                                        if (request.kind() == RegionRequest.Kind.SHIP && stuck.isEmpty()) {
-                                            stuck.add(() -> gateway.run(() -> session.onRequest(request, reply)));
-                                        }
-                                        session.onRequest(request, reply);
-                                    };
-                                }
-                            }
-                        });
-        return (LinkNetwork)
-                Proxy.newProxyInstance(LinkNetwork.class.getClassLoader(), new Class<?>[] {LinkNetwork.class}, handler);
+        return TappedLinks.serving(real, session -> {
+            SimulatedNode gateway = rings.world.nodes().stream()
+                    .filter(node -> node.loop().onLoop())
+                    .findAny()
+                    .orElseThrow();
+            return (request, reply) -> {
+                if (request.kind() == RegionRequest.Kind.SHIP && stuck.isEmpty()) {
+                    stuck.add(() -> gateway.run(() -> session.onRequest(request, reply)));
+                }
+                session.onRequest(request, reply);
+            };
+        });
     }
 
     private SimulatedRegion region(String name) {

@@ -13,7 +13,9 @@ import io.annulus.api.region.RegionLink;
 import io.annulus.regions.LinkNetwork;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
+import io.annulus.rig.sim.TappedLinks;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.testkit.wiring.Seams;
 import java.util.Collections;
@@ -35,7 +37,7 @@ class RegionUpgradeTest {
         Seams greeting = new Seams() {
             @Override
             public LinkNetwork links(SimulatedNode node, LinkNetwork real) {
-                return greetsAsSecondRelease ? new SecondReleaseGateway(real) : real;
+                return greetsAsSecondRelease ? secondReleaseGateway(real) : real;
             }
         };
         east = rings.region("east", carts(3).featureLevel(FeatureLevel.SECOND));
@@ -193,5 +195,24 @@ class RegionUpgradeTest {
         assertHas(west.failToCatchUp(east), "kv:upgrade --commit");
         upgrade(west);
         assertHas(west.failToCatchUp(east), "purged without this region");
+    }
+
+    /** Replies to a greeting as commit 52352a38 does: with a ticket, its clock and its id, and nothing after them. */
+    private static LinkNetwork secondReleaseGateway(LinkNetwork real) {
+        return TappedLinks.serving(
+                real,
+                session -> (request, receiver) -> session.onRequest(
+                        request,
+                        reply -> receiver.accept(
+                                request.kind() == RegionRequest.Kind.HELLO ? shortened(reply) : reply)));
+    }
+
+    private static RegionReply shortened(RegionReply reply) {
+        return new RegionReply(
+                reply.requestId(),
+                reply.status(),
+                reply.note(),
+                reply.numbers().stream().limit(3).toList(),
+                reply.items());
     }
 }

@@ -229,9 +229,7 @@ class DirectoryIdentityTest {
     void allNodesGoBackToOlderCopiesWithLatestAfterReadmissions() {
         found(3);
         nodes.node(1).store().backUp();
-        nodes.node(1).crash();
-        nodes.node(1).restore();
-        nodes.start(1);
+        restartOnBackup();
         readmit(1);
         put(1, "old");
         for (int i = 1; i <= 3; i++) {
@@ -256,9 +254,7 @@ class DirectoryIdentityTest {
         found(1);
         put(1, "old");
         nodes.node(1).store().backUp();
-        nodes.node(1).crash();
-        nodes.node(1).restore();
-        nodes.start(1);
+        restartOnBackup();
         assertEquals("old", nodes.get(1, "key"));
     }
 
@@ -266,13 +262,9 @@ class DirectoryIdentityTest {
     @ValueSource(ints = {FeatureLevel.FIRST, FeatureLevel.SECOND})
     void aCopyFromBeforeTheClusterGrewIsCaught(int level) {
         nodes = unitRing(SEED, 1).featureLevel(level).start();
-        backUpStopped(1);
-        nodes.start(1);
-        commit(1, new RingChange.Join(nodes.addSpares(1)));
+        backUpAndGrow();
         put(1, "new");
-        nodes.node(1).crash();
-        nodes.node(1).restore();
-        nodes.start(1);
+        restartOnBackup();
         nodes.world.runFor(A_WHILE);
         assertEquals(Standing.AMNESIAC, nodes.standing(1));
     }
@@ -282,9 +274,7 @@ class DirectoryIdentityTest {
     @ValueSource(ints = {FeatureLevel.FIRST, FeatureLevel.SECOND})
     void aCopyFromBeforeTheClusterGrewIsCaughtAtANewAddress(int level) {
         nodes = unitRing(SEED, 1).featureLevel(level).start();
-        backUpStopped(1);
-        nodes.start(1);
-        commit(1, new RingChange.Join(nodes.addSpares(1)));
+        backUpAndGrow();
         nodes.node(1).crash();
         nodes.node(1).restore();
         nodes.node(1).moveTo(SimulatedWorld.endpoint(9), List.of(SimulatedWorld.endpoint(2)));
@@ -300,13 +290,9 @@ class DirectoryIdentityTest {
         nodes.node(1).store().declareLatest();
         nodes.start(1);
         nodes.world.runFor(A_WHILE);
-        backUpStopped(1);
-        nodes.start(1);
-        commit(1, new RingChange.Join(nodes.addSpares(1)));
+        backUpAndGrow();
         put(1, "new");
-        nodes.node(1).crash();
-        nodes.node(1).restore();
-        nodes.start(1);
+        restartOnBackup();
         nodes.world.runFor(A_WHILE);
         assertEquals(Standing.AMNESIAC, nodes.standing(1));
     }
@@ -328,6 +314,18 @@ class DirectoryIdentityTest {
                 .upkeep(new Upkeep(Upkeep.USUAL.repair(), Upkeep.USUAL.tombstones(), READMIT_SECONDS))
                 .start();
         nodes.world.runFor(A_WHILE);
+    }
+
+    private void restartOnBackup() {
+        nodes.node(1).crash();
+        nodes.node(1).restore();
+        nodes.start(1);
+    }
+
+    private void backUpAndGrow() {
+        backUpStopped(1);
+        nodes.start(1);
+        commit(1, new RingChange.Join(nodes.addSpares(1)));
     }
 
     private void backUpStopped(int... numbers) {
