@@ -1,0 +1,2 @@
+/** The agent's bundle activator. */
+package io.annulus.itests.soak.agent.osgi;

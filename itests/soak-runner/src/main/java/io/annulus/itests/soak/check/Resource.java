@@ -1,0 +1,57 @@
+package io.annulus.itests.soak.check;
+
+/** What must not keep growing, with its noise and the bounds of its known growth. docs/soak.md gives the reasons for the numbers. */
+public enum Resource {
+    /** The heap in use after a full collection. */
+    HEAP("Heap", "MiB", 1.5, 12, 3, 0.1, 0),
+    /** All resident pages, including mapped files. The heap is resident from the start, so it adds a constant. */
+    RESIDENT("Resident memory", "MiB", 12, 64, 0, 6.4, 0),
+    /** The threads of the process. */
+    THREADS("Threads", "", 1, 8, 0, 0, 0),
+    /** The open file descriptors. */
+    DESCRIPTORS("Descriptors", "", 4, 24, 0, 7, 2),
+    /** The data directory and Aeron's files. */
+    DISK("Disk", "MiB", 16, 64, 300, 6.4, 0);
+
+    public static final double MIB = 1 << 20;
+
+    /** Until then a JVM fills its caches and pools, and compiles. */
+    private static final long WARM_MILLIS = 300_000;
+
+    private final String label;
+    private final double warmNoise;
+    private final double coldNoise;
+    private final double bytesPerDeadKey;
+    private final double perPeer;
+    private final double perDepartedNode;
+
+    Resource(
+            String name,
+            String unit,
+            double warmNoise,
+            double coldNoise,
+            double bytesPerDeadKey,
+            double perPeer,
+            double perDepartedNode) {
+        this.label = unit.isEmpty() ? name : name + " (" + unit + ")";
+        this.warmNoise = warmNoise;
+        this.coldNoise = coldNoise;
+        this.bytesPerDeadKey = bytesPerDeadKey;
+        this.perPeer = perPeer;
+        this.perDepartedNode = perDepartedNode;
+    }
+
+    public String label() {
+        return label;
+    }
+
+    double noise(long ageMillis) {
+        return ageMillis < WARM_MILLIS ? coldNoise : warmNoise;
+    }
+
+    double knownGrowth(Sample from, Sample to) {
+        return (to.deadKeys() - from.deadKeys()) * bytesPerDeadKey / MIB
+                + Math.max(0, to.peers() - from.peers()) * perPeer
+                + (to.departed() - from.departed()) * perDepartedNode;
+    }
+}

@@ -1,0 +1,84 @@
+package io.annulus.itests.soak.load;
+
+import io.annulus.itests.soak.check.Ending;
+import io.annulus.itests.soak.check.KeyModel;
+import io.annulus.itests.soak.cluster.Reply;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
+
+/** Writes keys that expire and never recur. It remembers only those that may be alive; every lower number must read as absent. */
+final class ExpiringKeys implements Workload {
+    private static final long TTL_MILLIS = 20_000;
+    private static final int VALUE_BYTES = 100;
+
+    /** For the cluster's confirmed time, and for a write that is applied after its call has failed. */
+    private static final long SLACK_MILLIS = 5_000;
+
+    private record Put(int number, Ending ending, long startMillis, long endMillis) {}
+
+    private final Caller caller;
+    private final String keyspace;
+    private final String prefix;
+    private final AtomicLong written;
+    private final Deque<Put> alive = new ArrayDeque<>();
+    private int next;
+
+    ExpiringKeys(Caller caller, String keyspace, String prefix, AtomicLong written) {
+        this.caller = caller;
+        this.keyspace = keyspace;
+        this.prefix = prefix;
+        this.written = written;
+    }
+
+    @Override
+    public void step() {
+        long start = caller.millis();
+        Reply reply = caller.call("put", keyspace, prefix + next, 1, VALUE_BYTES, TTL_MILLIS);
+        alive.add(new Put(next++, reply.ending(), start, caller.millis()));
+        written.incrementAndGet();
+        int expired = countExpired(start);
+        if (expired > 0 && caller.draw(2) == 0) {
+            checkExpired(caller.draw(expired));
+        } else {
+            checkAlive(List.copyOf(alive).get(caller.draw(alive.size())));
+        }
+    }
+
+    @Override
+    public void readBack() {
+        int expired = countExpired(caller.millis());
+        if (expired > 0) {
+            checkExpired(expired - 1);
+        }
+        alive.forEach(this::checkAlive);
+    }
+
+    private int countExpired(long millis) {
+        alive.removeIf(put -> put.endMillis + TTL_MILLIS + SLACK_MILLIS < millis);
+        return next - alive.size();
+    }
+
+    private void checkExpired(int number) {
+        Reply read = caller.call("get", keyspace, prefix + number);
+        if (read.ending().succeeded()) {
+            caller.judge(
+                    "expired keys",
+                    read,
+                    keyspace + "/" + prefix + number,
+                    new KeyModel(false).read(read.numbers(), 0));
+        }
+    }
+
+    private void checkAlive(Put put) {
+        long delivered = caller.deliveredMillis();
+        Reply read = caller.call("get", keyspace, prefix + put.number);
+        if (read.ending() == Ending.STRICT && caller.millis() < put.startMillis + TTL_MILLIS - SLACK_MILLIS) {
+            KeyModel key = new KeyModel(false);
+            key.wrote(1, put.ending, put.endMillis);
+            caller.judge(
+                    "unexpired keys", read, keyspace + "/" + prefix + put.number, key.read(read.numbers(), delivered));
+        }
+    }
+}

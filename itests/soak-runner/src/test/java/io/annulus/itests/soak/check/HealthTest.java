@@ -1,0 +1,57 @@
+package io.annulus.itests.soak.check;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class HealthTest {
+
+    @Test
+    void eventExplainsOnlyItsNodeTextAndTime() {
+        Explanations errors = new Explanations();
+        errors.add("kill", "node2"::equals, "Disconnected", 100).endAt(200);
+        errors.endAllAt(900);
+
+        assertEquals(Optional.of("kill"), errors.eventFor("node2", "Disconnected: reset", 90, 110));
+        assertEquals(Optional.empty(), errors.eventFor("node0", "Disconnected: reset", 90, 110));
+        assertEquals(Optional.empty(), errors.eventFor("node2", "OverloadedException", 90, 110));
+        assertEquals(Optional.empty(), errors.eventFor("node2", "Disconnected: reset", 90, 99));
+        assertEquals(Optional.empty(), errors.eventFor("node2", "Disconnected: reset", 201, 210));
+    }
+
+    @Test
+    void readinessMustNotPassWhileOneKeyspaceFails() {
+        assertEquals(
+                Optional.of("readiness passed while 6 of 10 calls failed in locks"),
+                afterFailures(6).checked(true, 10_000));
+        assertEquals(Optional.empty(), afterFailures(6).checked(false, 10_000));
+        assertEquals(Optional.empty(), afterFailures(6).checked(true, 9_000));
+        assertEquals(Optional.empty(), afterFailures(5).checked(true, 10_000));
+    }
+
+    @Test
+    void findingsAreBoundedAndAllCounted() {
+        List<Findings.Row> announced = new ArrayList<>();
+        Findings findings = new Findings(announced::add);
+
+        IntStream.range(0, 1_000).forEach(number -> findings.add(number, "error", "node" + number, "text"));
+
+        assertEquals(201, announced.size());
+        assertEquals(
+                1_000, findings.rows().stream().mapToLong(Findings.Row::count).sum());
+    }
+
+    private static Readiness afterFailures(int failures) {
+        Readiness readiness = new Readiness();
+        readiness.checked(true, 0);
+        for (int call = 0; call < 10; call++) {
+            readiness.called("carts", Ending.STRICT);
+            readiness.called("locks", call < failures ? Ending.REFUSED : Ending.STRICT);
+        }
+        return readiness;
+    }
+}
