@@ -5,6 +5,7 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.NodeCommands;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
@@ -58,7 +59,7 @@ public final class NodeMain {
             started.accept(node);
             node.awaitServing(ringSeconds);
             System.out.println("ready");
-            serve(new NodeCommands(node), input);
+            serve(new NodeCommands(node, NodeArguments.USAGE.replace('\n', ' ')), input);
             return 0;
         } catch (IOException | RuntimeException e) {
             System.err.println("Node " + config.node().node() + " failed: " + reason(e));

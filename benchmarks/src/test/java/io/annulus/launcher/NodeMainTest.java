@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.rig.process.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -43,7 +44,7 @@ class NodeMainTest {
 
     @Test
     void nodeAnswersAndEndsWithItsInput() throws IOException {
-        assertEquals(0, run("put a 1\nget a\nquit\n", 60, "--data", data(), "--port", freePort()), this::text);
+        assertEquals(0, run("put a 1\nget a\nquit\n", 60, "--data", data(), "--port", "" + Ports.free()), this::text);
 
         assertTrue(text().contains("ready"), text());
         assertTrue(text().contains("found 1"), text());
@@ -75,7 +76,7 @@ class NodeMainTest {
 
     @Test
     void nodeWithoutARingEndsAndSaysWhatItWaitedFor() throws IOException {
-        String port = freePort();
+        String port = "" + Ports.free();
 
         int code = run("", 1, "--data", data(), "--port", port, "--seeds", "127.0.0.1:" + port + ",127.0.0.1:9");
 
@@ -105,11 +106,5 @@ class NodeMainTest {
 
     private String data() {
         return state.resolve("data").toString();
-    }
-
-    private static String freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            return Integer.toString(socket.getLocalPort());
-        }
     }
 }

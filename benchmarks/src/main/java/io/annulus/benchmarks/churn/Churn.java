@@ -1,23 +1,20 @@
 package io.annulus.benchmarks.churn;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.LocalCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
-import java.util.stream.Stream;
 
 /**
  * Runs the load and prints what became of it. Exits with 1 when a read showed what may not be, or a key could not be read back; failed
@@ -54,9 +51,11 @@ public final class Churn {
     public static boolean run(InputStream input, String... arguments)
             throws IOException, InterruptedException, ExecutionException {
         ChurnOptions options = ChurnOptions.parse(arguments);
-        Path state = Files.createTempDirectory("annulus-churn");
         String run = "churn-" + Long.toString(System.currentTimeMillis(), Character.MAX_RADIX);
-        try (AnnulusNode node = Annulus.start(config(options, state, run))) {
+        try (LocalCluster own = LocalCluster.temporary(1)) {
+            AnnulusNode node = own.node(0)
+                    .start(usual -> config(options, usual.node().dataDirectory(), run))
+                    .embedded();
             node.awaitServing(START_SECONDS);
             node.awaitMembersUp(options.seeds().size(), START_SECONDS);
             System.out.println("The load is running. Enter a line on standard input to stop it.");
@@ -72,8 +71,6 @@ public final class Churn {
                             ? "All acknowledged writes were read back, and no unexpected values were found."
                             : unread + " keys could not be read back. Faults found: " + !tally.isFaultless() + ".");
             return unread == 0 && tally.isFaultless();
-        } finally {
-            delete(state);
         }
     }
 
@@ -102,13 +99,5 @@ public final class Churn {
         reader.setDaemon(true);
         reader.start();
         return line;
-    }
-
-    private static void delete(Path directory) throws IOException {
-        try (Stream<Path> files = Files.walk(directory)) {
-            for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-                Files.delete(file);
-            }
-        }
     }
 }

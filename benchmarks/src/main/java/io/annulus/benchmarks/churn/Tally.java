@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.churn;
 
-import io.annulus.benchmarks.Latencies;
 import io.annulus.benchmarks.churn.KeyStory.Verdict;
+import io.annulus.rig.load.LatencyHistogram;
 import java.time.LocalTime;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
@@ -28,7 +28,7 @@ final class Tally {
     private static final int MOST_FAULTS_TOLD = 20;
     private static final DateTimeFormatter SECONDS = DateTimeFormatter.ofPattern("HH:mm:ss", Locale.ROOT);
 
-    private final Map<Step, Latencies> latencies = new EnumMap<>(Step.class);
+    private final Map<Step, LatencyHistogram> latencies = new EnumMap<>(Step.class);
     private final Map<Step, long[]> done = new EnumMap<>(Step.class);
     private final Map<String, Failures> failures = new TreeMap<>();
     private final Map<String, Long> faults = new TreeMap<>();
@@ -48,14 +48,14 @@ final class Tally {
 
     Tally() {
         for (Step step : Step.values()) {
-            latencies.put(step, new Latencies());
+            latencies.put(step, LatencyHistogram.local());
             done.put(step, new long[2]);
         }
     }
 
     synchronized void succeeded(Step step, long nanos) {
         done.get(step)[0]++;
-        latencies.get(step).add(nanos);
+        latencies.get(step).record(nanos);
     }
 
     /** @param kind what failed how, in a few words; the message of the first of a kind is told */
@@ -95,16 +95,16 @@ final class Tally {
         StringBuilder text = new StringBuilder(String.format(
                 Locale.ROOT, "%-10s %10s %8s %8s %8s %8s%n", "", "done", "failed", "p50 ms", "p99 ms", "max ms"));
         for (Step step : Step.values()) {
-            Latencies times = latencies.get(step);
+            LatencyHistogram times = latencies.get(step);
             text.append(String.format(
                     Locale.ROOT,
                     "%-10s %,10d %,8d %8.1f %8.1f %8.0f%n",
                     nameOf(step),
                     done.get(step)[0],
                     done.get(step)[1],
-                    times.millis(0.5),
-                    times.millis(0.99),
-                    times.millis(1)));
+                    times.percentile(50) / 1e6,
+                    times.percentile(99) / 1e6,
+                    times.percentile(100) / 1e6));
         }
         failures.forEach((kind, same) -> text.append(String.format(
                 Locale.ROOT,

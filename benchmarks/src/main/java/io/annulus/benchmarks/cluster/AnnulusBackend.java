@@ -23,8 +23,7 @@ public final class AnnulusBackend implements Backend {
 
     static final String CAUSAL_KEYSPACE = "causal";
     static final String LARGE_KEYSPACE = "large";
-    static final int PORT = 7800;
-
+    private static final int PORT = 7800;
     private static final int REPLICAS = 3;
     private static final int START_LIMIT_SECONDS = 180;
 

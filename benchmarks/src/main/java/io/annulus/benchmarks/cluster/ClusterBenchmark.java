@@ -1,11 +1,12 @@
 package io.annulus.benchmarks.cluster;
 
 import io.annulus.benchmarks.harness.Arguments;
-import io.annulus.benchmarks.harness.ChildProcess;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Results;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -85,7 +86,7 @@ public final class ClusterBenchmark {
             System.err.println(e.getMessage());
             failures.add("\nMeasuring " + name + " failed. " + e.getMessage() + "\n");
         }
-        OutputDirectory.deleteTree(output.data());
+        Directories.deleteTree(output.data());
     }
 
     private void generateLoad(Run run, int index) throws IOException, InterruptedException {

@@ -1,8 +1,8 @@
 package io.annulus.benchmarks.cluster;
 
 import io.annulus.benchmarks.harness.Arguments;
-import io.annulus.benchmarks.harness.JavaCommand;
 import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.rig.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;

@@ -1,6 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
 import com.sun.management.ThreadMXBean;
+import io.annulus.benchmarks.harness.Machine;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
 import java.lang.management.ManagementFactory;
@@ -20,12 +21,7 @@ final class HeapMeter implements Program.Server {
     /** The result has one number, named as the request. */
     @Override
     public Result answer(String request) {
-        return new Result().put(request, request.equals(LIVE) ? liveBytes() : allocatedBytes());
-    }
-
-    private static long liveBytes() {
-        ManagementFactory.getMemoryMXBean().gc();
-        return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
+        return new Result().put(request, request.equals(LIVE) ? Machine.liveHeap() : allocatedBytes());
     }
 
     private long allocatedBytes() {

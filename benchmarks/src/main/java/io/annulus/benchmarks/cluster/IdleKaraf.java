@@ -1,10 +1,13 @@
 package io.annulus.benchmarks.cluster;
 
 import io.annulus.benchmarks.harness.Arguments;
-import io.annulus.benchmarks.harness.ChildProcess;
 import io.annulus.benchmarks.harness.OutputDirectory;
-import io.annulus.benchmarks.harness.ProcFs;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.KarafProcess;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,6 +24,8 @@ final class IdleKaraf {
 
     /** Linux reports CPU time in units of 10 ms, which is too coarse for an idle node in the usual measurement time. */
     private static final int LENGTHENING = 4;
+
+    private static final int START_SECONDS = 300;
 
     /** The CPU time of a node so far. */
     private record Sample(long pid, long nanos, long cpuMicros, long compilerMicros) {
@@ -47,18 +52,30 @@ final class IdleKaraf {
     static void measure(Path distribution, Timing timing, OutputDirectory output)
             throws IOException, InterruptedException {
         ClusterSpec cluster = new ClusterSpec(Contender.ANNULUS, 3, Network.LOOPBACK, output);
-        List<ChildProcess> processes = new ArrayList<>();
-        try {
+        try (LocalCluster nodes = LocalCluster.in(output.data(), cluster.nodes())) {
+            List<KarafProcess> karafs = new ArrayList<>();
             for (int number = 1; number <= cluster.nodes(); number++) {
-                processes.add(new KarafNode(cluster, number).start(distribution));
+                KarafProcess karaf =
+                        KarafProcess.unpack(distribution, output.data().resolve("karaf" + number));
+                // Every release finds its key there.
+                Files.copy(AnnulusBackend.clusterKey(cluster), karaf.home().resolve("etc/annulus.key"));
+                // The data is deleted after the run, but the log must stay.
+                Path log = cluster.log("karaf" + number);
+                Files.createDirectories(log.getParent());
+                Files.createSymbolicLink(karaf.home().resolve("console.log"), log);
+                nodes.node(number - 1)
+                        .set("annulus.node/rack", cluster.rack(number))
+                        .spawnIn(karaf);
+                karafs.add(karaf);
             }
-            for (int number = 1; number <= cluster.nodes(); number++) {
-                processes.get(number - 1).awaitReady(new KarafNode(cluster, number)::isServing);
+            for (KarafProcess karaf : karafs) {
+                karaf.await("kv:status --json", "\"serving\":true", START_SECONDS);
+                karaf.await("kv:status --json", "\"membersUp\":" + cluster.nodes(), START_SECONDS);
             }
             TimeUnit.SECONDS.sleep(REST_STEPS * timing.warmUpSeconds());
+            List<ChildProcess> processes =
+                    nodes.nodes().stream().map(LocalNode::process).toList();
             measure(processes, LENGTHENING * timing.windows() * timing.windowSeconds(), output);
-        } finally {
-            processes.forEach(ChildProcess::kill);
         }
     }
 

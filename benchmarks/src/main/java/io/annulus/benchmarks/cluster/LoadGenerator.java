@@ -1,8 +1,8 @@
 package io.annulus.benchmarks.cluster;
 
 import io.annulus.benchmarks.harness.Arguments;
-import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProgram;
 import java.io.IOException;
 import java.util.List;
 
@@ -19,8 +19,8 @@ public final class LoadGenerator {
         run = Run.plan(options).get(Integer.parseInt(words.get(ClusterSpec.WORDS)));
     }
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Program.runChild(() -> new LoadGenerator(List.of(arguments)).generate());
+    public static void main(String[] arguments) {
+        ChildProgram.run(() -> new LoadGenerator(List.of(arguments)).generate());
     }
 
     private int generate() throws IOException, InterruptedException {

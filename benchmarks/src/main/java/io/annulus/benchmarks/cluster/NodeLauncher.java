@@ -1,7 +1,8 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.JavaCommand;
 import io.annulus.benchmarks.harness.Program;
+import io.annulus.rig.process.ChildProgram;
+import io.annulus.rig.process.JavaCommand;
 import java.io.IOException;
 import java.util.List;
 
@@ -12,8 +13,8 @@ public final class NodeLauncher {
 
     private NodeLauncher() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Program.runChild(() -> {
+    public static void main(String[] arguments) {
+        ChildProgram.run(() -> {
             ClusterSpec cluster = ClusterSpec.fromWords(List.of(arguments));
             cluster.contender()
                     .product()

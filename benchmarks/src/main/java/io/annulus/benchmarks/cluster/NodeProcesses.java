@@ -1,6 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.ChildProcess;
+import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProcess;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -46,7 +47,7 @@ public final class NodeProcesses implements AutoCloseable {
         }
         double sum = 0;
         for (ChildProcess process : processes) {
-            sum += process.awaitReply(Duration.ofMinutes(1)).number(request);
+            sum += Result.parse(process.awaitReply(Duration.ofMinutes(1))).number(request);
         }
         return sum;
     }

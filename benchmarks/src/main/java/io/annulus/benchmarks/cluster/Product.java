@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.JavaCommand;
 import io.annulus.benchmarks.harness.Program;
+import io.annulus.rig.process.JavaCommand;
 import java.util.ArrayList;
 import java.util.List;
 

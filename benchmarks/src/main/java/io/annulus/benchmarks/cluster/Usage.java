@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.ProcFs;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.util.List;
 

@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.LatencyHistogram;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.load.LatencyHistogram;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
@@ -41,8 +41,8 @@ final class Window implements Load.Listener {
                 .put("failed", failed.sum())
                 .put("missing", missing.sum())
                 .put("wrong", wrong.sum());
-        reads.report("read", result);
-        writes.report("write", result);
+        reads.report("read", result::put);
+        writes.report("write", result::put);
         if (firstFailure.get() != null) {
             result.put("first_failure", firstFailure.get().toString());
         }

@@ -5,7 +5,7 @@ import io.annulus.benchmarks.cluster.StandingCluster;
 import io.annulus.benchmarks.cluster.Task;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.ycsb.WorkloadA;
-import java.io.IOException;
+import io.annulus.rig.process.ChildProgram;
 import java.util.List;
 
 /** The main class of the JVM that hosts node 1 of one side. Its arguments are a {@link ClusterSpec} and the number of keys. */
@@ -13,8 +13,8 @@ public final class ClusterHost {
     private ClusterHost() {}
 
     /** Answers {@code TASK SECONDS} with a measured turn, and {@code TASK SECONDS LIMIT} with a warm-up. */
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Program.runChild(() -> {
+    public static void main(String[] arguments) {
+        ChildProgram.run(() -> {
             int keys = Integer.parseInt(arguments[ClusterSpec.WORDS]);
             StandingCluster cluster = new StandingCluster(
                     ClusterSpec.fromWords(List.of(arguments)), keys, keyspace -> new WorkloadA(keyspace, keys));

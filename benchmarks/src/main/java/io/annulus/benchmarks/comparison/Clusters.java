@@ -2,9 +2,10 @@ package io.annulus.benchmarks.comparison;
 
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.Task;
-import io.annulus.benchmarks.harness.ChildProcess;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -54,7 +55,7 @@ final class Clusters {
     }
 
     Result await(Turn turn) throws IOException, InterruptedException {
-        return hosts.get(turn.side()).awaitReply(REPLY_LIMIT);
+        return Result.parse(hosts.get(turn.side()).awaitReply(REPLY_LIMIT));
     }
 
     /** Kills a cluster if it runs, and deletes its data. */
@@ -62,7 +63,7 @@ final class Clusters {
         if (isRunning(side)) {
             begun.removeIf(turn -> turn.side() == side);
             hosts.remove(side).kill();
-            OutputDirectory.deleteTree(side.cluster(output).output().data());
+            Directories.deleteTree(side.cluster(output).output().data());
         }
     }
 

@@ -1,23 +1,18 @@
 package io.annulus.benchmarks.consensus;
 
-import io.annulus.benchmarks.harness.ChildProcess;
-import io.annulus.benchmarks.harness.DelayRelay;
-import io.annulus.benchmarks.harness.JavaCommand;
 import io.annulus.benchmarks.harness.Program;
-import io.annulus.embedded.AnnulusConfig;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.Relay;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Has 30 clients on three real nodes increment one value by compare-and-set, while nodes are killed, paused and cut off. */
@@ -32,17 +27,14 @@ public final class ContendedIncrements {
     private static final int LEAST_SECONDS = 30;
     private static final int MOST_SECONDS = 600;
 
-    private final Path directory;
-    private final DelayRelay relay;
+    private final LocalCluster cluster;
+    private final Relay relay;
     private final long endNanos;
-    private final int[] bound = new int[NODES];
-    private final int[] advertised = new int[NODES];
-    private final ChildProcess[] nodes = new ChildProcess[NODES];
     private final List<ChildProcess> incarnations = new ArrayList<>();
     private int faults;
 
-    private ContendedIncrements(Path directory, DelayRelay relay, int seconds) {
-        this.directory = directory;
+    private ContendedIncrements(LocalCluster cluster, Relay relay, int seconds) {
+        this.cluster = cluster;
         this.relay = relay;
         this.endNanos = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
     }
@@ -56,91 +48,50 @@ public final class ContendedIncrements {
             }
             Path directory = Files.createTempDirectory(
                     Files.createDirectories(Path.of(args[1]).toAbsolutePath()), "increments");
-            try (DelayRelay relay = new DelayRelay()) {
-                ContendedIncrements run = new ContendedIncrements(directory, relay, seconds);
-                run.startAll();
+            try (Relay relay = new Relay();
+                    LocalCluster cluster = LocalCluster.in(directory, NODES)
+                            .withClusterKey()
+                            .withKeyspace("totals", "linearizable")
+                            .withProgram(IncrementingNode.class, List.of("-Xmx768m", Program.OPENS))
+                            .through(relay::portFor)) {
+                ContendedIncrements run = new ContendedIncrements(cluster, relay, seconds);
+                run.start(cluster.nodes());
                 run.injectFaults();
                 return run.judge() ? 0 : 1;
             }
         });
     }
 
-    private void startAll() throws IOException, InterruptedException {
-        AnnulusConfig.createClusterKey(directory.resolve("cluster.key"));
-        List<DatagramSocket> reserved = new ArrayList<>();
-        for (int i = 0; i < NODES; i++) {
-            reserved.add(new DatagramSocket(0, InetAddress.getLoopbackAddress()));
-            bound[i] = reserved.get(i).getLocalPort();
-            advertised[i] = relay.portFor(bound[i]);
+    private void start(List<LocalNode> nodes) throws IOException, InterruptedException {
+        for (LocalNode node : nodes) {
+            node.property(IncrementingNode.INCARNATION, incarnations.size())
+                    .property(IncrementingNode.END_NANOS, endNanos);
+            incarnations.add(node.spawn().process());
         }
-        reserved.forEach(DatagramSocket::close);
-        for (int i = 0; i < NODES; i++) {
-            start(i);
-        }
-        awaitLine(IncrementingNode.SERVING);
-    }
-
-    private void start(int node) throws IOException {
-        String seeds =
-                Arrays.stream(advertised).mapToObj(port -> "127.0.0.1:" + port).collect(Collectors.joining(","));
-        List<String> options = new ArrayList<>(List.of("-Xmx768m"));
-        options.addAll(JavaCommand.opens("java.base/java.lang"));
-        List<String> command = JavaCommand.of(
-                directory.resolve("tmp"),
-                options,
-                System.getProperty("java.class.path"),
-                IncrementingNode.class.getName(),
-                List.of(
-                        directory.toString(),
-                        "node" + node,
-                        "" + incarnations.size(),
-                        "" + bound[node],
-                        "" + advertised[node],
-                        seeds,
-                        "" + endNanos));
-        // The child stays in this working directory, because the class path may be relative.
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(Path.of("").toAbsolutePath().toFile());
-        nodes[node] = ChildProcess.start(builder, directory.resolve("process" + incarnations.size() + ".log"));
-        incarnations.add(nodes[node]);
+        cluster.awaitServing();
     }
 
     /** Every nine faults, each node has had each kind. */
     private void injectFaults() throws IOException, InterruptedException {
         for (; endNanos - System.nanoTime() > TimeUnit.SECONDS.toNanos(2 * FAULT_SECONDS); faults++) {
             TimeUnit.SECONDS.sleep(FAULT_SECONDS);
-            int node = (faults + faults / NODES) % NODES;
+            LocalNode node = cluster.node((faults + faults / NODES) % NODES);
             switch (faults % 3) {
-                case 0 -> {
-                    nodes[node].kill();
-                    start(node);
-                    awaitLine(IncrementingNode.SERVING);
-                }
+                case 0 -> start(List.of(node.kill()));
                 case 1 -> {
-                    signal("-STOP", node);
+                    node.process().signal("STOP");
                     TimeUnit.SECONDS.sleep(FAULT_SECONDS);
-                    signal("-CONT", node);
+                    node.process().signal("CONT");
                 }
                 default -> {
-                    relay.cut(advertised[node]);
+                    relay.deafen(node.port());
                     TimeUnit.SECONDS.sleep(FAULT_SECONDS);
-                    relay.cut(0);
+                    relay.heal();
                 }
             }
         }
-        awaitLine(IncrementingNode.DONE);
-    }
-
-    private void signal(String signal, int node) throws IOException, InterruptedException {
-        ChildProcess.run(
-                List.of("sh", "-c", "kill " + signal + " " + nodes[node].pid()),
-                directory.resolve("signal.log"),
-                Duration.ofMinutes(1));
-    }
-
-    private void awaitLine(String line) throws IOException, InterruptedException {
-        for (ChildProcess node : nodes) {
-            node.awaitReady(() -> node.output().lines().anyMatch(line::equals));
+        for (LocalNode node : cluster.nodes()) {
+            node.ask("finish");
         }
     }
 
@@ -157,7 +108,7 @@ public final class ContendedIncrements {
                     .forEach(calls::add);
         }
         calls.sort(Comparator.comparingLong(Call::nanos));
-        Path history = directory.resolve("history.jsonl");
+        Path history = cluster.directory().resolve("history.jsonl");
         Files.write(
                 history,
                 Stream.concat(

@@ -6,13 +6,8 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadResult;
-import io.annulus.benchmarks.harness.Program;
-import io.annulus.embedded.AnnulusConfig;
-import io.annulus.embedded.AnnulusNode;
-import java.io.IOException;
-import java.nio.file.Path;
+import io.annulus.rig.process.NodeProgram;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -22,16 +17,17 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.stream.IntStream;
 
 /**
- * A child process of {@link ContendedIncrements}: one node whose clients increment a value and print each {@link Call}. The arguments are the
- * common directory, the node's name, its incarnation, its bound and advertised ports, the seeds, and the time at which the clients stop.
+ * A child process of {@link ContendedIncrements}: one node whose clients increment a value and print each {@link Call}. It answers
+ * a request when they have stopped.
  */
 public final class IncrementingNode {
-    static final String SERVING = "serving";
-    static final String DONE = "done";
+    /** The system property with the number of this process, which keeps the names of its clients unique. */
+    static final String INCARNATION = "incarnation";
 
-    private static final String HOST = "127.0.0.1";
+    /** The system property with the time at which the clients stop. */
+    static final String END_NANOS = "end.nanos";
+
     private static final int CLIENTS = 10;
-    private static final int START_SECONDS = 120;
     private static final byte[] KEY = "total".getBytes(UTF_8);
 
     private final Keyspace keyspace;
@@ -46,29 +42,19 @@ public final class IncrementingNode {
         this.name = name;
     }
 
-    public static void main(String[] args) throws IOException, InterruptedException {
-        Program.runChild(() -> {
-            Path directory = Path.of(args[0]);
-            AnnulusNode node = AnnulusConfig.in(directory.resolve(args[1]))
-                    .withName(args[1])
-                    .withAddress(HOST, Integer.parseInt(args[4]))
-                    .withSeeds(args[5].split(","))
-                    .withClusterKey(directory.resolve("cluster.key"))
-                    .withKeyspaces(KeyspaceSettings.ofLinearizable("totals", 3))
-                    .boundTo(HOST, Integer.parseInt(args[3]))
-                    .start();
-            node.awaitServing(START_SECONDS);
-            System.out.println(SERVING);
-            long endNanos = Long.parseLong(args[6]);
+    public static void main(String[] args) {
+        NodeProgram.run(args, node -> {
+            String prefix = node.annulus().status().self().node().name() + "." + Integer.getInteger(INCARNATION) + ".";
+            long endNanos = Long.getLong(END_NANOS);
             List<CompletableFuture<Void>> clients = IntStream.range(0, CLIENTS)
-                    .mapToObj(i -> new IncrementingNode(node.keyspace("totals"), args[1] + "." + args[2] + "." + i))
+                    .mapToObj(i -> new IncrementingNode(node.keyspace("totals"), prefix + i))
                     .map(client ->
                             CompletableFuture.runAsync(() -> client.run(endNanos), task -> new Thread(task).start()))
                     .toList();
-            clients.forEach(CompletableFuture::join);
-            System.out.println(DONE);
-            Program.awaitKill();
-            return 0;
+            return request -> {
+                clients.forEach(CompletableFuture::join);
+                return "done";
+            };
         });
     }
 

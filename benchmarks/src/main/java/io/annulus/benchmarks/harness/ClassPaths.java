@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.harness;
 
+import io.annulus.rig.process.ChildProcess;
 import java.io.File;
 import java.io.IOException;
 import java.net.URI;
@@ -40,7 +41,7 @@ public final class ClassPaths {
         // Some releases replace classes of their libraries, so the jars of Annulus come first.
         Comparator<Path> annulusFirst = Comparator.comparing((Path jar) -> !isNamed(jar, "annulus-embedded"))
                 .thenComparing(jar -> !isNamed(jar, "annulus-"));
-        return join(jars.stream().sorted(annulusFirst).toList(), ownLibraries());
+        return join(tools(), jars.stream().sorted(annulusFirst).toList(), ownLibraries());
     }
 
     /** The benchmarks of this checkout with the other stores. Needs {@link #PEERS} to be built. */
@@ -48,6 +49,7 @@ public final class ClassPaths {
         Path target = ownCheckout().resolve(PEERS).resolve("target");
         return join(
                 List.of(target.resolve("classes")),
+                tools(),
                 jars(target.resolve("lib")),
                 ownLibraries(),
                 jars(ownJar().resolveSibling("lib")).stream()
@@ -83,9 +85,16 @@ public final class ClassPaths {
                 .toString()));
     }
 
+    /** The benchmarks and their rig, which must come before the rig of another checkout. */
+    private static List<Path> tools() throws IOException {
+        Stream<Path> rig = jars(ownJar().resolveSibling("lib")).stream().filter(jar -> isNamed(jar, "annulus-rig"));
+        return Stream.concat(Stream.of(ownJar()), rig).toList();
+    }
+
     private static List<Path> ownLibraries() throws IOException {
-        Stream<Path> libraries = jars(ownJar().resolveSibling("lib")).stream().filter(jar -> !isNamed(jar, "annulus-"));
-        return Stream.concat(Stream.of(ownJar()), libraries).toList();
+        return jars(ownJar().resolveSibling("lib")).stream()
+                .filter(jar -> !isNamed(jar, "annulus-"))
+                .toList();
     }
 
     private static List<Path> jars(Path directory) throws IOException {

@@ -1,16 +1,21 @@
 package io.annulus.benchmarks.harness;
 
+import io.annulus.rig.process.ChildProcess;
 import java.io.IOException;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.StringJoiner;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The labels and numbers of one measurement, stored as one line of flat JSON. One thread. */
 public final class Result {
@@ -20,8 +25,15 @@ public final class Result {
     private final Map<String, String> labels = new LinkedHashMap<>();
     private final Map<String, Double> numbers = new LinkedHashMap<>();
 
-    /** Reads a line that {@link #appendTo} wrote. */
-    static Result parse(String line) {
+    /** Sends the words to a child as one request, and waits for its result. */
+    public static Result ask(ChildProcess child, Duration limit, Object... words)
+            throws IOException, InterruptedException {
+        child.request(Stream.of(words).map(String::valueOf).collect(Collectors.joining(" ")));
+        return parse(child.awaitReply(limit));
+    }
+
+    /** Reads what {@link #toJson} returned. */
+    public static Result parse(String line) {
         Result result = new Result();
         Matcher field = FIELD.matcher(line);
         while (field.find()) {
@@ -58,12 +70,17 @@ public final class Result {
         return numbers.getOrDefault(name, Double.NaN);
     }
 
-    public void appendTo(Path file) throws IOException {
-        Files.writeString(file, toLine(), StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    /** A whole number. Throws if it is missing. */
+    public long whole(String name) {
+        return Objects.requireNonNull(numbers.get(name), name).longValue();
     }
 
-    String toLine() {
-        StringJoiner json = new StringJoiner(",", "{", "}\n");
+    public void appendTo(Path file) throws IOException {
+        Files.writeString(file, toJson() + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
+    }
+
+    public String toJson() {
+        StringJoiner json = new StringJoiner(",", "{", "}");
         labels.forEach((name, label) -> json.add("\"" + name + "\":\"" + label + "\""));
         numbers.forEach((name, number) -> json.add("\"" + name + "\":" + plain(number)));
         return json.toString();

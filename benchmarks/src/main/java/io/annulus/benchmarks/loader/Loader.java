@@ -1,40 +1,33 @@
 package io.annulus.benchmarks.loader;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
-import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.NodeId;
-import io.annulus.api.cluster.NodeSettings;
-import io.annulus.embedded.AnnulusConfig;
+import io.annulus.benchmarks.harness.Program;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.load.LoadDriver;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.NodeProgram;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
+import java.util.function.IntFunction;
 
 /** Puts every line of an input at W=2 and reads all back at R=2; exits with 1 when a line is missing or different. */
 public final class Loader {
 
-    private static final int FIRST_PORT = 7811;
     private static final int RETRIES = 20;
 
     private final LoaderOptions options;
     private final List<String> lines;
-    private final List<NodeProcess> others = new ArrayList<>();
     private final LongAdder retried = new LongAdder();
 
     private Loader(LoaderOptions options) throws IOException {
@@ -59,40 +52,28 @@ public final class Loader {
     }
 
     private boolean run() throws Exception {
-        Files.createDirectories(options.state());
-        String seeds = IntStream.range(0, options.nodes())
-                .mapToObj(i -> "127.0.0.1:" + (FIRST_PORT + i))
-                .collect(Collectors.joining(","));
-        for (int number = 2; number <= options.nodes(); number++) {
-            NodeProcess node = new NodeProcess(number, seeds, FIRST_PORT + number - 1, options.state());
-            others.add(node);
-            node.start();
-        }
-        try (AnnulusNode node = Annulus.start(AnnulusConfig.of(settings(seeds))
-                .withKeyspaces(KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, Math.min(3, options.nodes()))))) {
-            node.awaitServing(60);
-            node.awaitMembersUp(options.nodes(), 60);
-            return load(node.keyspace("default"));
-        } finally {
-            for (NodeProcess other : others) {
-                other.stop();
+        try (LocalCluster cluster = LocalCluster.in(options.state(), options.nodes())
+                .withProgram(NodeProgram.class, List.of("-Xmx512m", Program.OPENS))
+                .set("annulus.keyspace-default/copies", Math.min(3, options.nodes()))) {
+            // The rig counts from 0, so its first node is the last one here.
+            for (int number = 1; number <= options.nodes(); number++) {
+                cluster.node(number % options.nodes())
+                        .set("annulus.node/name", "node" + number)
+                        .set("annulus.node/rack", "rack" + number)
+                        .in(options.state().resolve("node" + number));
             }
+            AnnulusNode first = cluster.node(1 % options.nodes()).start().embedded();
+            cluster.spawn();
+            boolean isComplete = load(first.keyspace("default"), cluster.node(0));
+            for (LocalNode node : cluster.nodes()) {
+                node.stop();
+            }
+            return isComplete;
         }
     }
 
-    private NodeSettings settings(String seeds) {
-        return new NodeSettings(
-                new NodeId("node1"),
-                new Endpoint("127.0.0.1", FIRST_PORT),
-                "rack1",
-                1,
-                Arrays.stream(seeds.split(",")).map(Endpoint::parse).toList(),
-                options.state().resolve("node1"));
-    }
-
-    private boolean load(Keyspace keyspace) throws InterruptedException {
+    private boolean load(Keyspace keyspace, LocalNode victim) {
         int quorum = Math.min(2, options.nodes());
-        Pipeline pipeline = new Pipeline(options.inFlight());
         LongAdder missing = new LongAdder();
         LongAdder different = new LongAdder();
         System.out.printf(
@@ -102,8 +83,10 @@ public final class Loader {
                 options.nodes(),
                 quorum,
                 quorum);
-        Pipeline.Outcome puts =
-                pipeline.run(lines, this::nemesis, (line, i) -> put(keyspace, line, i, quorum), (i, result) -> {});
+        LoadDriver.Outcome puts = forEachLine(i -> {
+            nemesis(victim, i);
+            return put(keyspace, lines.get(i), i, quorum);
+        });
         System.out.printf(
                 Locale.ROOT,
                 "put: %,d in %.1f s, %,.0f ops/s, %,d retried, %,d failed%n",
@@ -111,44 +94,46 @@ public final class Loader {
                 puts.seconds(),
                 puts.perSecond(),
                 retried.sum(),
-                puts.failures());
-        Pipeline.Outcome gets =
-                pipeline.run(lines, i -> {}, (line, i) -> get(keyspace, line, quorum, RETRIES), (i, result) -> {
+                puts.failures().total());
+        LoadDriver.Outcome gets =
+                forEachLine(i -> get(keyspace, lines.get(i), quorum, RETRIES).thenAccept(result -> {
                     if (result.values().isEmpty()) {
                         missing.increment();
                     } else if (!result.values().stream().allMatch(value -> Arrays.equals(value, valueOf(i)))) {
                         different.increment();
                     }
-                });
+                }));
         System.out.printf(
                 Locale.ROOT,
                 "get: %,d in %.1f s, %,.0f ops/s, %,d failed%n",
                 gets.operations(),
                 gets.seconds(),
                 gets.perSecond(),
-                gets.failures());
+                gets.failures().total());
         System.out.printf(Locale.ROOT, "missing %,d, different %,d%n", missing.sum(), different.sum());
-        return puts.failures() + gets.failures() + missing.sum() + different.sum() == 0;
+        return puts.failures().total() + gets.failures().total() + missing.sum() + different.sum() == 0;
     }
 
-    private void nemesis(int index) {
-        if (!options.kill() || others.isEmpty()) {
+    private LoadDriver.Outcome forEachLine(IntFunction<CompletionStage<?>> operation) {
+        LoadDriver.Outcome outcome = LoadDriver.run(lines.size(), options.inFlight(), operation);
+        outcome.failures().lines().forEach(System.err::println);
+        return outcome;
+    }
+
+    private void nemesis(LocalNode victim, int index) {
+        if (!options.kill()) {
             return;
         }
-        NodeProcess victim = others.get(others.size() - 1);
         try {
             if (index == lines.size() / 3) {
                 System.out.printf(Locale.ROOT, "kill -9 of node %d at line %,d%n", options.nodes(), index);
                 victim.kill();
             } else if (index == lines.size() / 3 * 2) {
                 System.out.printf(Locale.ROOT, "restart of node %d at line %,d%n", options.nodes(), index);
-                victim.start();
+                victim.spawn();
             }
         } catch (IOException e) {
             throw new IllegalStateException("node " + options.nodes() + " could not be restarted", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IllegalStateException("interrupted", e);
         }
     }
 

@@ -1,147 +1,175 @@
 package io.annulus.benchmarks.regions;
 
-import io.annulus.api.KeyspaceMode;
-import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Keyspace;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
-import io.annulus.embedded.AnnulusConfig;
+import io.annulus.benchmarks.harness.Result;
 import io.annulus.embedded.AnnulusNode;
-import java.io.BufferedReader;
+import io.annulus.rig.load.LatencyHistogram;
+import io.annulus.rig.load.LoadDriver;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.NodeProgram;
+import io.annulus.spi.health.Blocking;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.Collectors;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.LockSupport;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
-/** A node that {@link RegionBenchmark} steers through its standard input. The arguments are its directory, the credentials, its host, its number and the ring's size. */
+/**
+ * A node that {@link RegionBenchmark} steers. It writes new keys on a fixed schedule, so that a process in another region knows when each was
+ * due. All processes share the monotonic clock.
+ */
 public final class LinkedNode {
-    static final int GATEWAY_PORT = 7_900;
+    static final String KEYSPACE = "bench";
+    static final int VALUE_BYTES = 1_000;
+    static final int PER_SECOND = 2_000;
 
-    private static final int PORT = 7_800;
-    private static final String KEYSPACE = "bench";
     private static final int START_SECONDS = 180;
+    private static final long SECOND_NANOS = TimeUnit.SECONDS.toNanos(1);
+    private static final int SAMPLED = 100;
+    private static final long LOOK_NANOS = TimeUnit.MILLISECONDS.toNanos(25);
+    private static final long PATIENCE_NANOS = TimeUnit.SECONDS.toNanos(10);
+    private static final int BATCH = 5_000;
 
     private final AnnulusNode node;
-    private final SteadyWrites writes;
+    private final Keyspace keyspace;
+    private CompletableFuture<LoadDriver.Outcome> writes;
+
+    /** Set by the main thread and read by the writing one. */
+    private volatile boolean isStopped;
 
     private LinkedNode(AnnulusNode node) {
         this.node = node;
-        this.writes = new SteadyWrites(node.keyspace(KEYSPACE));
+        this.keyspace = node.keyspace(KEYSPACE);
     }
 
-    public static void main(String[] arguments) throws IOException {
-        int number = Integer.parseInt(arguments[3]);
-        int size = Integer.parseInt(arguments[4]);
-        int base = number / 10 * 10;
-        AnnulusNode node = AnnulusConfig.in(Path.of(arguments[0]))
-                .withName("node" + number)
-                .withAddress(arguments[2], PORT + number)
-                .withSeeds(IntStream.rangeClosed(1, size)
-                        .mapToObj(i -> arguments[2] + ":" + (PORT + base + i))
-                        .toArray(String[]::new))
-                .withClusterKey(Path.of(arguments[0]).resolveSibling("cluster.key"))
-                .withKeyspaces(KeyspaceSettings.of(KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, 3))
-                .with("gateway.port", Integer.toString(GATEWAY_PORT + number))
-                .with("credentials.directory", arguments[1])
-                .start();
-        node.awaitServing(START_SECONDS);
-        node.awaitMembersUp(size, START_SECONDS);
-        reply();
-        LinkedNode steered = new LinkedNode(node);
-        Thread.setDefaultUncaughtExceptionHandler((thread, failure) -> {
-            failure.printStackTrace();
-            Runtime.getRuntime().halt(1);
+    public static void main(String[] settings) {
+        NodeProgram.run(settings, node -> {
+            node.awaitMembersUp(
+                    node.annulus().ring().ring().orElseThrow().members().size(), START_SECONDS);
+            LinkedNode steered = new LinkedNode(node);
+            return request -> steered.answer(request.split(" ")).toJson();
         });
-        new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8))
-                .lines()
-                .forEach(line -> steered.obey(line.split(" ")));
-        Runtime.getRuntime().halt(0);
     }
 
-    private void obey(String[] words) {
-        IntUnaryOperator number = index -> Integer.parseInt(words[index]);
+    static byte[] key(long number) {
+        return String.format(Locale.ROOT, "key%09d", number).getBytes(StandardCharsets.US_ASCII);
+    }
+
+    private Result answer(String[] words) throws IOException {
+        IntFunction<Integer> number = index -> Integer.valueOf(words[index]);
+        Result reply = new Result();
         switch (words[0]) {
-            case "write" ->
-                new Thread(() -> write(
-                                number.applyAsInt(1),
-                                number.applyAsInt(2),
-                                Long.parseLong(words[3]),
-                                number.applyAsInt(4)))
-                        .start();
-            case "stop" -> writes.stop();
-            case "lag" -> reply(writes.lag(number.applyAsInt(1), number.applyAsInt(2), Long.parseLong(words[3])));
-            case "found" -> reply(writes.isFound(number.applyAsInt(1)) ? 1 : 0);
-            case "count" -> reply(writes.count());
-            case "truncate" -> await(node.annulus().truncate(KEYSPACE));
-            case "fill" -> {
-                writes.fill(number.applyAsInt(1), number.applyAsInt(2));
-                reply();
-            }
-            case "credentials" -> createCredentials(words);
-            case "add" ->
-                await(node.regions()
-                        .add(
-                                words[1],
-                                RegionLink.to(
-                                        words[2],
-                                        Stream.of(words[3].split(","))
-                                                .map(Endpoint::parse)
-                                                .toList(),
-                                        Set.of(KEYSPACE)),
-                                true));
-            case "detach" -> await(node.regions().detach(words[1]));
-            case "sync" -> await(node.regions().sync(words[1]));
-            case "status" -> status();
+            case "write" -> beginWrites(number.apply(1), number.apply(2), Long.parseLong(words[3]), number.apply(4));
+            case "stop" -> isStopped = true;
+            case "written" -> report(writes.join(), reply);
+            case "lag" -> reply.put("lag", lag(number.apply(1), number.apply(2), Long.parseLong(words[3])));
+            case "found" -> reply.put("found", isFound(number.apply(1)) ? 1 : 0);
+            case "count" -> reply.put("count", count());
+            case "truncate" -> Blocking.await(node.annulus().truncate(KEYSPACE));
+            case "fill" -> fill(IntStream.range(number.apply(1), number.apply(2)));
+            case "credentials" -> node.regions().createCredentials(words[1], words[2], Optional.empty());
+            case "add" -> link(words[1], words[2], words[3].split(","));
+            case "detach" -> Blocking.await(node.regions().detach(words[1]));
+            case "sync" -> Blocking.await(node.regions().sync(words[1]));
+            case "status" -> status(reply);
             default -> throw new IllegalArgumentException("Unknown command " + words[0]);
         }
+        return reply;
     }
 
-    private void write(int first, int count, long startNanos, int perSecond) {
-        FailureCounts failures = new FailureCounts();
-        long[] result = writes.write(first, count, startNanos, perSecond, failures);
-        failures.lines().forEach(line -> System.out.println(Puppet.REMARK + line));
-        reply(result);
+    private void link(String own, String other, String[] gateways) {
+        List<Endpoint> endpoints = Stream.of(gateways).map(Endpoint::parse).toList();
+        Blocking.await(node.regions().add(own, RegionLink.to(other, endpoints, Set.of(KEYSPACE)), true));
+    }
+
+    private void fill(IntStream numbers) {
+        NumberedKeys.putAll(
+                keyspace,
+                numbers.mapToObj(i -> Map.entry(key(i), NumberedKeys.value(i, VALUE_BYTES))),
+                BATCH,
+                WriteOptions.all().withTimeoutMillis(30_000));
+    }
+
+    private void beginWrites(int first, int count, long startNanos, int perSecond) {
+        IntFunction<CompletionStage<?>> put =
+                i -> keyspace.put(key(first + i), NumberedKeys.value(first + i, VALUE_BYTES));
+        isStopped = false;
+        writes = CompletableFuture.supplyAsync(
+                () -> LoadDriver.pace(startNanos, perSecond, i -> i < count && !isStopped, put),
+                task -> new Thread(task, "bench-writes").start());
+    }
+
+    private static void report(LoadDriver.Outcome outcome, Result reply) {
+        reply.put("p99_us", outcome.latencies().percentile(99) / 1e3)
+                .put("writes", outcome.operations())
+                .put("failed", outcome.failures().total())
+                .put("failures", String.join("|", outcome.failures().lines()));
     }
 
     /** A link that was added through another node counts as down until this node has the new ring. */
-    private void status() {
-        List<LinkStatus> links = node.regions().survey().toCompletableFuture().join();
+    private void status(Result reply) {
+        List<LinkStatus> links = Blocking.await(node.regions().survey());
         System.err.println(links);
-        if (links.isEmpty()) {
-            reply(LinkStatus.State.DOWN.ordinal(), 0, 0, 0);
-        } else {
-            LinkStatus link = links.get(0);
-            reply(link.state().ordinal(), link.lagMillis(), link.lastSyncMillis(), link.lagBytes());
+        Optional<LinkStatus> link = links.stream().findFirst();
+        reply.put(
+                        "state",
+                        link.map(LinkStatus::state)
+                                .orElse(LinkStatus.State.DOWN)
+                                .name())
+                .put("lag_ms", link.map(LinkStatus::lagMillis).orElse(0L))
+                .put("synced_ms", link.map(LinkStatus::lastSyncMillis).orElse(0L))
+                .put("lag_bytes", link.map(LinkStatus::lagBytes).orElse(0L));
+    }
+
+    /** In the other region: returns the p99 of the time until a quorum read finds a write, in milliseconds. */
+    private long lag(int first, int count, long startNanos) {
+        LatencyHistogram lags = LatencyHistogram.local();
+        for (int offset = 0; offset < count; offset += SAMPLED) {
+            long dueNanos = startNanos + offset * SECOND_NANOS / PER_SECOND;
+            LockSupport.parkNanos(dueNanos - System.nanoTime());
+            while (!isFound(first + offset) && System.nanoTime() - dueNanos < PATIENCE_NANOS) {
+                LockSupport.parkNanos(LOOK_NANOS);
+            }
+            lags.record(System.nanoTime() - dueNanos);
         }
+        return lags.percentile(99) / 1_000_000;
     }
 
-    private void createCredentials(String[] words) {
-        try {
-            reply(node.regions()
-                    .createCredentials(words[1], words[2], Optional.empty())
-                    .size());
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
+    /** The number of keys that a quorum has. */
+    private long count() {
+        long count = 0;
+        for (Optional<Cursor> next = Optional.of(Cursor.start().keysOnly()); next.isPresent(); ) {
+            Chunk<Item> page = keyspace.iterate(next.get(), ReadOptions.quorum().withTimeoutMillis(30_000))
+                    .toCompletableFuture()
+                    .join();
+            count += page.items().size();
+            next = page.next();
         }
+        return count;
     }
 
-    private static void await(CompletionStage<?> change) {
-        change.toCompletableFuture().join();
-        reply();
-    }
-
-    private static void reply(long... numbers) {
-        System.out.println(
-                LongStream.of(numbers).mapToObj(number -> " " + number).collect(Collectors.joining("", "=", "")));
+    private boolean isFound(int number) {
+        return keyspace.get(key(number))
+                .handle((result, failure) -> result instanceof ReadResult.Found)
+                .toCompletableFuture()
+                .join();
     }
 }

@@ -1,23 +1,23 @@
 package io.annulus.benchmarks.regions;
 
-import io.annulus.api.region.LinkStatus;
-import io.annulus.benchmarks.harness.JavaCommand;
 import io.annulus.benchmarks.harness.Program;
+import io.annulus.benchmarks.harness.Result;
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.embedded.AnnulusConfig;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
-import java.util.ArrayList;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.Collectors;
-import java.util.stream.IntStream;
-import java.util.stream.Stream;
 
 /**
  * Prints the rows of {@code benchmarks/regions} for two rings of three nodes, each node a process. The arguments are a directory, the program
@@ -26,20 +26,23 @@ import java.util.stream.Stream;
 public final class RegionBenchmark {
     private static final List<String> HOSTS = List.of("10.78.0.1", "10.78.0.2");
     private static final int NODES = 3;
-    private static final int WINDOW_WRITES = 30 * SteadyWrites.PER_SECOND;
-    private static final int KEY_AND_VALUE_BYTES = SteadyWrites.key(0).length + SteadyWrites.VALUE_BYTES;
+    private static final Duration REPLY_LIMIT = Duration.ofHours(12);
+    private static final int WINDOW_WRITES = 30 * LinkedNode.PER_SECOND;
+    private static final int KEY_AND_VALUE_BYTES = LinkedNode.key(0).length + LinkedNode.VALUE_BYTES;
 
     private final Path directory;
     private final List<String> namespaces;
-    private final List<Puppet> east = new ArrayList<>();
-    private final List<Puppet> west = new ArrayList<>();
-    private final Puppet line;
+    private final LocalCluster east;
+    private final LocalCluster west;
+    private final ChildProcess line;
     private int written;
 
     private RegionBenchmark(Path directory, String longLink, List<String> namespaces) throws IOException {
         this.directory = directory;
         this.namespaces = namespaces;
-        this.line = new Puppet(
+        this.east = ring("east", 0, NODES, "keys");
+        this.west = ring("west", 1, NODES, "keys");
+        this.line = ChildProcess.start(
                 List.of(longLink, "80", namespaces.get(0), HOSTS.get(0), namespaces.get(1), HOSTS.get(1)),
                 directory.resolve("link.log"));
     }
@@ -47,8 +50,8 @@ public final class RegionBenchmark {
     public static void main(String[] arguments) throws InterruptedException {
         Program.runCommand("", List.of(), () -> {
             RegionOptions options = RegionOptions.parse(List.of(arguments).subList(4, arguments.length));
-            RegionBenchmark benchmark =
-                    new RegionBenchmark(Path.of(arguments[0]), arguments[1], List.of(arguments[2], arguments[3]));
+            RegionBenchmark benchmark = new RegionBenchmark(
+                    Path.of(arguments[0]).toAbsolutePath(), arguments[1], List.of(arguments[2], arguments[3]));
             benchmark.start();
             if (options.isOnlyCut()) {
                 benchmark.warmUp(options);
@@ -62,22 +65,17 @@ public final class RegionBenchmark {
         });
     }
 
-    private void start() throws IOException {
-        line.reply();
+    private void start() throws IOException, InterruptedException {
+        line.awaitOutput("= 0\n");
         AnnulusConfig.createClusterKey(directory.resolve("cluster.key"));
-        for (int i = 1; i <= NODES; i++) {
-            east.add(launch(0, i, NODES, "keys"));
-            west.add(launch(1, 10 + i, NODES, "keys"));
-        }
-        for (Puppet node : Stream.concat(east.stream(), west.stream()).toList()) {
-            node.reply();
-        }
-        east.get(0).ask("credentials", "east", "west");
+        east.spawn();
+        west.spawn();
+        ask(east, "credentials", "east", "west");
     }
 
     /** Stands in for the other rows: fills both regions, and writes at the rate of the cut while the link is up. */
     private void warmUp(RegionOptions options) throws IOException, InterruptedException {
-        east.get(0).ask("fill", 0, options.keys());
+        ask(east, "fill", 0, options.keys());
         written = options.keys();
         link();
         write(options.warmSeconds() * options.perSecond(), System.nanoTime(), options.perSecond());
@@ -86,23 +84,23 @@ public final class RegionBenchmark {
 
     /** A smaller fill comes first, because the compilers of six JVMs would otherwise take half of the processors. */
     private void fill(int keys) throws IOException, InterruptedException {
-        east.get(0).ask("fill", 0, keys / 2);
+        ask(east, "fill", 0, keys / 2);
         link();
         detach();
-        west.get(0).ask("truncate");
-        east.get(0).ask("fill", keys / 2, keys);
+        ask(west, "truncate");
+        ask(east, "fill", keys / 2, keys);
         written = keys;
         long start = System.nanoTime();
         link();
         double seconds = (System.nanoTime() - start) / 1e9;
         double rate = (double) keys * KEY_AND_VALUE_BYTES / seconds / 1e6;
-        long found = west.get(0).ask("count")[0];
-        long before = travelled();
-        long lastSync = east.get(1).ask("status")[2];
-        east.get(0).ask("sync", "west");
+        long found = ask(west, "count").whole("count");
+        long before = tellLine("count");
+        long lastSync = status().whole("synced_ms");
+        ask(east, "sync", "west");
         awaitUp(lastSync);
-        long bytes = travelled() - before;
-        row(
+        long bytes = tellLine("count") - before;
+        ScaleRow.print(
                 String.format(Locale.ROOT, "a new region filled with %,d keys", keys),
                 "20 MB/s; a second full sync under 1 MB",
                 found == keys && rate >= 20 && bytes < 1_000_000,
@@ -120,13 +118,13 @@ public final class RegionBenchmark {
         pin("0", "1");
         window();
         long start = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(100);
-        west.get(0).tell("lag", written, WINDOW_WRITES, start);
-        long linked = write(WINDOW_WRITES, start, SteadyWrites.PER_SECOND);
-        long lag = west.get(0).reply()[0];
+        west.node(0).process().request("lag " + written + " " + WINDOW_WRITES + " " + start);
+        long linked = write(WINDOW_WRITES, start, LinkedNode.PER_SECOND);
+        long lag = Result.parse(west.node(0).process().awaitReply(REPLY_LIMIT)).whole("lag");
         detach();
         window();
         long alone = window();
-        row(
+        ScaleRow.print(
                 "2,000 writes a second of 1 kB, 80 ms round trip",
                 "lag p99 under 1 s; local p99 at most 1.2 times that without a link",
                 lag < 1_000 && linked <= 1.2 * alone,
@@ -142,22 +140,22 @@ public final class RegionBenchmark {
 
     /** A ring that calls itself east: first without credentials, then with the key of another link and the certificate of this one. */
     private void strangers() throws IOException, InterruptedException {
-        west.get(0).ask("credentials", "north", "west");
+        ask(west, "credentials", "north", "west");
         int key = written++;
         boolean isShutOut = true;
-        try (Puppet stranger = launch(0, 21, 1, "stolen")) {
-            stranger.reply();
-            stranger.ask("write", key, 1, System.nanoTime(), 1);
-            stranger.ask("add", "east", "west", gateways(1));
+        try (LocalCluster stranger = ring("stranger", 0, 1, "stolen").spawn()) {
+            ask(stranger, "write", key, 1, System.nanoTime(), 1);
+            awaitWrites(stranger);
+            ask(stranger, "add", "east", "west", west.seeds());
             for (int attempt = 0; attempt < 2; attempt++) {
                 TimeUnit.SECONDS.sleep(4);
-                isShutOut &= stranger.ask("status")[0] == LinkStatus.State.DOWN.ordinal()
-                        && stranger.ask("count")[0] == 1
-                        && west.get(0).ask("found", key)[0] == 0;
+                isShutOut &= ask(stranger, "status").label("state").equals("DOWN")
+                        && ask(stranger, "count").whole("count") == 1
+                        && ask(west, "found", key).whole("found") == 0;
                 forgeCredentials();
             }
         }
-        row(
+        ScaleRow.print(
                 "a peer without credentials, or with another link's",
                 "nothing read or written",
                 isShutOut,
@@ -183,22 +181,23 @@ public final class RegionBenchmark {
 
     /** The writes go on, so the bytes that are missing include those written until the regions have caught up. */
     private void cut(int seconds, int perSecond) throws IOException, InterruptedException {
-        long before = line.ask("cut")[0];
-        east.get(0).tell("write", written, Integer.MAX_VALUE - written, System.nanoTime(), perSecond);
+        long before = tellLine("cut");
+        ask(east, "write", written, Integer.MAX_VALUE - written, System.nanoTime(), perSecond);
         TimeUnit.SECONDS.sleep(seconds / 5);
-        east.remove(NODES - 1).close();
-        west.remove(NODES - 1).close();
+        east.node(NODES - 1).kill();
+        west.node(NODES - 1).kill();
         TimeUnit.SECONDS.sleep(seconds - seconds / 5);
-        line.ask("heal");
+        tellLine("heal");
         long healed = System.nanoTime();
         // The lag in time counts the killed node for good. Each of the two others may be 2 s behind.
-        awaitStatus(status -> status[3] <= 4L * perSecond * KEY_AND_VALUE_BYTES);
+        awaitStatus(status -> status.whole("lag_bytes") <= 4L * perSecond * KEY_AND_VALUE_BYTES);
         double took = (System.nanoTime() - healed) / 1e9;
-        long[] writes = east.get(0).ask("stop");
-        awaitStatus(status -> status[0] == LinkStatus.State.UP.ordinal() && status[3] == 0);
-        double times = (travelled() - before) / ((double) writes[1] * KEY_AND_VALUE_BYTES);
-        long lost = east.get(0).ask("count")[0] - west.get(0).ask("count")[0];
-        row(
+        ask(east, "stop");
+        Result writes = awaitWrites(east);
+        awaitStatus(status -> status.label("state").equals("UP") && status.whole("lag_bytes") == 0);
+        double times = (tellLine("count") - before) / ((double) writes.whole("writes") * KEY_AND_VALUE_BYTES);
+        long lost = ask(east, "count").whole("count") - ask(west, "count").whole("count");
+        ScaleRow.print(
                 String.format(
                         Locale.ROOT,
                         "the link cut for %d s at %,d writes a second, with a node killed on each side after %d s",
@@ -206,89 +205,103 @@ public final class RegionBenchmark {
                         perSecond,
                         seconds / 5),
                 "no local write fails; caught up within 2 minutes; at most 1.2 times the missing bytes",
-                writes[2] == 0 && took <= 120 && times <= 1.2 && lost == 0,
+                writes.whole("failed") == 0 && took <= 120 && times <= 1.2 && lost == 0,
                 "caught up in %.0f s; %.2f times the bytes; of %,d writes %d failed and %d are missing",
                 took,
                 times,
-                writes[1],
-                writes[2],
+                writes.whole("writes"),
+                writes.whole("failed"),
                 lost);
     }
 
-    private long window() throws IOException {
-        return write(WINDOW_WRITES, System.nanoTime(), SteadyWrites.PER_SECOND);
+    private long window() throws IOException, InterruptedException {
+        return write(WINDOW_WRITES, System.nanoTime(), LinkedNode.PER_SECOND);
     }
 
-    private long write(int count, long startNanos, int perSecond) throws IOException {
+    private long write(int count, long startNanos, int perSecond) throws IOException, InterruptedException {
         written += count;
-        long[] result = east.get(0).ask("write", written - count, count, startNanos, perSecond);
+        ask(east, "write", written - count, count, startNanos, perSecond);
+        Result result = awaitWrites(east);
         System.err.printf(
-                Locale.ROOT, "A window of writes had a p99 of %.1f ms and %d failures.%n", result[0] / 1e3, result[2]);
-        return result[0];
+                Locale.ROOT,
+                "A window of writes had a p99 of %.1f ms and %d failures.%n",
+                result.number("p99_us") / 1e3,
+                result.whole("failed"));
+        return result.whole("p99_us");
+    }
+
+    private static Result awaitWrites(LocalCluster ring) throws IOException, InterruptedException {
+        Result result = ask(ring, "written");
+        result.label("failures").replace('|', '\n').lines().forEach(System.err::println);
+        return result;
     }
 
     private void link() throws IOException, InterruptedException {
-        west.get(0).ask("add", "west", "east", gateways(0));
-        east.get(0).ask("add", "east", "west", gateways(1));
+        ask(west, "add", "west", "east", east.seeds());
+        ask(east, "add", "east", "west", west.seeds());
         awaitUp(0);
     }
 
-    private void detach() throws IOException {
-        east.get(0).ask("detach", "west");
-        west.get(0).ask("detach", "east");
+    private void detach() throws IOException, InterruptedException {
+        ask(east, "detach", "west");
+        ask(west, "detach", "east");
     }
 
     private void awaitUp(long syncedAfterMillis) throws IOException, InterruptedException {
-        awaitStatus(status ->
-                status[0] == LinkStatus.State.UP.ordinal() && status[1] <= 2_000 && status[2] > syncedAfterMillis);
+        awaitStatus(status -> status.label("state").equals("UP")
+                && status.whole("lag_ms") <= 2_000
+                && status.whole("synced_ms") > syncedAfterMillis);
     }
 
-    /** @param condition gets the state, the lag in milliseconds, the time of the last full sync and the lag in bytes */
-    private void awaitStatus(Predicate<long[]> condition) throws IOException, InterruptedException {
+    private void awaitStatus(Predicate<Result> condition) throws IOException, InterruptedException {
         do {
             TimeUnit.MILLISECONDS.sleep(500);
-        } while (!condition.test(east.get(1).ask("status")));
+        } while (!condition.test(status()));
     }
 
-    /** The bytes of the IP packets in both directions. */
-    private long travelled() throws IOException {
-        return line.ask("count")[0];
+    private Result status() throws IOException, InterruptedException {
+        return Result.ask(east.node(1).process(), REPLY_LIMIT, "status");
+    }
+
+    private static Result ask(LocalCluster ring, Object... words) throws IOException, InterruptedException {
+        return Result.ask(ring.node(0).process(), REPLY_LIMIT, words);
+    }
+
+    /** Returns the bytes of the IP packets that the line has carried in both directions. */
+    private long tellLine(String command) throws IOException, InterruptedException {
+        int seen = line.output().length();
+        line.request(command);
+        line.awaitReady(() -> line.output().indexOf('\n', seen) >= 0);
+        return Long.parseLong(line.output().substring(seen).replace("=", "").strip());
     }
 
     private void pin(String eastern, String western) throws IOException, InterruptedException {
         for (int i = 0; i < NODES; i++) {
-            east.get(i).pin(eastern);
-            west.get(i).pin(western);
+            pin(east.node(i).process(), eastern);
+            pin(west.node(i).process(), western);
         }
-        line.pin(western);
+        pin(line, western);
     }
 
-    private static String gateways(int side) {
-        return IntStream.rangeClosed(1, NODES)
-                .mapToObj(i -> HOSTS.get(side) + ":" + (LinkedNode.GATEWAY_PORT + 10 * side + i))
-                .collect(Collectors.joining(","));
+    private void pin(ChildProcess process, String processors) throws IOException, InterruptedException {
+        List<String> command = List.of("taskset", "-a", "-p", "-c", processors, Long.toString(process.pid()));
+        // A thread that ends meanwhile fails the command, so the status says nothing.
+        ChildProcess.start(command, directory.resolve("taskset.log")).awaitExit(REPLY_LIMIT);
     }
 
-    private Puppet launch(int side, int number, int size, String credentials) throws IOException {
-        List<String> command = new ArrayList<>(List.of("ip", "netns", "exec", namespaces.get(side)));
-        command.addAll(JavaCommand.of(
-                directory.resolve("tmp"),
-                List.of("-Xmx1g", "--add-opens=java.base/java.lang=ALL-UNNAMED"),
-                System.getProperty("java.class.path"),
-                LinkedNode.class.getName(),
-                Stream.of(
-                                directory.resolve("node" + number),
-                                directory.resolve(credentials),
-                                HOSTS.get(side),
-                                number,
-                                size)
-                        .map(String::valueOf)
-                        .toList()));
-        return new Puppet(command, directory.resolve("node" + number + ".log"));
-    }
-
-    private static void row(String what, String goal, boolean isMet, String format, Object... values) {
-        System.out.println("| Real: " + what + " | " + goal + " | " + String.format(Locale.ROOT, format, values)
-                + (isMet ? " |" : " **missed** |"));
+    /** Each gateway has the number of its node's port, so the seeds are also the addresses of the gateways. */
+    private LocalCluster ring(String name, int side, int size, String credentials) throws IOException {
+        LocalCluster ring = LocalCluster.in(directory.resolve(name), size)
+                .withProgram(LinkedNode.class, List.of("-Xmx1g", Program.OPENS))
+                .withKeyspace(LinkedNode.KEYSPACE, "last-write-wins")
+                .set("key.file", directory.resolve("cluster.key"))
+                .set("credentials.directory", directory.resolve(credentials));
+        for (LocalNode node : ring.nodes()) {
+            node.at(HOSTS.get(side)).set("gateway.port", node.port()).under(child -> {
+                child.command().addAll(0, List.of("ip", "netns", "exec", namespaces.get(side)));
+                return child;
+            });
+        }
+        return ring;
     }
 }

@@ -22,7 +22,7 @@ record RegionOptions(boolean isOnlyCut, int keys, int cutSeconds, int perSecond,
                 arguments.flag("--only-cut"),
                 arguments.number("--keys", 1_000_000, 1, 100_000_000),
                 arguments.number("--seconds", 300, 0, 3_600),
-                arguments.number("--rate", SteadyWrites.PER_SECOND, 1, 100_000),
+                arguments.number("--rate", LinkedNode.PER_SECOND, 1, 100_000),
                 arguments.number("--warm", 60, 0, 3_600));
         arguments.rejectUnknown();
         return options;

@@ -2,6 +2,9 @@ package io.annulus.benchmarks.scale;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,19 +26,18 @@ public final class BatchReads {
 
     private final Keyspace keyspace;
     private final List<byte[]> keys =
-            LongStream.range(0, KEYS).mapToObj(LoopbackNodes::key).toList();
+            LongStream.range(0, KEYS).mapToObj(NumberedKeys::key).toList();
     private long refusals;
 
     private BatchReads(Keyspace keyspace) {
         this.keyspace = keyspace;
     }
 
-    public static void main(String[] arguments) throws IOException {
-        try (LoopbackNodes nodes = new LoopbackNodes(3, port -> port)) {
-            nodes.startRing();
-            nodes.fill(KEYS, 1_000, 64);
-            nodes.node(2).close();
-            new BatchReads(nodes.keyspace(0)).compare();
+    public static void main(String[] arguments) throws IOException, InterruptedException {
+        try (LocalCluster nodes = Rings.of(3, Rings.LATEST).start()) {
+            NumberedKeys.fill(Rings.keyspace(nodes, 0), KEYS, 1_000, 64);
+            nodes.node(2).stop();
+            new BatchReads(Rings.keyspace(nodes, 0)).compare();
         }
     }
 

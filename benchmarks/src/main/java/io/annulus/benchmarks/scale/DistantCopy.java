@@ -1,13 +1,12 @@
 package io.annulus.benchmarks.scale;
 
-import io.annulus.api.cluster.Member;
-import io.annulus.api.cluster.MemberView;
-import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Topology;
-import io.annulus.benchmarks.harness.DelayRelay;
-import io.annulus.embedded.AnnulusNode;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.Relay;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -21,7 +20,7 @@ import java.util.stream.Stream;
 public final class DistantCopy {
 
     private static final int VALUE_BYTES = 1_000;
-    private static final int JOINING = 3;
+    private static final int FOUNDERS = 3;
     private static final long POLL_MILLIS = 250;
 
     private DistantCopy() {}
@@ -30,18 +29,20 @@ public final class DistantCopy {
         long megabytes = arguments.length < 1 ? 1_000 : Long.parseLong(arguments[0]);
         long roundTripMillis = arguments.length < 2 ? 70 : Long.parseLong(arguments[1]);
         List<String> settings = Stream.of(arguments).skip(2).toList();
-        try (DelayRelay relay = new DelayRelay();
-                LoopbackNodes nodes = new LoopbackNodes(JOINING + 1, relay::portFor)) {
-            nodes.configure(settings);
-            AnnulusNode first = nodes.startRing();
-            nodes.fill(megabytes * 1_000_000 / VALUE_BYTES, VALUE_BYTES, 128);
+        try (Relay relay = new Relay();
+                LocalCluster nodes = Rings.of(FOUNDERS, Rings.LATEST)
+                        .set(settings)
+                        .through(relay::portFor)
+                        .start()) {
+            NumberedKeys.fill(Rings.keyspace(nodes, 0), megabytes * 1_000_000 / VALUE_BYTES, VALUE_BYTES, 128);
             relay.setRoundTrip(roundTripMillis);
-            Topology topology = nodes.startNext().topology();
-            nodes.awaitAll();
-
-            topology.add(new RingChange.Join(joining(first)))
-                    .toCompletableFuture()
-                    .join();
+            LocalNode joining = nodes.add();
+            Topology topology = joining.advertise(relay.portFor(joining.port()))
+                    .start()
+                    .embedded()
+                    .topology();
+            nodes.awaitServing();
+            topology.add(Rings.joinOf(joining.embedded())).toCompletableFuture().join();
             topology.commit(false).toCompletableFuture().join();
             long start = System.nanoTime();
             long bytes = awaitCopy(topology);
@@ -57,15 +58,6 @@ public final class DistantCopy {
                     bytes / 1e6,
                     seconds);
         }
-    }
-
-    private static RingMember joining(AnnulusNode observer) {
-        Member member = observer.annulus().members().stream()
-                .map(MemberView::member)
-                .filter(any -> any.node().name().equals(LoopbackNodes.nameOf(JOINING)))
-                .findFirst()
-                .orElseThrow();
-        return new RingMember(member.node(), member.endpoint(), member.storeId(), member.rack(), member.weight());
     }
 
     /** Returns the bytes that were copied at the last report. Fails if the copy stalls. */
@@ -87,7 +79,7 @@ public final class DistantCopy {
                     || job.state().isEnd()) {
                 return bytes;
             }
-            if (System.nanoTime() - progressNanos > TimeUnit.SECONDS.toNanos(LoopbackNodes.LIMIT_SECONDS)) {
+            if (System.nanoTime() - progressNanos > TimeUnit.SECONDS.toNanos(Rings.LIMIT_SECONDS)) {
                 throw new IOException("The copy has stalled: " + job);
             }
             Thread.sleep(POLL_MILLIS);

@@ -2,20 +2,20 @@ package io.annulus.benchmarks.scale;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.bulk.StoredRecord;
-import io.annulus.api.cluster.Member;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
-import io.annulus.api.ring.RingChange;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.transfer.Export;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
-import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.benchmarks.harness.Machine;
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.Directories;
+import io.annulus.rig.process.LocalCluster;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -56,28 +56,25 @@ public final class ExportAndImport {
         try {
             new ExportAndImport(arguments.length == 0 ? 1_000_000 : Integer.parseInt(arguments[0])).run(directory);
         } finally {
-            OutputDirectory.deleteTree(directory);
+            Directories.deleteTree(directory);
         }
     }
 
     private void run(Path directory) throws IOException, InterruptedException {
         Path file = directory.resolve("export");
         String export = export(file);
-        try (LoopbackNodes target = new LoopbackNodes(1, port -> port)) {
-            target.useCausalKeyspace();
-            target.startNext();
-            target.awaitAll();
-            boolean isOnceInFile = isEachOnce(visit -> read(file, target.keyspace(0), visit));
+        try (LocalCluster target = Rings.of(1, Rings.CAUSAL).start()) {
+            boolean isOnceInFile = isEachOnce(visit -> read(file, Rings.keyspace(target, 0), visit));
             long start = System.nanoTime();
-            long before = liveHeap();
-            Import.run(target.keyspace(0), file, FileFormat.EXACT, Import.Existing.REFUSE, sampling(() -> {}));
+            long before = Machine.liveHeap();
+            Import.run(Rings.keyspace(target, 0), file, FileFormat.EXACT, Import.Existing.REFUSE, sampling(() -> {}));
             String imported = String.format(
                     Locale.ROOT,
                     "import %.0f s, heap %+d MB",
                     (System.nanoTime() - start) / 1e9,
                     mostHeap - before >> 20);
-            boolean isOnceInTarget =
-                    isEachOnce(visit -> TypedMap.of(target.keyspace(0), Codecs.BYTES, Codecs.BYTES, Siblings.newest())
+            boolean isOnceInTarget = isEachOnce(
+                    visit -> TypedMap.of(Rings.keyspace(target, 0), Codecs.BYTES, Codecs.BYTES, Siblings.newest())
                             .forEach(visit));
             ScaleRow.print(
                     String.format(
@@ -93,34 +90,27 @@ public final class ExportAndImport {
     }
 
     private String export(Path file) throws IOException, InterruptedException {
-        try (LoopbackNodes source = new LoopbackNodes(4, port -> port)) {
-            source.useCausalKeyspace();
-            source.startRing();
-            AnnulusNode joining = source.startNext();
-            source.awaitAll();
-            for (int first = 0; first < keys; first += BATCH_KEYS) {
-                write(
-                        source.keyspace(0),
-                        LongStream.range(first, Math.min(keys, first + BATCH_KEYS)),
-                        WriteOptions.defaults());
-            }
-            long before = liveHeap();
+        try (LocalCluster source = Rings.of(3, Rings.CAUSAL).start()) {
+            AnnulusNode joining = source.add().start().embedded();
+            source.awaitServing();
+            write(Rings.keyspace(source, 0), LongStream.range(0, keys), WriteOptions.defaults());
+            long before = Machine.liveHeap();
             long start = System.nanoTime();
             long epoch = joining.annulus().ring().ring().orElseThrow().epoch();
-            Member self = joining.annulus().status().self();
             joining.topology()
-                    .add(new RingChange.Join(
-                            new RingMember(self.node(), self.endpoint(), self.storeId(), self.rack(), self.weight())))
+                    .add(Rings.joinOf(joining))
                     .thenCompose(plan -> joining.topology().commit(true))
                     .toCompletableFuture()
                     .join();
             SplittableRandom random = new SplittableRandom(1);
             Export.run(
-                    source.keyspace(1),
+                    Rings.keyspace(source, 1),
                     file,
                     FileFormat.EXACT,
                     sampling(() -> write(
-                            source.keyspace(2), random.longs(50, -100_000, 0).distinct(), WriteOptions.overwriting())));
+                            Rings.keyspace(source, 2),
+                            random.longs(50, -100_000, 0).distinct(),
+                            WriteOptions.overwriting())));
             return String.format(
                     Locale.ROOT,
                     "export %.0f s over %d ring changes, heap %+d MB",
@@ -131,13 +121,8 @@ public final class ExportAndImport {
     }
 
     private static void write(Keyspace keyspace, LongStream numbers, WriteOptions options) {
-        keyspace.putAll(
-                        numbers.mapToObj(number -> Map.entry(LoopbackNodes.key(number), valueOf(number)))
-                                .toList(),
-                        options)
-                .toCompletableFuture()
-                .join()
-                .forEach(KeyResult::orElseThrow);
+        NumberedKeys.putAll(
+                keyspace, numbers.mapToObj(i -> Map.entry(NumberedKeys.key(i), valueOf(i))), BATCH_KEYS, options);
     }
 
     private static byte[] valueOf(long number) {
@@ -152,14 +137,9 @@ public final class ExportAndImport {
             atEachStep.run();
             if (share * (SAMPLES + 1) >= samples.get() + 1) {
                 samples.incrementAndGet();
-                mostHeap = Math.max(mostHeap, liveHeap());
+                mostHeap = Math.max(mostHeap, Machine.liveHeap());
             }
         };
-    }
-
-    private static long liveHeap() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
     }
 
     /** The keys with negative numbers are those that were being written. */
@@ -168,7 +148,7 @@ public final class ExportAndImport {
         AtomicLong stable = new AtomicLong();
         entries.accept((key, value) -> {
             long number = ByteBuffer.wrap(value).getLong();
-            if (number >= 0 && Arrays.equals(key, LoopbackNodes.key(number))) {
+            if (number >= 0 && Arrays.equals(key, NumberedKeys.key(number))) {
                 seen.set((int) number);
                 stable.incrementAndGet();
             }

@@ -1,19 +1,17 @@
 package io.annulus.benchmarks.scale;
 
-import io.annulus.benchmarks.harness.ChildProcess;
-import io.annulus.benchmarks.harness.JavaCommand;
-import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
+import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
+import io.annulus.rig.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Map;
-import java.util.stream.Collectors;
 
 /** The data directory of one node with a given number of keys. Each step runs in a new JVM with the distribution's heap size. */
 record FilledStore(Path directory, int keys, int valueBytes) {
@@ -52,7 +50,7 @@ record FilledStore(Path directory, int keys, int valueBytes) {
         FilledStore store = new FilledStore(root.resolve(keys + "-keys-of-" + valueBytes), keys, valueBytes);
         Path marker = store.directory.resolve("filled");
         if (!Files.exists(marker)) {
-            OutputDirectory.deleteTree(store.directory);
+            Directories.deleteTree(store.directory);
             store.run(Step.FILL);
             store.run(Step.SETTLE);
             Files.createFile(marker);
@@ -61,29 +59,20 @@ record FilledStore(Path directory, int keys, int valueBytes) {
     }
 
     /** Runs a step and returns its results by name. Fails if any operation failed. */
-    Map<String, Long> run(Step step) throws IOException, InterruptedException {
-        List<String> options = new ArrayList<>(List.of("-Xmx768m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError"));
-        options.addAll(JavaCommand.opens("java.base/java.lang"));
-        List<String> command = JavaCommand.of(
-                directory.resolve("tmp"),
-                options,
-                System.getProperty("java.class.path"),
-                SingleNodeProcess.class.getName(),
-                List.of(step.name(), directory.resolve("data").toString(), "" + keys, "" + valueBytes));
+    Result run(Step step) throws IOException, InterruptedException {
+        List<String> options = List.of("-Xmx768m", "-XX:+UseG1GC", "-XX:+ExitOnOutOfMemoryError", Program.OPENS);
+        String keyspace = "annulus.keyspace-" + SingleNodeProcess.KEYSPACE;
+        // The node has the default address in every step, because a new one would change the ring at its restart.
+        List<String> settings = List.of(
+                "annulus.node/data.directory=" + directory.resolve(SingleNodeProcess.DATA),
+                keyspace + "/mode=last-write-wins",
+                keyspace + "/copies=1",
+                keyspace + "/durability=written");
+        List<String> command = JavaCommand.of(directory.resolve("tmp"), options, SingleNodeProcess.class, settings);
         Path log = directory.resolve(step.name().toLowerCase(Locale.ROOT) + ".log");
-        // The child stays in this working directory, because the class path may be relative.
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(Path.of("").toAbsolutePath().toFile());
-        try (ChildProcess child = ChildProcess.start(builder, log)) {
-            child.awaitSuccess(STEP_LIMIT);
-            Map<String, Long> results = child.output()
-                    .lines()
-                    .filter(line -> line.matches("\\w+=\\d+"))
-                    .map(line -> line.split("="))
-                    .collect(Collectors.toMap(pair -> pair[0], pair -> Long.valueOf(pair[1])));
-            if (results.get("failures") > 0) {
-                throw new IOException(results.get("failures") + " operations failed. See " + log + ".");
-            }
+        try (ChildProcess child = ChildProcess.start(command, log)) {
+            Result results = Result.ask(child, STEP_LIMIT, step, keys, valueBytes);
+            child.stop();
             return results;
         }
     }

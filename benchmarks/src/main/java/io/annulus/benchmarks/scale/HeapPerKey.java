@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
 import java.io.IOException;
 
@@ -16,8 +17,8 @@ public final class HeapPerKey {
     }
 
     private static boolean isMet(FilledStore small, FilledStore large) throws IOException, InterruptedException {
-        long smallBytes = small.run(Step.RESTART).get("heapBytes");
-        long largeBytes = large.run(Step.RESTART).get("heapBytes");
+        long smallBytes = small.run(Step.RESTART).whole("heapBytes");
+        long largeBytes = large.run(Step.RESTART).whole("heapBytes");
         double perKey = (double) (largeBytes - smallBytes) / (large.keys() - small.keys());
         return ScaleRow.print(
                 "heap kept, keys of 1 kB, `-Xmx768m`",

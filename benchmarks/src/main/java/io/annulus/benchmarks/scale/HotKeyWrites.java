@@ -5,6 +5,8 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.process.LocalCluster;
 import io.annulus.simulator.workload.HotKeyCallers;
 import io.annulus.simulator.workload.HotKeyCallers.Kind;
 import java.io.IOException;
@@ -24,7 +26,7 @@ public final class HotKeyWrites {
     /** After one more that warms up, and counts only toward failures and exactness. */
     private static final int RUNS = 2;
 
-    private final LoopbackNodes nodes;
+    private final LocalCluster nodes;
     private final Kind kind;
     private final int seconds;
     private int keys;
@@ -32,17 +34,15 @@ public final class HotKeyWrites {
     private long miscounted;
     private boolean isListed;
 
-    private HotKeyWrites(LoopbackNodes nodes, Kind kind, int seconds) {
+    private HotKeyWrites(LocalCluster nodes, Kind kind, int seconds) {
         this.nodes = nodes;
         this.kind = kind;
         this.seconds = seconds;
     }
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         int size = Integer.parseInt(arguments[0]);
-        try (LoopbackNodes nodes = new LoopbackNodes(size, port -> port)) {
-            nodes.useCausalKeyspace();
-            nodes.startAll();
+        try (LocalCluster nodes = Rings.of(size, Rings.CAUSAL).start()) {
             for (Kind kind : Kind.values()) {
                 new HotKeyWrites(nodes, kind, Integer.parseInt(arguments[2]))
                         .print(size, Integer.parseInt(arguments[1]));
@@ -84,9 +84,10 @@ public final class HotKeyWrites {
     /** The changes a second from the first nodes. A sample of the hot keys times the run. */
     private double rate(int from, int callers) {
         byte[] key = newKeyOfFirstNode();
-        List<Keyspace> used = IntStream.range(0, from).mapToObj(nodes::keyspace).toList();
+        List<Keyspace> used =
+                IntStream.range(0, from).mapToObj(i -> Rings.keyspace(nodes, i)).toList();
         long start = System.nanoTime();
-        CompletionStage<List<HotKey>> sample = nodes.node(0).annulus().hotKeys(seconds * 1_000);
+        CompletionStage<List<HotKey>> sample = nodes.embedded(0).annulus().hotKeys(seconds * 1_000);
         HotKeyCallers load = new HotKeyCallers(kind, key, used, callers);
         List<HotKey> hot = sample.toCompletableFuture().join();
         double rate = load.acknowledged() * 1e9 / (System.nanoTime() - start);
@@ -98,12 +99,12 @@ public final class HotKeyWrites {
     }
 
     private byte[] newKeyOfFirstNode() {
-        Ring ring = nodes.node(0).annulus().ring().ring().orElseThrow();
+        Ring ring = nodes.embedded(0).annulus().ring().ring().orElseThrow();
         while (true) {
             byte[] key = (kind.name() + keys++).getBytes(StandardCharsets.UTF_8);
-            if (ring.replicas(Token.of(key), nodes.keyspace(0).settings())
+            if (ring.replicas(Token.of(key), Rings.keyspace(nodes, 0).settings())
                     .read()
-                    .isOwner(new NodeId(LoopbackNodes.nameOf(0)))) {
+                    .isOwner(new NodeId(nodes.node(0).name()))) {
                 return key;
             }
         }

@@ -1,5 +1,8 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 
 /**
@@ -13,13 +16,11 @@ public final class LargeValues {
 
     private LargeValues() {}
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         long values = arguments.length == 0 ? 5_000 : Long.parseLong(arguments[0]);
-        try (LoopbackNodes nodes = new LoopbackNodes(3, port -> port)) {
-            nodes.startRing();
-            long start = System.nanoTime();
-            nodes.fill(values, VALUE_BYTES, IN_FLIGHT);
-            double perSecond = values / ((System.nanoTime() - start) / 1e9);
+        try (LocalCluster nodes = Rings.of(3, Rings.LATEST).start()) {
+            double perSecond = NumberedKeys.fill(Rings.keyspace(nodes, 0), values, VALUE_BYTES, IN_FLIGHT)
+                    .perSecond();
 
             double megabytes = 2 * perSecond * VALUE_BYTES / 1e6;
             ScaleRow.print(

@@ -1,6 +1,7 @@
 package io.annulus.benchmarks.scale;
 
-import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.process.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Locale;
@@ -12,7 +13,7 @@ public final class LongFill {
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
         int keys = Integer.parseInt(arguments[0]);
-        OutputDirectory.deleteTree(Path.of(arguments[1], "long-fill"));
+        Directories.deleteTree(Path.of(arguments[1], "long-fill"));
         long start = System.nanoTime();
         FilledStore.filled(Path.of(arguments[1], "long-fill").toAbsolutePath(), keys, 2_000);
         ScaleRow.print(

@@ -1,7 +1,10 @@
 package io.annulus.benchmarks.scale;
 
-import io.annulus.benchmarks.harness.ChildProcess;
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.load.CheckedLoad;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.LocalCluster;
 import io.annulus.support.config.keys.ReplicationKeys;
 import java.io.IOException;
 import java.util.List;
@@ -33,25 +36,20 @@ public final class LostZone {
         long scale = FULL_WRITES / PER_SECOND / seconds;
         long optionalBytes = ReplicationKeys.MAX_OPTIONAL_HINT_BYTES.defaultValue() / scale;
         IntPredicate isLost = i -> i % zones == 0 || i == FURTHER_NODE;
-        try (ZonedNodes nodes = new ZonedNodes(
-                NODES,
-                0,
-                zones,
-                "max.optional.hint.bytes",
-                "" + optionalBytes,
-                "max.hint.bytes",
-                "" + ReplicationKeys.MAX_HINT_BYTES.defaultValue() / scale)) {
-            ChildProcess zone = nodes.startApart(IntStream.range(0, NODES)
-                    .filter(i -> i % zones == 0)
-                    .boxed()
-                    .toList());
-            ChildProcess further = nodes.startApart(List.of(FURTHER_NODE));
-            List<AnnulusNode> survivors = nodes.start(IntStream.range(0, NODES).filter(isLost.negate()));
-            nodes.awaitUp(NODES);
-            nodes.awaitRest();
+        try (LocalCluster nodes = Rings.zoned(NODES, 0, zones)
+                .set("max.optional.hint.bytes", optionalBytes)
+                .set("max.hint.bytes", ReplicationKeys.MAX_HINT_BYTES.defaultValue() / scale)) {
+            ChildProcess zone =
+                    Rings.startApart(nodes, IntStream.range(0, NODES).filter(i -> i % zones == 0));
+            ChildProcess further = Rings.startApart(nodes, IntStream.of(FURTHER_NODE));
+            RingWatch watch = new RingWatch(nodes, List.of(zone, further));
+            List<AnnulusNode> survivors =
+                    Rings.start(nodes, IntStream.range(0, NODES).filter(isLost.negate()));
+            watch.awaitUp(NODES);
+            watch.awaitRest();
             boolean warns = EmbeddedDoctor.examine(survivors.get(0), nodes.directory()).stream()
                     .anyMatch(finding -> finding.check().equals("zones"));
-            try (CheckedLoad load = new CheckedLoad(survivors, PER_SECOND)) {
+            try (CheckedLoad load = new CheckedLoad(survivors, Rings.ZONED_KEYSPACES, PER_SECOND)) {
                 TimeUnit.SECONDS.sleep(10);
                 load.kill(zone);
                 TimeUnit.SECONDS.sleep(seconds);
@@ -63,9 +61,9 @@ public final class LostZone {
                         .max()
                         .orElseThrow();
                 long start = System.nanoTime();
-                nodes.start(IntStream.range(0, NODES).filter(isLost));
-                nodes.awaitUp(NODES);
-                nodes.awaitRest();
+                Rings.start(nodes, IntStream.range(0, NODES).filter(isLost));
+                watch.awaitUp(NODES);
+                watch.awaitRest();
                 int lacking = load.countLacking();
                 ScaleRow.print(
                         String.format(

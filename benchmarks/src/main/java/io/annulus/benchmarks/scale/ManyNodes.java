@@ -3,8 +3,11 @@ package io.annulus.benchmarks.scale;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Topology;
-import io.annulus.benchmarks.harness.ChildProcess;
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.load.CheckedLoad;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.LocalCluster;
 import io.annulus.shell.doctor.Finding;
 import java.io.IOException;
 import java.util.Collections;
@@ -28,13 +31,13 @@ public final class ManyNodes {
     private static final int PER_SECOND = 25;
     private static final Pattern BUFFER_ADVICE = Pattern.compile("rmem_max=([0-9]+)");
 
-    private final ZonedNodes nodes;
+    private final LocalCluster nodes;
     private final int size;
     private final List<Integer> doomed;
     private final Set<String> checks = new TreeSet<>();
     private int useless;
 
-    private ManyNodes(ZonedNodes nodes, int size, int killed) {
+    private ManyNodes(LocalCluster nodes, int size, int killed) {
         this.nodes = nodes;
         this.size = size;
         doomed = IntStream.range(0, killed).mapToObj(i -> i * ZONES).toList();
@@ -47,41 +50,45 @@ public final class ManyNodes {
             throw new IllegalArgumentException(
                     "Expected to kill 1 to " + size / ZONES + " of " + size + " nodes, but got " + killed + ".");
         }
-        try (ZonedNodes nodes = new ZonedNodes(size, killed, ZONES, "directory", "/dev/shm")) {
+        try (LocalCluster nodes = Rings.zoned(size, killed, ZONES).set("directory", "/dev/shm")) {
             new ManyNodes(nodes, size, killed).run();
         }
     }
 
     private void run() throws IOException, InterruptedException {
         long start = System.nanoTime();
-        ChildProcess apart = nodes.startApart(doomed);
-        List<AnnulusNode> survivors = nodes.start(IntStream.range(0, size).filter(i -> !doomed.contains(i)));
-        nodes.awaitUp(size);
-        nodes.awaitRest();
-        nodes.awaitConnections();
+        ChildProcess apart = Rings.startApart(nodes, doomed.stream().mapToInt(Integer::intValue));
+        RingWatch watch = new RingWatch(nodes, List.of(apart));
+        List<AnnulusNode> survivors =
+                Rings.start(nodes, IntStream.range(0, size).filter(i -> !doomed.contains(i)));
+        watch.awaitUp(size);
+        watch.awaitRest();
+        watch.awaitConnections();
         double formSeconds = (System.nanoTime() - start) / 1e9;
         AnnulusNode desk = survivors.get(0);
-        List<RingMember> dead = nodes.ring().members().stream()
-                .filter(member -> doomed.stream().map(ZonedNodes::idOf).anyMatch(member.node()::equals))
+        List<RingMember> dead = watch.ring().members().stream()
+                .filter(member -> doomed.stream()
+                        .map(i -> nodes.node(i).name())
+                        .anyMatch(member.node().name()::equals))
                 .toList();
-        try (CheckedLoad load = new CheckedLoad(survivors, PER_SECOND)) {
+        try (CheckedLoad load = new CheckedLoad(survivors, Rings.ZONED_KEYSPACES, PER_SECOND)) {
             load.read(PER_SECOND);
             TimeUnit.SECONDS.sleep(15);
             examine(desk, List.of());
             load.kill(apart);
-            nodes.awaitUp(size - dead.size());
+            watch.awaitUp(size - dead.size());
             examine(desk, dead);
-            List<AnnulusNode> added = nodes.start(IntStream.range(size, size + dead.size()));
-            nodes.awaitUp(size);
+            List<AnnulusNode> added = Rings.start(nodes, IntStream.range(size, size + dead.size()));
+            watch.awaitUp(size);
             start = System.nanoTime();
             exchange(desk.topology(), dead, added);
-            nodes.awaitRest();
+            watch.awaitRest();
             double jobSeconds = (System.nanoTime() - start) / 1e9;
             load.finish();
             examine(desk, dead);
             int lacking = load.countLacking();
-            boolean haveJoined = nodes.ring().owningMembers() == size
-                    && Collections.disjoint(nodes.ring().members(), dead);
+            boolean haveJoined = watch.ring().owningMembers() == size
+                    && Collections.disjoint(watch.ring().members(), dead);
             ScaleRow.print(
                     String.format(
                             Locale.ROOT,
@@ -102,10 +109,7 @@ public final class ManyNodes {
     }
 
     private static void exchange(Topology topology, List<RingMember> dead, List<AnnulusNode> added) {
-        Stream<RingChange> joins = added.stream()
-                .map(node -> node.annulus().status().self())
-                .map(self -> new RingChange.Join(
-                        new RingMember(self.node(), self.endpoint(), self.storeId(), self.rack(), self.weight())));
+        Stream<RingChange> joins = added.stream().map(Rings::joinOf);
         Stream.concat(joins, dead.stream().map(member -> new RingChange.Remove(member.node())))
                 .forEach(change -> topology.add(change).toCompletableFuture().join());
         topology.commit(false).toCompletableFuture().join();
@@ -121,7 +125,13 @@ public final class ManyNodes {
                             .find())
                     .toList();
             boolean helps = finding.check().equals("members-down")
-                    ? !named.isEmpty() && nodes.ring().members().containsAll(named)
+                    ? !named.isEmpty()
+                            && desk.annulus()
+                                    .ring()
+                                    .ring()
+                                    .orElseThrow()
+                                    .members()
+                                    .containsAll(named)
                     : named.isEmpty()
                             && finding.severity() != Finding.Severity.ERROR
                             && !advisesBufferInUse(finding, desk);

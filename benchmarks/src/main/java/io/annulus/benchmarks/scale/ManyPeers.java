@@ -4,12 +4,15 @@ import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.benchmarks.harness.ChildProcess;
-import io.annulus.benchmarks.harness.JavaCommand;
-import io.annulus.benchmarks.harness.OutputDirectory;
-import io.annulus.benchmarks.harness.ProcFs;
+import io.annulus.benchmarks.harness.Machine;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
+import io.annulus.rig.process.JavaCommand;
+import io.annulus.rig.process.Ports;
+import io.annulus.rig.process.ProcFs;
 import io.annulus.runtime.RuntimeConfig;
 import io.annulus.runtime.system.CompiledApart;
 import io.annulus.runtime.system.SystemRuntime;
@@ -19,8 +22,6 @@ import io.annulus.transport.aeron.AeronMessenger;
 import io.annulus.transport.seal.ClusterKey;
 import io.annulus.transport.seal.Keyring;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -87,7 +88,7 @@ public final class ManyPeers {
             }
             Path directory = Files.createTempDirectory("annulus-scale");
             boolean isMet = run(most, directory);
-            OutputDirectory.deleteTree(directory);
+            Directories.deleteTree(directory);
             return isMet ? 0 : 1;
         });
     }
@@ -98,17 +99,13 @@ public final class ManyPeers {
 
     private static boolean run(int most, Path directory) throws IOException, InterruptedException {
         CompiledApart.tell();
-        int port;
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            port = free.getLocalPort();
-        }
+        int port = Ports.free();
         NodeIdentity identity = new NodeIdentity(new NodeId("node"), port, new Endpoint(HOST, port));
         Path files = directory.resolve("aeron");
         List<String> command = JavaCommand.of(
                 directory,
                 List.of("-Xmx768m", "-XX:+UseSerialGC"),
-                System.getProperty("java.class.path"),
-                ThinPeers.class.getName(),
+                ThinPeers.class,
                 List.of(String.valueOf(port), String.valueOf(most)));
         try (SystemRuntime runtime = SystemRuntime.start(RuntimeConfig.standard());
                 AeronMessenger messenger = AeronMessenger.start(
@@ -164,7 +161,7 @@ public final class ManyPeers {
                 idlePercent,
                 rate,
                 unanswered,
-                descriptors(),
+                Machine.descriptors(),
                 added,
                 connectSeconds);
     }
@@ -174,7 +171,7 @@ public final class ManyPeers {
         long start = System.nanoTime();
         onLoop(() -> silent.addAll(peers.subList(connected, count)));
         for (int tenths = 0; !onLoop(silent::isEmpty); tenths++) {
-            if (tenths > 10 * LoopbackNodes.LIMIT_SECONDS) {
+            if (tenths > 10 * Rings.LIMIT_SECONDS) {
                 throw new IOException(onLoop(silent::size) + " peers have not replied: " + others.output());
             }
             if (tenths % 50 == 0) {
@@ -206,13 +203,12 @@ public final class ManyPeers {
     }
 
     private Result ask(String request) throws IOException, InterruptedException {
-        others.request(request);
-        return others.awaitReply(Duration.ofSeconds(LoopbackNodes.LIMIT_SECONDS));
+        return Result.ask(others, Duration.ofSeconds(Rings.LIMIT_SECONDS), request);
     }
 
     private <T> T onLoop(Supplier<T> task) {
         return CompletableFuture.supplyAsync(task, runtime.loop()::execute)
-                .orTimeout(LoopbackNodes.LIMIT_SECONDS, TimeUnit.SECONDS)
+                .orTimeout(Rings.LIMIT_SECONDS, TimeUnit.SECONDS)
                 .join();
     }
 
@@ -226,12 +222,6 @@ public final class ManyPeers {
     private long fileBytes() throws IOException {
         try (Stream<Path> all = Files.walk(files)) {
             return all.mapToLong(file -> file.toFile().length()).sum();
-        }
-    }
-
-    private static long descriptors() throws IOException {
-        try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
-            return open.count();
         }
     }
 }

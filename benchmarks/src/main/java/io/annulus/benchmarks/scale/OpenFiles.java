@@ -1,8 +1,9 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.benchmarks.harness.Result;
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
 import java.io.IOException;
-import java.util.Map;
 
 /** Checks that open files grow no faster than SSTables with values of 300 kB. The small store must fill the pool of 32 descriptors
  * for value files, which takes about 6,000 keys. */
@@ -17,10 +18,10 @@ public final class OpenFiles {
     }
 
     private static boolean isMet(FilledStore small, FilledStore large) throws IOException, InterruptedException {
-        Map<String, Long> before = small.run(Step.READ);
-        Map<String, Long> after = large.run(Step.READ);
-        long files = after.get("openFiles") - before.get("openFiles");
-        long sstables = after.get("sstables") - before.get("sstables");
+        Result before = small.run(Step.READ);
+        Result after = large.run(Step.READ);
+        long files = after.whole("openFiles") - before.whole("openFiles");
+        long sstables = after.whole("sstables") - before.whole("sstables");
         return ScaleRow.print(
                 "open files with values of 300 kB",
                 "grow no faster than the SSTables",
@@ -28,7 +29,7 @@ public final class OpenFiles {
                 "%+d files, %+d SSTables and %+d value files from %,d to %,d keys",
                 files,
                 sstables,
-                after.get("valueFiles") - before.get("valueFiles"),
+                after.whole("valueFiles") - before.whole("valueFiles"),
                 small.keys(),
                 large.keys());
     }

@@ -9,6 +9,7 @@ import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.ring.RingBuilder;
 import java.lang.management.ManagementFactory;
 import java.util.Arrays;

@@ -1,12 +1,18 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.api.Keyspace;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.runtime.Stage;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.load.LoadDriver;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.Locale;
 import java.util.SplittableRandom;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 
@@ -21,33 +27,32 @@ public final class RepairCost {
     private static final double MOST_PERCENT = 5;
     private static final int MOST_SECONDS = 60;
 
-    private final LoopbackNodes nodes;
+    private final LocalCluster nodes;
     private final long keys;
     private final SplittableRandom random = new SplittableRandom(1);
-    private final AtomicLong failures = new AtomicLong();
+    private long failures;
 
-    private RepairCost(LoopbackNodes nodes, long keys) {
+    private RepairCost(LocalCluster nodes, long keys) {
         this.nodes = nodes;
         this.keys = keys;
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        try (LoopbackNodes nodes = new LoopbackNodes(NODES, port -> port)) {
-            nodes.startRing();
+        try (LocalCluster nodes = Rings.of(NODES, Rings.LATEST).start()) {
             RepairCost cost = new RepairCost(nodes, arguments.length == 0 ? 3_000_000 : Long.parseLong(arguments[0]));
-            nodes.fill(cost.keys, VALUE_BYTES, 256);
+            NumberedKeys.fill(Rings.keyspace(nodes, 0), cost.keys, VALUE_BYTES, 256);
             cost.rounds();
             cost.missedWrite();
         }
     }
 
-    private void rounds() throws InterruptedException {
+    private void rounds() throws IOException, InterruptedException {
         // As long as a memtable takes to fill, so that the round meets overwritten keys.
         long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
         writeUntil(() -> System.nanoTime() > end);
         double running = round();
-        nodes.restart(0);
-        nodes.awaitAll();
+        nodes.node(0).stop().start();
+        nodes.awaitServing();
         double restarted = round();
         ScaleRow.print(
                 String.format(
@@ -60,13 +65,13 @@ public final class RepairCost {
                 "%.1f %%, and %.1f %% right after a restart; %d failed writes",
                 running,
                 restarted,
-                failures.get());
+                failures);
     }
 
     /** Returns the most that one node read during a round of the first node, in percent of its data. */
-    private double round() throws InterruptedException {
+    private double round() {
         long[] before = IntStream.range(0, NODES).mapToLong(this::bytesRead).toArray();
-        nodes.node(0).startRepair();
+        nodes.embedded(0).startRepair();
         writeUntil(() -> requested().over());
         if (requested().compared() != requested().total()) {
             throw new IllegalStateException("The round is incomplete: " + requested());
@@ -81,46 +86,43 @@ public final class RepairCost {
     }
 
     private RepairRound requested() {
-        return nodes.node(0).repairStatus().requested().orElseThrow();
+        return nodes.embedded(0).repairStatus().requested().orElseThrow();
     }
 
     private long bytesRead(int node) {
-        return nodes.node(node).repairStages().stream()
+        return nodes.embedded(node).repairStages().stream()
                 .filter(stage -> stage.name().equals("repair.reads"))
                 .mapToLong(Stage::done)
                 .sum();
     }
 
-    private void writeUntil(BooleanSupplier isOver) throws InterruptedException {
-        long start = System.nanoTime();
-        long written = 0;
-        while (!isOver.getAsBoolean()) {
-            for (long due = (System.nanoTime() - start) * WRITES_PER_SECOND / 1_000_000_000; written < due; written++) {
-                byte[] value = new byte[VALUE_BYTES];
-                random.nextBytes(value);
-                nodes.keyspace(1)
-                        .put(LoopbackNodes.key(random.nextLong(keys)), value)
-                        .whenComplete((result, failure) -> failures.addAndGet(failure == null ? 0 : 1));
-            }
-            TimeUnit.MILLISECONDS.sleep(2);
-        }
+    private void writeUntil(BooleanSupplier isOver) {
+        Keyspace keyspace = Rings.keyspace(nodes, 1);
+        LoadDriver.Outcome writes = LoadDriver.pace(
+                System.nanoTime(),
+                WRITES_PER_SECOND,
+                any -> !isOver.getAsBoolean(),
+                any -> keyspace.put(
+                        NumberedKeys.key(random.nextLong(keys)), NumberedKeys.value(random.nextLong(), VALUE_BYTES)));
+        failures += writes.failures().total();
     }
 
     /** The coordinator stops for good, with its hint, before the owner that missed the write returns. */
-    private void missedWrite() throws InterruptedException {
-        byte[] key = LoopbackNodes.key(-1);
-        nodes.node(2).close();
-        nodes.keyspace(0).put(key, new byte[VALUE_BYTES]).toCompletableFuture().join();
-        nodes.node(0).close();
-        nodes.restart(2);
+    private void missedWrite() throws IOException, InterruptedException {
+        byte[] key = NumberedKeys.key(-1);
+        nodes.node(2).stop();
+        Rings.keyspace(nodes, 0)
+                .put(key, new byte[VALUE_BYTES])
+                .toCompletableFuture()
+                .join();
+        nodes.node(0).stop();
+        nodes.node(2).start().awaitServing();
         long start = System.nanoTime();
-        while (!holds(2, key) && System.nanoTime() - start < TimeUnit.SECONDS.toNanos(MOST_SECONDS)) {
-            TimeUnit.MILLISECONDS.sleep(250);
-        }
+        boolean isRepaired = Await.holdsWithin(Duration.ofSeconds(MOST_SECONDS), () -> holds(2, key));
         ScaleRow.print(
                 "a write that one owner missed and no hint covers",
                 "repaired within 60 s with no read",
-                holds(2, key),
+                isRepaired,
                 "%.0f s after the owner's return",
                 (System.nanoTime() - start) / 1e9);
     }
@@ -128,13 +130,13 @@ public final class RepairCost {
     /** Asks what each replica holds, which repairs nothing. */
     private boolean holds(int node, byte[] key) {
         return nodes
-                .node(node)
+                .embedded(node)
                 .annulus()
-                .endpoints(nodes.keyspace(node).settings().name(), key, 500)
+                .endpoints(Rings.keyspace(nodes, node).settings().name(), key, 500)
                 .toCompletableFuture()
                 .join()
                 .stream()
-                .anyMatch(replica -> replica.node().equals(LoopbackNodes.nameOf(node))
+                .anyMatch(replica -> replica.node().equals(nodes.node(node).name())
                         && !replica.siblings().isEmpty());
     }
 }

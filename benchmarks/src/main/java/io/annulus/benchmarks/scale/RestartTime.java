@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
 import java.io.IOException;
 import java.util.Arrays;
@@ -36,7 +37,7 @@ public final class RestartTime {
     private static long medianMillis(FilledStore store) throws IOException, InterruptedException {
         long[] millis = new long[RUNS];
         for (int run = 0; run < RUNS; run++) {
-            millis[run] = store.run(Step.RESTART).get("serveMillis");
+            millis[run] = store.run(Step.RESTART).whole("serveMillis");
         }
         Arrays.sort(millis);
         return millis[RUNS / 2];

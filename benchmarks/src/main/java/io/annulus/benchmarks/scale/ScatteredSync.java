@@ -2,15 +2,17 @@ package io.annulus.benchmarks.scale;
 
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.bulk.KeyResult;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.Regions;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.Ports;
 import java.io.IOException;
-import java.net.InetAddress;
-import java.net.ServerSocket;
-import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
@@ -20,9 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 
 /**
  * Measures full syncs between two rings of three nodes in one JVM, 80 ms apart. Before each, 1 % of the keys are overwritten while the link is
@@ -36,14 +36,14 @@ public final class ScatteredSync {
     private static final int MANY_GATEWAYS = 100;
     private static final long LIMIT_MILLIS = 900_000;
 
-    private final LoopbackNodes east;
-    private final LoopbackNodes west;
+    private final LocalCluster east;
+    private final LocalCluster west;
     private final int keys;
     private final SplittableRandom random = new SplittableRandom(1);
 
     private record Result(double seconds, long sentBytes, long wrong) {}
 
-    private ScatteredSync(LoopbackNodes east, LoopbackNodes west, int keys) {
+    private ScatteredSync(LocalCluster east, LocalCluster west, int keys) {
         this.east = east;
         this.west = west;
         this.keys = keys;
@@ -55,46 +55,33 @@ public final class ScatteredSync {
             throw new IllegalArgumentException(keys + " keys are too few. Use 100 or more.");
         }
         try (StreamRelay relay = new StreamRelay(ROUND_TRIP_MILLIS);
-                LoopbackNodes east = new LoopbackNodes(NODES, port -> port)) {
-            Path credentials = east.directoryOf(0).getParent();
-            List<Endpoint> eastern = relayed(relay, start(east, credentials), NODES);
-            try (LoopbackNodes west = new LoopbackNodes(NODES, port -> port)) {
-                new ScatteredSync(east, west, keys)
-                        .run(eastern, relayed(relay, start(west, credentials), MANY_GATEWAYS));
+                LocalCluster east = Rings.of(NODES, Rings.LATEST);
+                LocalCluster west = Rings.of(NODES, Rings.LATEST)) {
+            for (LocalCluster ring : List.of(east, west)) {
+                ring.nodes().forEach(node -> node.set("gateway.port", node.port()));
+                ring.set("credentials.directory", east.directory()).start();
             }
+            new ScatteredSync(east, west, keys).run(relayed(relay, east, NODES), relayed(relay, west, MANY_GATEWAYS));
         }
     }
 
-    /** Returns the ports of the gateways. */
-    private static List<Integer> start(LoopbackNodes ring, Path credentials) throws IOException {
-        List<Integer> ports = new ArrayList<>();
-        for (int i = 0; i < NODES; i++) {
-            try (ServerSocket free = new ServerSocket(0, 0, InetAddress.getLoopbackAddress())) {
-                ports.add(free.getLocalPort());
-            }
-            ring.configure(List.of("gateway.port=" + ports.get(i), "credentials.directory=" + credentials));
-            ring.startNext();
-        }
-        ring.awaitAll();
-        return ports;
-    }
-
-    private static List<Endpoint> relayed(StreamRelay relay, List<Integer> ports, int count) throws IOException {
+    private static List<Endpoint> relayed(StreamRelay relay, LocalCluster ring, int count) throws IOException {
         List<Endpoint> gateways = new ArrayList<>();
         for (int i = 0; i < count; i++) {
-            gateways.add(new Endpoint("127.0.0.1", relay.portFor(ports.get(i % NODES))));
+            gateways.add(
+                    new Endpoint(Ports.HOST, relay.portFor(ring.node(i % NODES).port())));
         }
         return gateways;
     }
 
     private void run(List<Endpoint> eastern, List<Endpoint> western) throws IOException, InterruptedException {
         sender().createCredentials("east", "west", Optional.empty());
-        west.node(0)
+        west.embedded(0)
                 .regions()
                 .add("west", linkTo("east", eastern).with(RegionLink.Direction.RECEIVE), false)
                 .toCompletableFuture()
                 .join();
-        east.fill(keys, VALUE_BYTES, 256);
+        NumberedKeys.fill(Rings.keyspace(east, 0), keys, VALUE_BYTES, 256);
         Result fill = sync(western.subList(0, NODES), List.of());
         List<Result> results = new ArrayList<>();
         for (Endpoint only : western.subList(0, NODES)) {
@@ -130,25 +117,17 @@ public final class ScatteredSync {
     }
 
     private List<Map.Entry<byte[], byte[]>> overwrite() {
-        int[] chosen = random.ints(0, keys).distinct().limit(keys / 100).toArray();
-        List<Map.Entry<byte[], byte[]>> changed = new ArrayList<>();
-        for (int first = 0; first < chosen.length; first += BATCH) {
-            changed.addAll(write(Arrays.stream(chosen).skip(first).limit(BATCH)));
-        }
-        return changed;
-    }
-
-    private List<Map.Entry<byte[], byte[]>> write(IntStream numbers) {
-        List<Map.Entry<byte[], byte[]>> entries = numbers.mapToObj(
-                        number -> Map.entry(LoopbackNodes.key(number), new byte[VALUE_BYTES]))
+        List<Map.Entry<byte[], byte[]>> changed = random.ints(0, keys)
+                .distinct()
+                .limit(keys / 100)
+                .mapToObj(i -> Map.entry(NumberedKeys.key(i), NumberedKeys.value(random.nextLong(), VALUE_BYTES)))
                 .toList();
-        entries.forEach(entry -> random.nextBytes(entry.getValue()));
-        east.keyspace(0)
-                .putAll(entries, WriteOptions.all().withTimeoutMillis(60_000))
-                .toCompletableFuture()
-                .join()
-                .forEach(KeyResult::orElseThrow);
-        return entries;
+        NumberedKeys.putAll(
+                Rings.keyspace(east, 0),
+                changed.stream(),
+                BATCH,
+                WriteOptions.all().withTimeoutMillis(60_000));
+        return changed;
     }
 
     private Result sync(List<Endpoint> gateways, List<Map.Entry<byte[], byte[]>> changed) throws InterruptedException {
@@ -171,7 +150,7 @@ public final class ScatteredSync {
     }
 
     private boolean hasArrived(Map.Entry<byte[], byte[]> entry) {
-        return west.keyspace(0)
+        return Rings.keyspace(west, 0)
                 .get(entry.getKey(), ReadOptions.quorum().withTimeoutMillis(30_000))
                 .toCompletableFuture()
                 .join()
@@ -181,28 +160,23 @@ public final class ScatteredSync {
     }
 
     private void await(Predicate<List<LinkStatus>> condition) throws InterruptedException {
-        long endMillis = System.currentTimeMillis() + LIMIT_MILLIS;
-        while (!condition.test(links())) {
-            if (System.currentTimeMillis() > endMillis) {
-                throw new IllegalStateException("The link has stalled: " + links());
-            }
-            TimeUnit.MILLISECONDS.sleep(20);
+        if (!Await.holdsWithin(Duration.ofMillis(LIMIT_MILLIS), () -> condition.test(links()))) {
+            throw new IllegalStateException("The link has stalled: " + links());
         }
     }
 
     private List<LinkStatus> links() {
-        return IntStream.range(0, NODES)
-                .mapToObj(i -> east.node(i).regions().links())
-                .flatMap(List::stream)
+        return east.embedded().stream()
+                .flatMap(node -> node.regions().links().stream())
                 .toList();
     }
 
     private RegionLink linkTo(String region, List<Endpoint> gateways) {
         return RegionLink.to(
-                region, gateways, Set.of(east.keyspace(0).settings().name()));
+                region, gateways, Set.of(Rings.keyspace(east, 0).settings().name()));
     }
 
     private Regions sender() {
-        return east.node(0).regions();
+        return east.embedded(0).regions();
     }
 }

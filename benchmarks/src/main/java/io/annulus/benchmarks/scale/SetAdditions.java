@@ -2,6 +2,9 @@ package io.annulus.benchmarks.scale;
 
 import io.annulus.api.NodeReport;
 import io.annulus.api.type.SetView;
+import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.util.Collection;
 import java.util.Locale;
@@ -22,12 +25,10 @@ public final class SetAdditions {
 
     private SetAdditions() {}
 
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, InterruptedException {
         int smallSize = Integer.parseInt(arguments[0]);
         int largeSize = Integer.parseInt(arguments[1]);
-        try (LoopbackNodes nodes = new LoopbackNodes(NODES, port -> port)) {
-            nodes.useCausalKeyspace();
-            nodes.startRing();
+        try (LocalCluster nodes = Rings.of(NODES, Rings.CAUSAL).start()) {
             Cost small = measure(nodes, smallSize);
             Cost large = measure(nodes, largeSize);
             ScaleRow.print(
@@ -46,11 +47,11 @@ public final class SetAdditions {
         }
     }
 
-    private static Cost measure(LoopbackNodes nodes, int size) {
-        SetView set = nodes.keyspace(0).set(LoopbackNodes.key(size));
+    private static Cost measure(LocalCluster nodes, int size) {
+        SetView set = Rings.keyspace(nodes, 0).set(NumberedKeys.key(size));
         for (int from = 0; from < size; from += AT_ONCE) {
             IntStream.range(from, Math.min(size, from + AT_ONCE))
-                    .mapToObj(i -> set.add(LoopbackNodes.key(i)).toCompletableFuture())
+                    .mapToObj(i -> set.add(NumberedKeys.key(i)).toCompletableFuture())
                     .toList()
                     .forEach(CompletableFuture::join);
         }
@@ -71,7 +72,7 @@ public final class SetAdditions {
         int next = from;
         int siblings;
         do {
-            siblings = set.add(LoopbackNodes.key(next++))
+            siblings = set.add(NumberedKeys.key(next++))
                     .toCompletableFuture()
                     .join()
                     .siblings();
@@ -79,8 +80,8 @@ public final class SetAdditions {
         return next;
     }
 
-    private static Cost total(LoopbackNodes nodes) {
-        Collection<NodeReport> reports = nodes.node(0)
+    private static Cost total(LocalCluster nodes) {
+        Collection<NodeReport> reports = nodes.embedded(0)
                 .annulus()
                 .reports(REPORT_MILLIS)
                 .toCompletableFuture()

@@ -1,32 +1,29 @@
 package io.annulus.benchmarks.scale;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.KeyspaceMode;
-import io.annulus.api.KeyspaceSettings;
-import io.annulus.api.storage.Durability;
-import io.annulus.benchmarks.harness.Program;
-import io.annulus.embedded.AnnulusConfig;
+import io.annulus.benchmarks.harness.Machine;
+import io.annulus.benchmarks.harness.Result;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.load.LoadDriver;
+import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.NodeProgram;
 import java.io.File;
 import java.io.IOException;
-import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
-import java.nio.file.Path;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.IntFunction;
 
 /**
- * The child process of a {@link FilledStore}: one embedded node with default settings that runs one {@link Step} and prints
- * {@code name=value} lines. The arguments are the step, the data directory, the number of keys and the value size.
+ * The child process of a {@link FilledStore}: one embedded node with default settings in the working directory. A request is a
+ * {@link Step}, the number of keys and the value size. A failed operation ends the process.
  */
 public final class SingleNodeProcess {
 
-    private static final String KEYSPACE = "scale";
-    private static final int START_LIMIT_SECONDS = 600;
+    static final String KEYSPACE = "scale";
+    static final String DATA = "data";
+
     private static final int MAX_IN_FLIGHT = 128;
     private static final int MAX_IN_FLIGHT_BYTES = 2 << 20;
     private static final int QUIET_SECONDS = 3;
@@ -34,11 +31,10 @@ public final class SingleNodeProcess {
 
     private final AnnulusNode node;
     private final Keyspace keyspace;
-    private final Path data;
     private final int keys;
     private final int valueBytes;
     private final SplittableRandom random = new SplittableRandom(1);
-    private final AtomicLong failures = new AtomicLong();
+    private final Result result = new Result();
 
     /** What the process does. */
     enum Step {
@@ -52,43 +48,36 @@ public final class SingleNodeProcess {
         READ,
     }
 
-    private SingleNodeProcess(AnnulusNode node, Path data, int keys, int valueBytes) {
+    private SingleNodeProcess(AnnulusNode node, int keys, int valueBytes) {
         this.node = node;
         this.keyspace = node.keyspace(KEYSPACE);
-        this.data = data;
         this.keys = keys;
         this.valueBytes = valueBytes;
     }
 
-    public static void main(String[] args) throws IOException, InterruptedException {
-        Program.runChild(() -> {
-            long startNanos = System.nanoTime();
-            Path data = Path.of(args[1]);
-            try (AnnulusNode node = AnnulusConfig.in(data)
-                    .withKeyspaces(KeyspaceSettings.of(KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, 1)
-                            .with(Durability.WRITTEN))
-                    .start()) {
-                node.awaitServing(START_LIMIT_SECONDS);
-                new SingleNodeProcess(node, data, Integer.parseInt(args[2]), Integer.parseInt(args[3]))
-                        .run(Step.valueOf(args[0]), startNanos);
-            }
-            return 0;
+    public static void main(String[] args) {
+        long startNanos = System.nanoTime();
+        NodeProgram.run(args, node -> request -> {
+            String[] words = request.split(" ");
+            return new SingleNodeProcess(node, Integer.parseInt(words[1]), Integer.parseInt(words[2]))
+                    .run(Step.valueOf(words[0]), startNanos)
+                    .toJson();
         });
     }
 
-    private void run(Step step, long startNanos) throws InterruptedException {
+    private Result run(Step step, long startNanos) throws IOException, InterruptedException {
         switch (step) {
-            case FILL -> perSecond(keys, this::put);
+            case FILL -> perSecond(keys, i -> keyspace.put(key(i), NumberedKeys.value(i, valueBytes)));
             case SETTLE -> settle();
             case RESTART -> restart(startNanos);
             case READ -> read();
         }
-        print("failures", failures.get());
+        return result;
     }
 
     private void settle() throws InterruptedException {
         long before = -1;
-        for (long now = sizeOf(data.toFile()); now != before; now = sizeOf(data.toFile())) {
+        for (long now = sizeOf(new File(DATA)); now != before; now = sizeOf(new File(DATA))) {
             before = now;
             TimeUnit.SECONDS.sleep(QUIET_SECONDS);
         }
@@ -96,27 +85,18 @@ public final class SingleNodeProcess {
 
     private void restart(long startNanos) {
         get(0).toCompletableFuture().join();
-        print("serveMillis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
-        ManagementFactory.getMemoryMXBean().gc();
-        ManagementFactory.getMemoryMXBean().gc();
-        print(
-                "heapBytes",
-                ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed());
+        result.put("serveMillis", TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos));
+        System.gc();
+        result.put("heapBytes", Machine.liveHeap());
     }
 
-    private void read() throws InterruptedException {
+    private void read() throws IOException {
         int reads = Math.min(keys, MAX_READS);
         perSecond(reads, ignored -> get(random.nextInt(keys)));
-        print("readsPerSecond", perSecond(reads, ignored -> get(random.nextInt(keys))));
-        print("openFiles", new File("/proc/self/fd").list().length);
-        print("sstables", node.annulus().status().storage().sstables());
-        print("valueFiles", data.resolve("values").toFile().list().length);
-    }
-
-    private CompletionStage<?> put(int number) {
-        byte[] value = new byte[valueBytes];
-        random.nextBytes(value);
-        return keyspace.put(key(number), value);
+        result.put("readsPerSecond", perSecond(reads, ignored -> get(random.nextInt(keys))));
+        result.put("openFiles", Machine.descriptors());
+        result.put("sstables", node.annulus().status().storage().sstables());
+        result.put("valueFiles", new File(DATA, "values").list().length);
     }
 
     private CompletionStage<?> get(int number) {
@@ -128,21 +108,9 @@ public final class SingleNodeProcess {
         });
     }
 
-    private long perSecond(int count, IntFunction<CompletionStage<?>> operation) throws InterruptedException {
+    private double perSecond(int count, IntFunction<CompletionStage<?>> operation) {
         int window = Math.max(1, Math.min(MAX_IN_FLIGHT, MAX_IN_FLIGHT_BYTES / valueBytes));
-        Semaphore permits = new Semaphore(window);
-        long startNanos = System.nanoTime();
-        for (int i = 0; i < count; i++) {
-            permits.acquire();
-            operation.apply(i).whenComplete((result, failure) -> {
-                if (failure != null && failures.getAndIncrement() == 0) {
-                    failure.printStackTrace();
-                }
-                permits.release();
-            });
-        }
-        permits.acquire(window);
-        return TimeUnit.SECONDS.toNanos(count) / (System.nanoTime() - startNanos);
+        return LoadDriver.runOrThrow(count, window, operation).perSecond();
     }
 
     private static byte[] key(int number) {
@@ -157,9 +125,5 @@ public final class SingleNodeProcess {
             bytes += sizeOf(children[i]);
         }
         return bytes;
-    }
-
-    private static void print(String name, long value) {
-        System.out.println(name + "=" + value);
     }
 }

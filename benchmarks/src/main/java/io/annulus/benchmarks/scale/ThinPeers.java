@@ -2,6 +2,7 @@ package io.annulus.benchmarks.scale;
 
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProgram;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
@@ -33,11 +34,14 @@ public final class ThinPeers {
         }
     }
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Program.runChild(() -> {
+    public static void main(String[] arguments) {
+        ChildProgram.run(() -> {
             ThinPeers all = new ThinPeers(Integer.parseInt(arguments[0]), Integer.parseInt(arguments[1]));
             Thread loop = new Thread(all::run, "bench-peers");
-            loop.setUncaughtExceptionHandler(Thread.currentThread().getUncaughtExceptionHandler());
+            loop.setUncaughtExceptionHandler((thread, failure) -> {
+                failure.printStackTrace();
+                Runtime.getRuntime().halt(1);
+            });
             loop.start();
             Program.serve(request -> CompletableFuture.supplyAsync(() -> all.answer(request), all.requests::add)
                     .join());

@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -42,6 +43,6 @@ public final class UniformReads {
                 Files.copy(file, OutputStream.nullOutputStream());
             }
         }
-        return store.run(Step.READ).get("readsPerSecond");
+        return store.run(Step.READ).whole("readsPerSecond");
     }
 }

@@ -1,10 +1,10 @@
 package io.annulus.benchmarks.storage;
 
 import io.annulus.benchmarks.harness.Arguments;
-import io.annulus.benchmarks.harness.LatencyHistogram;
-import io.annulus.benchmarks.harness.ProcFs;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Zipfian;
+import io.annulus.rig.load.LatencyHistogram;
+import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -84,8 +84,8 @@ final class CellMeter {
         result.put("ops", operations)
                 .put("ops_per_s", operations * 1e9 / elapsedNanos)
                 .put("wrong", workers.stream().mapToLong(Worker::wrong).sum());
-        merge(workers, Worker::reads).report("read", result);
-        merge(workers, Worker::writes).report("write", result);
+        merge(workers, Worker::reads).report("read", result::put);
+        merge(workers, Worker::writes).report("write", result::put);
         return workers;
     }
 

@@ -2,9 +2,9 @@ package io.annulus.benchmarks.storage;
 
 import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.OutputDirectory;
-import io.annulus.benchmarks.harness.ProcFs;
-import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProgram;
+import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.stream.Stream;
@@ -44,8 +44,8 @@ public final class EngineProcess {
         output = new OutputDirectory(Path.of(arguments[4]));
     }
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Program.runChild(() -> new EngineProcess(arguments).run(Task.valueOf(arguments[0])));
+    public static void main(String[] arguments) {
+        ChildProgram.run(() -> new EngineProcess(arguments).run(Task.valueOf(arguments[0])));
     }
 
     private int run(Task task) throws IOException, InterruptedException {
@@ -72,7 +72,7 @@ public final class EngineProcess {
         subject.open();
         subject.fill(FILL_THREADS);
         System.out.println(FILLED);
-        Program.awaitKill();
+        ChildProgram.awaitKill();
     }
 
     private void recover(Subject subject) throws IOException {

@@ -1,12 +1,13 @@
 package io.annulus.benchmarks.storage;
 
 import io.annulus.benchmarks.harness.Arguments;
-import io.annulus.benchmarks.harness.ChildProcess;
 import io.annulus.benchmarks.harness.ClassPaths;
-import io.annulus.benchmarks.harness.JavaCommand;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Results;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
+import io.annulus.rig.process.JavaCommand;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -59,7 +60,7 @@ public final class StorageBenchmark {
             if (group.isRecovery()) {
                 try (ChildProcess fill = ChildProcess.start(
                         command(EngineProcess.Task.FILL, engine, group), output.log(name + "-fill"))) {
-                    fill.awaitReady(() -> fill.output().contains(EngineProcess.FILLED));
+                    fill.awaitOutput(EngineProcess.FILLED);
                 }
             }
             EngineProcess.Task task = group.isRecovery() ? EngineProcess.Task.RECOVER : EngineProcess.Task.MEASURE;
@@ -68,7 +69,7 @@ public final class StorageBenchmark {
             System.err.println(e.getMessage());
             failures.add("\nMeasuring " + name + " failed. " + e.getMessage() + "\n");
         }
-        OutputDirectory.deleteTree(output.data());
+        Directories.deleteTree(output.data());
     }
 
     private List<String> command(EngineProcess.Task task, EngineKind engine, Group group) throws IOException {

@@ -1,7 +1,8 @@
 package io.annulus.benchmarks.storage;
 
-import io.annulus.benchmarks.harness.ChildProcess;
 import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -50,7 +51,7 @@ final class Subject implements AutoCloseable {
 
     void reopenEmpty() throws IOException {
         close();
-        OutputDirectory.deleteTree(directory());
+        Directories.deleteTree(directory());
         keyCount.set(0);
         open();
     }

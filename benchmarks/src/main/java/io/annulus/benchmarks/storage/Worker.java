@@ -1,8 +1,8 @@
 package io.annulus.benchmarks.storage;
 
 import io.annulus.benchmarks.harness.Hashing;
-import io.annulus.benchmarks.harness.LatencyHistogram;
 import io.annulus.benchmarks.harness.Zipfian;
+import io.annulus.rig.load.LatencyHistogram;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.SplittableRandom;

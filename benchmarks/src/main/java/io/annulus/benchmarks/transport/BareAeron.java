@@ -6,11 +6,10 @@ import io.aeron.Subscription;
 import io.aeron.driver.MediaDriver;
 import io.aeron.driver.ThreadingMode;
 import io.aeron.logbuffer.FragmentHandler;
-import io.annulus.benchmarks.Latencies;
+import io.annulus.rig.load.LatencyHistogram;
 import io.annulus.runtime.system.RunningJvm;
 import java.nio.file.Path;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.agrona.concurrent.BackoffIdleStrategy;
 import org.agrona.concurrent.IdleStrategy;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -30,7 +29,7 @@ final class BareAeron implements AutoCloseable {
     private final Aeron aeron;
     private final Subscription incoming;
     private final ExclusivePublication outgoing;
-    private Latencies latencies = new Latencies();
+    private LatencyHistogram latencies = LatencyHistogram.local();
     private long answered;
 
     BareAeron(Path directory, int port, int peer) {
@@ -55,15 +54,15 @@ final class BareAeron implements AutoCloseable {
         return new BackoffIdleStrategy(SPINS, YIELDS, LEAST_PARK_NANOS, MOST_PARK_NANOS);
     }
 
-    /** Sends back what comes. */
-    void echo(BooleanSupplier goesOn) {
+    /** Sends back what comes, until the process ends. */
+    void echo() {
         FragmentHandler handler = (buffer, offset, length, header) -> {
-            while (outgoing.offer(buffer, offset, length) < 0 && goesOn.getAsBoolean()) {
+            while (outgoing.offer(buffer, offset, length) < 0) {
                 Thread.onSpinWait();
             }
         };
         IdleStrategy idle = idle();
-        while (goesOn.getAsBoolean()) {
+        while (true) {
             idle.idle(incoming.poll(handler, BATCH));
         }
     }
@@ -72,7 +71,7 @@ final class BareAeron implements AutoCloseable {
     Timing run(int window, int seconds) {
         UnsafeBuffer request = new UnsafeBuffer(new byte[REQUEST_BYTES]);
         FragmentHandler handler = (buffer, offset, length, header) -> {
-            latencies.add(System.nanoTime() - buffer.getLong(offset));
+            latencies.record(System.nanoTime() - buffer.getLong(offset));
             answered++;
         };
         long sent = answered;
@@ -84,7 +83,7 @@ final class BareAeron implements AutoCloseable {
         for (long now = System.nanoTime(); now < end || answered < sent; now = System.nanoTime()) {
             if (!counts && now >= begin) {
                 counts = true;
-                latencies = new Latencies();
+                latencies = LatencyHistogram.local();
                 counted = answered;
             }
             int work = 0;

@@ -3,6 +3,7 @@ package io.annulus.benchmarks.transport;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.RingRequest;
 import io.annulus.api.message.Verb;
+import io.annulus.rig.process.Ports;
 import io.annulus.transport.TransportConfig;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -37,7 +38,7 @@ final class Mesh implements AutoCloseable {
                 false,
                 usual.expectedPeers());
         for (int i = 0; i < size; i++) {
-            Station station = new Station(config, Machine.freePort(), true);
+            Station station = new Station(config, Ports.free(), true);
             station.messenger.listen(EnumSet.of(Verb.RING_REQUEST), (from, message) -> received.incrementAndGet());
             stations.add(station);
         }

@@ -6,7 +6,7 @@ import io.annulus.api.message.RingRequest;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteRequest;
-import io.annulus.benchmarks.Latencies;
+import io.annulus.rig.load.LatencyHistogram;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -23,7 +23,7 @@ final class Pings {
     private final Endpoint echo;
     private final LongFunction<Message> request;
     private final long[] begun = new long[1 << 16];
-    private Latencies latencies = new Latencies();
+    private LatencyHistogram latencies = LatencyHistogram.local();
     private long asked;
     private long answered;
     private long twice;
@@ -60,7 +60,7 @@ final class Pings {
         begin(window);
         TimeUnit.SECONDS.sleep(1);
         long[] before = station.call(() -> {
-            latencies = new Latencies();
+            latencies = LatencyHistogram.local();
             return new long[] {answered, station.runtime.time().nanos()};
         });
         TimeUnit.SECONDS.sleep(seconds);
@@ -111,7 +111,7 @@ final class Pings {
             return;
         }
         begun[slotOf(id)] = 0;
-        latencies.add(station.runtime.time().nanos() - since);
+        latencies.record(station.runtime.time().nanos() - since);
         answered++;
         ask();
     }

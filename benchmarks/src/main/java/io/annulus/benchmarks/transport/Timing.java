@@ -1,6 +1,6 @@
 package io.annulus.benchmarks.transport;
 
-import io.annulus.benchmarks.Latencies;
+import io.annulus.rig.load.LatencyHistogram;
 
 /**
  * How requests were answered.
@@ -11,7 +11,7 @@ import io.annulus.benchmarks.Latencies;
  */
 record Timing(double p50Micros, double p99Micros, double perSecond) {
 
-    static Timing of(Latencies latencies, long count, long nanos) {
-        return new Timing(latencies.millis(0.5) * 1e3, latencies.millis(0.99) * 1e3, count * 1e9 / nanos);
+    static Timing of(LatencyHistogram latencies, long count, long nanos) {
+        return new Timing(latencies.percentile(50) / 1e3, latencies.percentile(99) / 1e3, count * 1e9 / nanos);
     }
 }

@@ -3,6 +3,11 @@ package io.annulus.benchmarks.transport;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.api.message.WriteRequest;
+import io.annulus.benchmarks.harness.Machine;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
+import io.annulus.rig.process.Ports;
+import io.annulus.rig.process.Relay;
 import io.annulus.transport.frame.DroppedFrameException;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -34,7 +39,9 @@ public final class TransportFigures {
     /** Exits with 0 when every promise holds, with 1 when one is missed, with 2 for a row that does not exist. */
     public static void main(String[] arguments) throws Exception {
         Path directory = Files.createTempDirectory("annulus-transport");
-        System.exit(new TransportFigures(directory).print(Arrays.asList(arguments)));
+        int status = new TransportFigures(directory).print(Arrays.asList(arguments));
+        Directories.deleteTree(directory);
+        System.exit(status);
     }
 
     /** A row by its name. */
@@ -98,31 +105,35 @@ public final class TransportFigures {
     }
 
     private Timing timed(String kind, int window) throws Exception {
-        int mine = Machine.freePort();
-        try (EchoProcess echo = new EchoProcess(kind, directory, mine)) {
+        int mine = Ports.free();
+        int other = Ports.free();
+        try (ChildProcess echo = EchoMain.start(kind, directory, other, mine)) {
+            echo.awaitOutput(EchoMain.STARTED);
             if (kind.equals(EchoMain.BARE)) {
-                try (BareAeron bare = new BareAeron(directory, mine, echo.port())) {
+                try (BareAeron bare = new BareAeron(directory, mine, other)) {
                     return bare.run(window, SECONDS);
                 }
             }
             try (Station station = new Station(directory, mine, kind.equals(EchoMain.SEALED))) {
-                return Pings.requests(station, Station.endpoint(echo.port())).run(window, SECONDS);
+                return Pings.requests(station, Station.endpoint(other)).run(window, SECONDS);
             }
         }
     }
 
     private List<Row> bulk() throws Exception {
-        int mine = Machine.freePort();
-        try (EchoProcess echo = new EchoProcess(EchoMain.SEALED, directory, mine);
+        int mine = Ports.free();
+        int other = Ports.free();
+        try (ChildProcess echo = EchoMain.start(EchoMain.SEALED, directory, other, mine);
                 Station station = new Station(directory, mine, true)) {
-            Pings control = Pings.control(station, Station.endpoint(echo.port()));
+            echo.awaitOutput(EchoMain.STARTED);
+            Pings control = Pings.control(station, Station.endpoint(other));
             control.run(1, 1);
             double[] idle = new double[ROUNDS];
             double[] busy = new double[ROUNDS];
             double[] rates = new double[ROUNDS];
             for (int round = 0; round < ROUNDS; round++) {
                 idle[round] = control.run(1, SECONDS).p99Micros();
-                Flood flood = new Flood(station, Station.endpoint(echo.port()));
+                Flood flood = new Flood(station, Station.endpoint(other));
                 busy[round] = control.run(1, SECONDS).p99Micros();
                 rates[round] = flood.end();
             }
@@ -139,14 +150,14 @@ public final class TransportFigures {
     }
 
     private List<Row> loss() throws Exception {
-        int mine = Machine.freePort();
-        int other = Machine.freePort();
+        int mine = Ports.free();
+        int other = Ports.free();
         try (Station asker = new Station(directory, mine, true);
                 Station echo = new Station(directory, other, true);
-                RoughWire there = new RoughWire(other, 1);
-                RoughWire back = new RoughWire(mine, 2)) {
-            echo.echo(Optional.of(back.endpoint()));
-            Pings pings = Pings.requests(asker, there.endpoint());
+                Relay relay = new Relay()) {
+            relay.roughen(5);
+            echo.echo(Optional.of(Station.endpoint(relay.portFor(mine))));
+            Pings pings = Pings.requests(asker, Station.endpoint(relay.portFor(other)));
             pings.begin(WINDOW);
             Thread.sleep(SECONDS * 5_000L);
             long[] end = pings.end(5);
@@ -174,9 +185,9 @@ public final class TransportFigures {
     private static List<Row> forgery() throws DroppedFrameException {
         Forger forger = new Forger(1);
         forger.send(FORGERIES / 10);
-        long before = used();
+        long before = Machine.liveHeap();
         long accepted = forger.send(FORGERIES);
-        long grown = Math.max(0, used() - before) >> 20;
+        long grown = Math.max(0, Machine.liveHeap() - before) >> 20;
         return List.of(new Row(
                 text("%,d forged datagrams and handshakes: number accepted, heap growth", FORGERIES),
                 "0, 0 MB",
@@ -184,16 +195,11 @@ public final class TransportFigures {
                 accepted == 0 && grown == 0));
     }
 
-    private static long used() {
-        System.gc();
-        return Runtime.getRuntime().totalMemory() - Runtime.getRuntime().freeMemory();
-    }
-
     /** The port and the directory are the same each time, as when a bundle is restarted. */
     private List<Row> restarts() throws Exception {
-        int port = Machine.freePort();
+        int port = Ports.free();
         long[] warm = {};
-        try (Station load = new Station(directory, Machine.freePort(), true)) {
+        try (Station load = new Station(directory, Ports.free(), true)) {
             Pings pings = Pings.requests(load, Station.endpoint(port));
             pings.begin(WINDOW);
             for (int i = 0; i < RESTARTS; i++) {

@@ -4,13 +4,14 @@ import io.annulus.benchmarks.cluster.AnnulusBackend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.NodeProcesses;
 import io.annulus.benchmarks.harness.Arguments;
-import io.annulus.benchmarks.harness.ChildProcess;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Results;
 import io.annulus.benchmarks.harness.TextTable;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.Directories;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -47,7 +48,7 @@ public final class YcsbBenchmark {
                 runPhase(Arguments.label(workload), options.warmUpSeconds(), options.runArguments(workload));
             }
         }
-        OutputDirectory.deleteTree(output.data());
+        Directories.deleteTree(output.data());
         Results results = Results.read(output.results());
         output.publish(report(results));
         return results.sum("failed") > 0 ? 1 : 0;

@@ -3,9 +3,8 @@ package io.annulus.benchmarks.ycsb;
 import io.annulus.benchmarks.cluster.AnnulusBackend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.WarmUp;
-import io.annulus.benchmarks.harness.Program;
 import io.annulus.embedded.AnnulusNode;
-import java.io.IOException;
+import io.annulus.rig.process.ChildProgram;
 import java.util.Arrays;
 import java.util.List;
 import site.ycsb.Client;
@@ -18,8 +17,8 @@ public final class YcsbPhase {
 
     private YcsbPhase() {}
 
-    public static void main(String[] arguments) throws IOException, InterruptedException {
-        Program.runChild(() -> {
+    public static void main(String[] arguments) {
+        ChildProgram.run(() -> {
             ClusterSpec cluster = ClusterSpec.fromWords(List.of(arguments));
             // Starting the node here keeps its start and stop out of the run time that YCSB reports.
             AnnulusNode node = SharedNode.INSTANCE.acquire(() -> AnnulusBackend.joinAsFirstNode(cluster));

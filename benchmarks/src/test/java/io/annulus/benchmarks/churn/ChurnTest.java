@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -13,20 +12,15 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
 import io.annulus.api.Receipt;
-import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.NodeId;
-import io.annulus.api.cluster.NodeSettings;
-import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.LocalCluster;
+import io.annulus.rig.process.Ports;
 import io.annulus.simulator.history.HistoryReader;
 import io.annulus.simulator.judge.Judges;
 import io.annulus.simulator.judge.Violation;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.lang.reflect.Proxy;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -46,11 +40,9 @@ class ChurnTest {
 
     @Test
     void soundClusterIsFoundSoundAndAForgetfulOneIsNot() throws Exception {
-        Endpoint founder = new Endpoint("127.0.0.1", freePort());
-        NodeSettings settings =
-                new NodeSettings(new NodeId("node1"), founder, "rack1", 1, List.of(), directory.resolve("node1"));
-        try (AnnulusNode node = Annulus.start(AnnulusConfig.of(settings).withKeyspaces(KEYSPACE))) {
-            node.awaitServing(60);
+        try (LocalCluster cluster = LocalCluster.in(directory, 1).start()) {
+            AnnulusNode node = cluster.embedded(0);
+            String founder = cluster.seeds();
             assertTrue(Churn.run(new ByteArrayInputStream(new byte[0]), options(founder, "2")));
             assertEquals(List.of(), judged());
             assertTrue(Churn.run(new ByteArrayInputStream(new byte[] {'\n'}), options(founder, "100000")));
@@ -74,12 +66,12 @@ class ChurnTest {
         assertTrue(refusal("--nodes", "3").contains("'--nodes'"));
     }
 
-    private String[] options(Endpoint founder, String seconds) throws IOException {
+    private String[] options(String founder, String seconds) {
         return new String[] {
             "--seeds",
-            founder.toString(),
+            founder,
             "--endpoint",
-            "127.0.0.1:" + freePort(),
+            "127.0.0.1:" + Ports.free(),
             "--seconds",
             seconds,
             "--history",
@@ -110,11 +102,5 @@ class ChurnTest {
                     }
                     return method.invoke(keyspace, arguments);
                 });
-    }
-
-    private static int freePort() throws IOException {
-        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
-            return socket.getLocalPort();
-        }
     }
 }

@@ -2,6 +2,7 @@ package io.annulus.benchmarks.harness;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.rig.load.LatencyHistogram;
 import org.junit.jupiter.api.Test;
 
 class LatencyHistogramTest {
@@ -17,7 +18,7 @@ class LatencyHistogramTest {
         }
 
         odd.add(even);
-        odd.report("read", result);
+        odd.report("read", result::put);
 
         assertEquals(500, result.number("read_p50_us"), 1);
         assertEquals(990, result.number("read_p99_us"), 1);
@@ -30,7 +31,7 @@ class LatencyHistogramTest {
 
         histogram.record(-1);
         histogram.record(Long.MAX_VALUE);
-        histogram.report("write", result);
+        histogram.report("write", result::put);
 
         assertEquals(2, histogram.count());
         assertEquals(120e6, result.number("write_max_us"), 120e3);
@@ -38,7 +39,7 @@ class LatencyHistogramTest {
 
     @Test
     void emptyHistogramReportsNoLatency() {
-        LatencyHistogram.shared().report("read", result);
+        LatencyHistogram.shared().report("read", result::put);
 
         assertEquals(Double.NaN, result.number("read_p50_us"));
     }

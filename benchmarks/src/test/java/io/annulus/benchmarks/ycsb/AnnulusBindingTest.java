@@ -5,9 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.Ports;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -84,9 +83,7 @@ class AnnulusBindingTest {
 
     private Properties singleNode() throws IOException {
         Path config = Files.createDirectory(directory.resolve("etc"));
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            Files.writeString(config.resolve("annulus.node.cfg"), "port = " + free.getLocalPort());
-        }
+        Files.writeString(config.resolve("annulus.node.cfg"), "port = " + Ports.free());
         Files.writeString(config.resolve("annulus.keyspace-usertable.cfg"), "copies = 1\nreads = 1\nwrites = 1\n");
         Properties properties = new Properties();
         properties.setProperty("annulus.config", config.toString());

@@ -5,7 +5,7 @@ import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.Contender;
 import io.annulus.benchmarks.cluster.Store;
 import io.annulus.benchmarks.harness.ClassPaths;
-import io.annulus.benchmarks.harness.JavaCommand;
+import io.annulus.rig.process.JavaCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;

@@ -10,7 +10,9 @@ import com.hazelcast.map.IMap;
 import io.annulus.benchmarks.cluster.Backend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.Store;
+import io.annulus.rig.process.Await;
 import java.io.IOException;
+import java.time.Duration;
 import java.util.concurrent.Executor;
 
 /** An embedded Hazelcast map. A write waits for two of three copies, a read goes to the partition owner, and nothing is on disk. */
@@ -42,8 +44,9 @@ public final class HazelcastBackend implements Backend {
     @Override
     public Store connect(ClusterSpec cluster) throws IOException, InterruptedException {
         HazelcastInstance member = Hazelcast.newHazelcastInstance(config(cluster, 1));
-        Polling.until(
+        Await.until(
                 "all Hazelcast members hold their partitions",
+                Duration.ofMinutes(3),
                 () -> member.getCluster().getMembers().size() == cluster.nodes()
                         && member.getPartitionService().isClusterSafe());
         return new MapStore(member.getMap(MAP));

@@ -3,8 +3,10 @@ package io.annulus.benchmarks.peers.cluster;
 import io.annulus.benchmarks.cluster.Backend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.Store;
+import io.annulus.rig.process.Await;
 import java.io.IOException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.UUID;
 import java.util.function.Function;
 import org.apache.ignite.Ignite;
@@ -72,8 +74,9 @@ public final class IgniteBackend implements Backend {
     @Override
     public Store connect(ClusterSpec cluster) throws IOException, InterruptedException {
         Ignite node = start(cluster, 1);
-        Polling.until(
+        Await.until(
                 "all Ignite nodes have joined",
+                Duration.ofMinutes(3),
                 () -> node.cluster().forServers().nodes().size() == cluster.nodes());
         node.cluster().state(ClusterState.ACTIVE);
         return new CacheStore(node.cache(CACHE));

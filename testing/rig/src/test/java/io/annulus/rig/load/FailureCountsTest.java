@@ -1,4 +1,4 @@
-package io.annulus.benchmarks.regions;
+package io.annulus.rig.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

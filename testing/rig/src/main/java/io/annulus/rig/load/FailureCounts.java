@@ -1,4 +1,4 @@
-package io.annulus.benchmarks.regions;
+package io.annulus.rig.load;
 
 import io.annulus.api.AnnulusException;
 import java.util.List;
@@ -8,7 +8,7 @@ import java.util.TreeMap;
 import java.util.concurrent.CompletionException;
 
 /** Counts failed operations by type, effect and message, and by the time at which they were due. Any thread. */
-final class FailureCounts {
+public final class FailureCounts {
     private static final int MOST_KINDS = 64;
     private static final int PERIOD_SECONDS = 5;
 
@@ -26,12 +26,16 @@ final class FailureCounts {
                 .merge(second - second % PERIOD_SECONDS, 1L, Long::sum);
     }
 
-    synchronized long total() {
+    public synchronized boolean isEmpty() {
+        return kinds.isEmpty();
+    }
+
+    public synchronized long total() {
         return kinds.values().stream().mapToLong(FailureCounts::sum).sum();
     }
 
     /** One line for each kind. Numbers in messages are replaced by {@code #}. */
-    synchronized List<String> lines() {
+    public synchronized List<String> lines() {
         return kinds.entrySet().stream()
                 .map(kind -> String.format(
                         Locale.ROOT,

@@ -1,6 +1,7 @@
-package io.annulus.benchmarks.harness;
+package io.annulus.rig.load;
 
 import java.util.concurrent.TimeUnit;
+import java.util.function.ObjDoubleConsumer;
 import org.HdrHistogram.AtomicHistogram;
 import org.HdrHistogram.Histogram;
 
@@ -43,13 +44,13 @@ public final class LatencyHistogram {
         return histogram.getValueAtPercentile(percent);
     }
 
-    /** Adds fields such as {@code read_p99_us} to a result. Adds nothing if the histogram is empty. */
-    public void report(String prefix, Result result) {
+    /** Reports fields such as {@code read_p99_us}, unless the histogram is empty. */
+    public void report(String prefix, ObjDoubleConsumer<String> fields) {
         if (count() > 0) {
-            result.put(prefix + "_p50_us", histogram.getValueAtPercentile(50) / 1e3)
-                    .put(prefix + "_p99_us", histogram.getValueAtPercentile(99) / 1e3)
-                    .put(prefix + "_p999_us", histogram.getValueAtPercentile(99.9) / 1e3)
-                    .put(prefix + "_max_us", histogram.getMaxValue() / 1e3);
+            fields.accept(prefix + "_p50_us", percentile(50) / 1e3);
+            fields.accept(prefix + "_p99_us", percentile(99) / 1e3);
+            fields.accept(prefix + "_p999_us", percentile(99.9) / 1e3);
+            fields.accept(prefix + "_max_us", histogram.getMaxValue() / 1e3);
         }
     }
 }
