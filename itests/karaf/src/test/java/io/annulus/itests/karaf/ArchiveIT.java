@@ -3,9 +3,12 @@ package io.annulus.itests.karaf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.rig.process.KarafProcess;
+import io.annulus.rig.process.Ports;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -16,7 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** The archive alone is enough: a stock Karaf that reaches no repository runs a node, and a cluster of other Karafs beside it. */
 class ArchiveIT {
 
-    private static final int PORT = 8391;
     private static final Path ARCHIVE = Path.of(
             System.getProperty("annulus.root"),
             "kar",
@@ -30,9 +32,17 @@ class ArchiveIT {
 
     @BeforeAll
     static void deploy() throws Exception {
-        karaf = new KarafProcess(parent, PORT);
+        Path repository = Path.of(System.getProperty("org.ops4j.pax.url.mvn.localRepository"));
+        karaf = KarafProcess.unpack(
+                        KarafProcess.stockArchive(repository, System.getProperty("karaf.version")),
+                        parent.resolve("karaf"))
+                .repositories(parent.resolve("empty"))
+                .configure("annulus.node.cfg", Map.of("port", Ports.free()))
+                .environment("JAVA_MAX_MEM", "384m")
+                .environment("EXTRA_JAVA_OPTS", ShortRun.FLAGS);
+        karaf.start();
         karaf.await("feature:list -i", "deployer", 120);
-        karaf.deploy(ARCHIVE);
+        karaf.deploy(ARCHIVE.getFileName().toString(), Files.readAllBytes(ARCHIVE));
         karaf.await("kv:status --json", "\"serving\":true", 120);
     }
 
@@ -40,7 +50,7 @@ class ArchiveIT {
     static void stop() throws Exception {
         if (karaf != null) {
             karaf.run("kv:demo --yes stop");
-            karaf.stop();
+            karaf.close();
         }
     }
 
@@ -63,7 +73,7 @@ class ArchiveIT {
         assertTrue(unsure.contains("Nothing was removed"), unsure);
         assertTrue(karaf.run("kv:demo --yes stop").contains("The demo cluster was removed"));
 
-        try (Stream<Path> instances = Files.list(karaf.folder().resolve("instances"))) {
+        try (Stream<Path> instances = Files.list(karaf.home().resolve("instances"))) {
             assertEquals(
                     List.of("instance.properties"),
                     instances.map(path -> path.getFileName().toString()).toList());

@@ -4,16 +4,18 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.CommandResult;
+import io.annulus.rig.process.Ports;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Runs the image's entry point on the distribution, with variables and with files that lack their keys. */
@@ -22,7 +24,7 @@ class EntryPointIT {
     private static final Path ROOT = Path.of(System.getProperty("annulus.root"));
     private static final int WAIT_SECONDS = 240;
 
-    @TempDir
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     Path work;
 
     @BeforeEach
@@ -39,33 +41,21 @@ class EntryPointIT {
         Files.writeString(files.resolve("annulus.node.cfg"), "callback.threads = 4\n");
         Files.writeString(files.resolve("annulus.repair.cfg"), "");
         Files.writeString(files.resolve("annulus.keyspace-orders.cfg"), "");
-        try (ServerSocket ssh = new ServerSocket(0);
-                ServerSocket http = new ServerSocket(0)) {
-            String shell = "org.apache.karaf.shell.cfg";
-            Files.writeString(
-                    files.resolve(shell),
-                    Files.readString(work.resolve("etc/" + shell))
-                            .replaceAll("(?m)^sshPort.*", "sshPort = " + ssh.getLocalPort()));
-            Files.writeString(
-                    files.resolve("org.ops4j.pax.web.cfg"), "org.osgi.service.http.port = " + http.getLocalPort());
-        }
+        String shell = "org.apache.karaf.shell.cfg";
+        Files.writeString(
+                files.resolve(shell),
+                Files.readString(work.resolve("etc/" + shell))
+                        .replaceAll("(?m)^sshPort.*", "sshPort = " + Ports.free()));
+        Files.writeString(files.resolve("org.ops4j.pax.web.cfg"), "org.osgi.service.http.port = " + Ports.free());
     }
 
     @Test
     void variablesApplyToPartialAndEmptyFiles() throws Exception {
-        ProcessBuilder start = process("node.log", "sh", work + "/bin/annulus-node");
-        try (DatagramSocket free = new DatagramSocket(0)) {
-            start.environment().put("ANNULUS_NODE_PORT", Integer.toString(free.getLocalPort()));
-        }
-        Process node = start.start();
-        try {
-            long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(WAIT_SECONDS);
-            while (!Files.exists(work.resolve("volume/system/ring"))
-                    || !console("kv:keyspaces").contains("last-write-wins")) {
-                assertFalse(
-                        node.waitFor(1, TimeUnit.SECONDS) || System.nanoTime() > deadline,
-                        Files.readString(work.resolve("node.log")));
-            }
+        ProcessBuilder start = process("sh", work + "/bin/annulus-node");
+        start.environment().put("ANNULUS_NODE_PORT", Integer.toString(Ports.free()));
+        try (ChildProcess node = ChildProcess.start(start, work.resolve("node.log"))) {
+            node.awaitReady(() -> Files.exists(work.resolve("volume/system/ring"))
+                    && console("kv:keyspaces").contains("last-write-wins"));
 
             String shown = console("kv:status; kv:set annulus.repair; kv:set annulus.repair bytes.per.second 1MB");
 
@@ -73,8 +63,6 @@ class EntryPointIT {
                 assertTrue(shown.contains(expected), shown);
             }
             assertFalse(Files.exists(work.resolve("base/annulus")));
-        } finally {
-            node.destroyForcibly().waitFor();
         }
     }
 
@@ -87,25 +75,17 @@ class EntryPointIT {
         assertTrue(printed.startsWith("annulus: this node has data in " + work.resolve("base/annulus")), printed);
     }
 
-    private String console(String commands) throws Exception {
+    private String console(String commands) throws IOException, InterruptedException {
         return run("sh", work + "/bin/annulus-console", commands);
     }
 
     private String run(String... command) throws IOException, InterruptedException {
-        Process process = process("output", command).start();
-        try {
-            assertTrue(process.waitFor(WAIT_SECONDS, TimeUnit.SECONDS), List.of(command) + " did not end");
-            return Files.readString(work.resolve("output"));
-        } finally {
-            process.destroyForcibly();
-        }
+        return CommandResult.of(process(command), work.resolve("output"), Duration.ofSeconds(WAIT_SECONDS))
+                .text();
     }
 
-    private ProcessBuilder process(String output, String... command) {
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(work.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(work.resolve(output).toFile());
+    private ProcessBuilder process(String... command) {
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment()
                 .putAll(Map.of(
                         "JAVA_HOME",

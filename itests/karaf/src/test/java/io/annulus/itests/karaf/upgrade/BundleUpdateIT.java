@@ -5,6 +5,7 @@ import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotSame;
 import static org.junit.Assert.assertTrue;
 import static org.ops4j.pax.exam.CoreOptions.options;
+import static org.ops4j.pax.exam.CoreOptions.streamBundle;
 import static org.ops4j.pax.exam.CoreOptions.vmOptions;
 import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfigurationFilePut;
 
@@ -13,6 +14,9 @@ import io.annulus.itests.karaf.Console;
 import io.annulus.itests.karaf.ShortRun;
 import io.annulus.itests.karaf.upgrade.Ledger.Entry;
 import io.annulus.itests.karaf.upgrade.Ledger.Kind;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.JavaCommand;
+import io.annulus.rig.process.Ports;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.net.HttpURLConnection;
@@ -59,12 +63,10 @@ import org.osgi.util.tracker.ServiceTracker;
 @RunWith(PaxExam.class)
 @ExamReactorStrategy(PerClass.class)
 public class BundleUpdateIT {
-    /** No other test uses these ports, which lie below the ephemeral range. */
-    private static final String SEEDS = "127.0.0.1:27431,127.0.0.1:27432,127.0.0.1:27433";
-
+    private static final String SEEDS = "annulus.peer.seeds";
     private static final String CLASS_PATH = "annulus.peer.classpath";
     private static final String OURS = "io.annulus.";
-    private static final long PAUSE_MILLIS = 100;
+    static final long PAUSE_MILLIS = 100;
     private static final long WAIT_SECONDS = 120;
 
     /** Their update restarts the node's request path. */
@@ -74,7 +76,7 @@ public class BundleUpdateIT {
     private static final List<String> BESIDE =
             List.of("repair", "regions", "shell", "http", "jcache", "watch", "health", "dump", "json", "demo");
 
-    private final List<Process> peers = new ArrayList<>();
+    private final List<ChildProcess> peers = new ArrayList<>();
     private final Map<ClassLoader, String> loaders = new WeakHashMap<>();
 
     @Inject
@@ -87,12 +89,14 @@ public class BundleUpdateIT {
     private String cached;
 
     @Configuration
-    public static Option[] karafWithEveryBundle() {
+    public static Option[] karafWithEveryBundle() throws IOException {
+        String seeds = nodes().map(node -> Ports.HOST + ":" + Ports.free()).collect(Collectors.joining(","));
         return options(
                 ShortRun.option(),
                 // Soft references, as in the JDK's caches, are no leak.
                 vmOptions(
                         "-XX:SoftRefLRUPolicyMSPerMB=0",
+                        "-D" + SEEDS + "=" + seeds,
                         "-D" + CLASS_PATH + "=" + System.getProperty("java.class.path")),
                 annulus(
                         "annulus-regions",
@@ -101,8 +105,9 @@ public class BundleUpdateIT {
                         "annulus-jcache",
                         "annulus-json",
                         "annulus-demo"),
-                editConfigurationFilePut("etc/annulus.node.cfg", "port", SEEDS.split("[:,]")[1]),
-                editConfigurationFilePut("etc/annulus.node.cfg", "seeds", SEEDS),
+                editConfigurationFilePut("etc/annulus.node.cfg", "port", seeds.split("[:,]")[1]),
+                editConfigurationFilePut("etc/annulus.node.cfg", "seeds", seeds),
+                streamBundle(new ByteArrayInputStream(ConsumerJars.rig())),
                 editConfigurationFilePut("etc/annulus.keyspace-" + Load.LINEARIZABLE + ".cfg", "mode", "linearizable"),
                 editConfigurationFilePut(
                         "etc/org.ops4j.pax.web.cfg", "org.ops4j.pax.web.listening.addresses", "127.0.0.1"));
@@ -111,24 +116,21 @@ public class BundleUpdateIT {
     @Before
     public void startPeersAndConsumers() throws Exception {
         folder = Files.createDirectories(Path.of(System.getProperty("karaf.base"), "load"));
+        String seeds = System.getProperty(SEEDS);
         for (int node = 2; node <= Load.NODES; node++) {
-            peers.add(new ProcessBuilder(
-                            Path.of(System.getProperty("java.home"), "bin", "java")
-                                    .toString(),
-                            ShortRun.FLAG,
-                            "-XX:+UseSerialGC",
-                            "-Xmx256m",
-                            "-Djava.io.tmpdir=" + folder,
-                            "-cp",
-                            System.getProperty(CLASS_PATH),
-                            getClass().getPackageName() + ".LoadedPeer",
-                            folder.toString(),
-                            Integer.toString(node),
-                            SEEDS,
-                            Long.toString(PAUSE_MILLIS))
-                    .redirectErrorStream(true)
-                    .redirectOutput(folder.resolve("node" + node + ".log").toFile())
-                    .start());
+            List<String> settings = List.of(
+                    "annulus.node/data.directory=" + folder.resolve("node" + node),
+                    "annulus.node/port=" + seeds.split(",")[node - 1].split(":")[1],
+                    "annulus.node/seeds=" + seeds,
+                    "reserve.bytes=64MB",
+                    "annulus.keyspace-default/mode=causal",
+                    "annulus.keyspace-jcache/mode=linearizable",
+                    "annulus.keyspace-" + Load.LINEARIZABLE + "/mode=linearizable");
+            List<String> flags = List.of(ShortRun.FLAG, "-XX:+UseSerialGC", "-Xmx256m", "-Dnode=" + node);
+            String main = getClass().getPackageName() + ".LoadedPeer";
+            peers.add(ChildProcess.start(
+                    JavaCommand.of(folder, flags, System.getProperty(CLASS_PATH), main, settings),
+                    folder.resolve("node" + node + ".log")));
         }
         context.installBundle("test:load", new ByteArrayInputStream(ConsumerJars.load(folder, 1, PAUSE_MILLIS)))
                 .start();
@@ -137,10 +139,8 @@ public class BundleUpdateIT {
     }
 
     @After
-    public void endPeers() throws InterruptedException {
-        for (Process peer : peers) {
-            peer.destroyForcibly().waitFor();
-        }
+    public void endPeers() {
+        peers.forEach(ChildProcess::kill);
     }
 
     @Test

@@ -2,6 +2,7 @@ package io.annulus.itests.karaf.upgrade;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.annulus.rig.process.ChildProcess;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -34,12 +35,19 @@ final class ConsumerJars {
                         Integer.toString(node),
                         LoadBundle.PAUSE_HEADER,
                         Long.toString(pauseMillis)),
-                classes("LoadBundle", "Load", "Load$Source", "Ledger", "Ledger$Kind", "Ledger$Entry"));
+                classes(
+                        ConsumerJars.class,
+                        "LoadBundle",
+                        "Load",
+                        "Load$Source",
+                        "Ledger",
+                        "Ledger$Kind",
+                        "Ledger$Entry"));
     }
 
     /** A {@link CacheConsumer}. */
     static byte[] cache() throws IOException {
-        Map<String, byte[]> entries = classes("CacheConsumer");
+        Map<String, byte[]> entries = classes(ConsumerJars.class, "CacheConsumer");
         entries.put("OSGI-INF/cache.xml", """
                 <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="cache" init="1" immediate="true">
                   <implementation class="CLASS"/>
@@ -56,11 +64,18 @@ final class ConsumerJars {
                 entries);
     }
 
-    private static Map<String, byte[]> classes(String... names) throws IOException {
+    /** The rig's classes for child processes, which use only the JDK, for a probe to import. */
+    static byte[] rig() throws IOException {
+        return jar(
+                Map.of("Bundle-SymbolicName", "org.example.rig", "Export-Package", ChildProcess.class.getPackageName()),
+                classes(ChildProcess.class, "ChildProcess", "JavaCommand", "Await", "Await$Condition"));
+    }
+
+    private static Map<String, byte[]> classes(Class<?> neighbour, String... names) throws IOException {
         Map<String, byte[]> entries = new TreeMap<>();
         for (String name : names) {
-            try (InputStream in = ConsumerJars.class.getResourceAsStream(name + ".class")) {
-                entries.put(PACKAGE.replace('.', '/') + name + ".class", in.readAllBytes());
+            try (InputStream in = neighbour.getResourceAsStream(name + ".class")) {
+                entries.put(neighbour.getPackageName().replace('.', '/') + "/" + name + ".class", in.readAllBytes());
             }
         }
         return entries;

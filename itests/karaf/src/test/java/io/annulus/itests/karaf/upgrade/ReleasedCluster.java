@@ -1,17 +1,15 @@
 package io.annulus.itests.karaf.upgrade;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.rig.process.CommandResult;
+import io.annulus.rig.process.KarafProcess;
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
+import java.time.Duration;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
@@ -33,9 +31,6 @@ final class ReleasedCluster {
             "JAVA_HOME", System.getProperty("java.home"));
 
     private final Path folder;
-
-    /** How a process ended. */
-    record Result(int status, String text) {}
 
     /** @param folder empty */
     ReleasedCluster(Path folder) {
@@ -89,17 +84,15 @@ final class ReleasedCluster {
     }
 
     /** Runs a console command as an administrator; it may fail. */
-    Result attempt(int node, String command) throws IOException, InterruptedException {
-        return run("", "./annulus", "exec", Integer.toString(node), command);
+    CommandResult attempt(int node, String command) throws IOException, InterruptedException {
+        return run("./annulus", "exec", Integer.toString(node), command);
     }
 
     /** Runs a console command as a new user who has only the roles viewer and ssh. */
-    Result asViewer(int node, String command) throws IOException, InterruptedException {
-        Path users = karaf(node).resolve("etc/users.properties");
-        if (!Files.readString(users).contains("watcher")) {
-            Files.writeString(users, "\nwatcher = watcher,viewer,ssh\n", StandardOpenOption.APPEND);
-        }
-        return run(command, karaf(node).resolve("bin/client").toString(), "-u", "watcher", "-p", "watcher", "-b");
+    CommandResult asViewer(int node, String command) throws IOException, InterruptedException {
+        return KarafProcess.in(karaf(node))
+                .configure("users.properties", Map.of("watcher", "watcher,viewer,ssh"))
+                .attempt(command, "-u", "watcher", "-p", "watcher");
     }
 
     Path karaf(int node) {
@@ -108,10 +101,7 @@ final class ReleasedCluster {
 
     /** Lets a node take bundles from the local repository of this build, and from nowhere else. */
     void useLocalRepository(int node) throws IOException {
-        Files.writeString(
-                karaf(node).resolve("etc/org.ops4j.pax.url.mvn.cfg"),
-                "\norg.ops4j.pax.url.mvn.repositories =\norg.ops4j.pax.url.mvn.localRepository = " + REPOSITORY + "\n",
-                StandardOpenOption.APPEND);
+        KarafProcess.in(karaf(node)).repositories(Path.of(REPOSITORY));
     }
 
     /** From now on {@code ./annulus restart} unpacks the distribution of this checkout and keeps data and configuration. */
@@ -123,32 +113,21 @@ final class ReleasedCluster {
 
     /** Installs {@link LoadBundle} on a node. */
     void deployLoad(int node, Path ledgers) throws IOException {
-        Path jar = Files.write(karaf(node).resolve("load.jar"), ConsumerJars.load(ledgers, node, 20));
-        Files.move(jar, karaf(node).resolve("deploy/load.jar"), StandardCopyOption.ATOMIC_MOVE);
+        KarafProcess.in(karaf(node)).deploy("load.jar", ConsumerJars.load(ledgers, node, 20));
     }
 
     private String succeed(String... command) throws IOException, InterruptedException {
-        Result result = run("", command);
+        CommandResult result = run(command);
         assertEquals(0, result.status(), String.join(" ", command) + "\n" + result.text());
         return result.text();
     }
 
-    private Result run(String input, String... command) throws IOException, InterruptedException {
-        Path output = folder.resolve("output.log");
-        ProcessBuilder builder = new ProcessBuilder(command)
-                .directory(folder.toFile())
-                .redirectErrorStream(true)
-                .redirectOutput(output.toFile());
+    private CommandResult run(String... command) throws IOException, InterruptedException {
+        ProcessBuilder builder = new ProcessBuilder(command);
         builder.environment().putAll(ENVIRONMENT);
-        Process process = builder.start();
-        try (OutputStream in = process.getOutputStream()) {
-            in.write(input.getBytes(UTF_8));
-        }
-        if (!process.waitFor(COMMAND_MINUTES, TimeUnit.MINUTES)) {
-            process.destroyForcibly().waitFor();
-        }
-        Result result = new Result(process.exitValue(), new String(Files.readAllBytes(output), UTF_8));
-        System.out.println("$ " + String.join(" ", command) + " " + input + "\n" + result.text());
+        CommandResult result =
+                CommandResult.of(builder, folder.resolve("output.log"), Duration.ofMinutes(COMMAND_MINUTES));
+        System.out.println("$ " + String.join(" ", command) + "\n" + result.text());
         return result;
     }
 }

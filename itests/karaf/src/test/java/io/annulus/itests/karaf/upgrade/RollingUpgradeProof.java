@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.itests.karaf.upgrade.Ledger.Entry;
 import io.annulus.itests.karaf.upgrade.Ledger.Kind;
-import io.annulus.itests.karaf.upgrade.ReleasedCluster.Result;
+import io.annulus.rig.process.CommandResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -149,7 +149,7 @@ class RollingUpgradeProof {
 
     private void commitIsRefusedWhileVersionsAreMixed() throws Exception {
         String status = cluster.exec(1, "kv:status");
-        Result commit = cluster.attempt(1, "kv:upgrade --commit");
+        CommandResult commit = cluster.attempt(1, "kv:upgrade --commit");
 
         assertTrue(status.contains(VERSION) && status.contains("feature level"), status);
         assertNotEquals(0, commit.status());
@@ -162,15 +162,15 @@ class RollingUpgradeProof {
         assertEquals(isInAcl, acl.contains("upgrade"), "node 1 has kept the ACL file of the release");
         assertEquals(0, cluster.asViewer(1, "kv:status").status());
 
-        Result oldAcl = cluster.asViewer(1, "kv:upgrade --commit");
-        Result newAcl = cluster.asViewer(3, "kv:upgrade --commit");
+        CommandResult oldAcl = cluster.asViewer(1, "kv:upgrade --commit");
+        CommandResult newAcl = cluster.asViewer(3, "kv:upgrade --commit");
 
         assertTrue(
                 oldAcl.status() != 0 && oldAcl.text().contains(isInAcl ? "Command not found" : "needs the role admin"),
                 oldAcl.text());
         assertTrue(newAcl.status() != 0 && newAcl.text().contains("Command not found"), newAcl.text());
         for (int node : List.of(1, 3)) {
-            Result drop = cluster.asViewer(node, "kv:hints --held drop");
+            CommandResult drop = cluster.asViewer(node, "kv:hints --held drop");
             assertTrue(drop.status() != 0 && drop.text().contains("needs the role admin"), drop.text());
         }
     }
