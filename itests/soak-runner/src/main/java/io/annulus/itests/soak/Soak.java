@@ -57,7 +57,7 @@ final class Soak {
             load.start(Duration.ofSeconds(Math.min(60, plan.length().toSeconds() / 6)));
             new Schedule(cluster, load, monitor, run).play(plan.length(), plan.seed());
             load.stop();
-            cluster.awaitCalm();
+            monitor.awaitCalm();
             long start = run.millis();
             load.readBack();
             run.mark("read back", "all live data", start);

@@ -19,6 +19,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /** The nodes of a soak. The main thread changes it, and any thread may read it. Closing kills them. */
@@ -43,7 +45,8 @@ public final class Cluster implements AutoCloseable {
     private static final List<String> HEAP =
             List.of("-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch", "-XX:+ExitOnOutOfMemoryError");
 
-    private static final Duration CALM_LIMIT = Duration.ofMinutes(1);
+    private static final long CALM_MILLIS = 60_000;
+    private static final Duration STALLED_LIMIT = Duration.ofMinutes(10);
 
     private final Plan plan;
     private final RunRecord run;
@@ -82,7 +85,7 @@ public final class Cluster implements AutoCloseable {
         for (Node node : nodes) {
             node.await("the first backup", () -> node.operate("backed-up").contains("true"));
         }
-        awaitCalm();
+        awaitCalm(() -> false);
     }
 
     /** Starts a node outside the ring, with further settings by {@code FILE/KEY}. */
@@ -120,10 +123,10 @@ public final class Cluster implements AutoCloseable {
         return deliveredMillis;
     }
 
-    /** Waits until all nodes see each other, and have no hints and no problems. What is left after a minute fails the run. */
-    public void awaitCalm() throws IOException, InterruptedException {
+    void awaitCalm(BooleanSupplier stalled) throws IOException, InterruptedException {
+        AtomicLong waited = new AtomicLong();
         Map<String, List<String>> left = new TreeMap<>();
-        Await.holdsWithin(CALM_LIMIT, () -> {
+        Await.holdsWithin(STALLED_LIMIT, () -> {
             long start = run.millis();
             for (Node node : nodes) {
                 left.put(node.name(), unrest(node));
@@ -133,7 +136,7 @@ public final class Cluster implements AutoCloseable {
                 return true;
             }
             Await.millis(Node.POLL_MILLIS);
-            return false;
+            return !stalled.getAsBoolean() && waited.addAndGet(run.millis() - start) > CALM_MILLIS;
         });
         left.forEach((name, texts) -> texts.forEach(text -> run.find("problem that outlasts its cause", name, text)));
     }

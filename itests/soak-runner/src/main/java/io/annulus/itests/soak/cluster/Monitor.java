@@ -58,6 +58,11 @@ public final class Monitor implements AutoCloseable {
         return problems;
     }
 
+    /** Waits until all nodes see each other, and have no hints and no problems. What is left after a minute, not counting stalls, fails the run. */
+    public void awaitCalm() throws IOException, InterruptedException {
+        cluster.awaitCalm(() -> stalls.happenedSince(run.millis()));
+    }
+
     /** Takes the end of a call of the load. */
     public void called(Node node, String keyspace, Reply reply, long startMillis) {
         if (!stalls.happenedSince(startMillis)) {

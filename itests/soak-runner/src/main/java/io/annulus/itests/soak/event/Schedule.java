@@ -74,7 +74,7 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
             run.mark(scene.event(), detail, start);
         }
         monitor.errors().endAllAt(run.millis() + 1_000);
-        cluster.awaitCalm();
+        monitor.awaitCalm();
         monitor.problems().endAllAt(run.millis());
     }
 }
