@@ -4,9 +4,10 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
-import java.util.NavigableSet;
+import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /** What a strict read may return for a key that has one sequential writer. Versions are positive and rise. One thread. */
@@ -25,10 +26,11 @@ public final class KeyModel {
     private final boolean keepsSiblings;
     private final Deque<Write> uncertain = new ArrayDeque<>();
 
-    /** Versions that a later write may not have seen, and so not replaced. */
-    private final NavigableSet<Long> siblings = new TreeSet<>();
+    /** Versions that may remain beside a later one, with the time after whose hints a strict write replaces them. */
+    private final NavigableMap<Long, Long> siblings = new TreeMap<>();
 
     private long certain = ABSENT;
+    private long lastDeliveredMillis;
 
     public KeyModel(boolean keepsSiblings) {
         this.keepsSiblings = keepsSiblings;
@@ -43,15 +45,17 @@ public final class KeyModel {
         Write write = new Write(version, ending, endMillis);
         if (ending == Ending.STRICT) {
             confirm(write);
+            siblings.values().removeIf(millis -> millis < lastDeliveredMillis);
         } else if (ending != Ending.REFUSED) {
             uncertain.add(write);
-            allowSibling(version);
-            allowSibling(certain);
+            allowSibling(version, ending == Ending.WEAK ? endMillis : Long.MAX_VALUE);
+            allowSibling(certain, Long.MIN_VALUE);
         }
     }
 
     /** @param deliveredMillis all writes that ended before this time had reached their owners when the read began */
     public Optional<Violation> read(List<Long> versions, long deliveredMillis) {
+        lastDeliveredMillis = deliveredMillis;
         Write last = uncertain.peekLast();
         if (last != null && last.ending == Ending.WEAK && last.millis < deliveredMillis) {
             confirm(last);
@@ -65,7 +69,7 @@ public final class KeyModel {
         if (!latest.contains(ABSENT) && Collections.disjoint(latest, versions)) {
             return Violation.of(Violation.LOST, text);
         }
-        latest.addAll(siblings);
+        latest.addAll(siblings.keySet());
         return latest.containsAll(versions) ? Optional.empty() : Violation.of(Violation.RESURRECTED, text);
     }
 
@@ -74,9 +78,9 @@ public final class KeyModel {
         uncertain.removeIf(earlier -> earlier.ending == Ending.WEAK || earlier.millis < write.millis - OVERTAKE_MILLIS);
     }
 
-    private void allowSibling(long version) {
-        if (keepsSiblings && siblings.add(version) && siblings.size() > MAX_UNCERTAIN) {
-            siblings.pollFirst();
+    private void allowSibling(long version, long millis) {
+        if (keepsSiblings && siblings.putIfAbsent(version, millis) == null && siblings.size() > MAX_UNCERTAIN) {
+            siblings.pollFirstEntry();
         }
     }
 }

@@ -108,7 +108,8 @@ public final class Load implements AutoCloseable {
         long periodNanos = TimeUnit.SECONDS.toNanos(LANES * CALLS_PER_STEP) / callsPerSecond;
         int number = lanes.indexOf(lane);
         long idlePeriods = ramp.toNanos() * number / LANES / periodNanos;
-        long due = System.nanoTime() + idlePeriods * periodNanos + periodNanos * number / LANES;
+        long first = System.nanoTime() + idlePeriods * periodNanos + periodNanos * number / LANES;
+        long due = first;
         while (!stopped) {
             long late = System.nanoTime() - due;
             if (late < 0) {
@@ -121,7 +122,9 @@ public final class Load implements AutoCloseable {
                 lane.caller.startLate(late);
                 lane.mix.get(lane.caller.draw(lane.mix.size())).step();
             }
-            due += periodNanos / factor;
+            // Staying on its own grid keeps the lanes spread out after a burst.
+            long gap = periodNanos / factor;
+            due += gap - (due - first) % gap;
         }
     }
 

@@ -67,6 +67,9 @@ public final class Page {
             String title, Chart.Scale scale, RunRecord run, ToDoubleFunction<RunRecord.Interval> value) {
         Map<String, List<Chart.Point>> lines = new TreeMap<>();
         for (RunRecord.Interval interval : run.intervals()) {
+            if (scale == Chart.Scale.LOGARITHMIC && interval.perSecond() == 0) {
+                continue;
+            }
             lines.computeIfAbsent(interval.keyspace(), any -> new ArrayList<>())
                     .add(new Chart.Point(interval.millis(), value.applyAsDouble(interval)));
         }

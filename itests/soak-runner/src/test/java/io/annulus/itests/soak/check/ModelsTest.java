@@ -52,6 +52,9 @@ class ModelsTest {
 
         assertEquals(FINE, kind(key.read(List.of(1L), 20)));
         assertEquals(Violation.LOST, kind(key.read(List.of(1L), 21)));
+
+        key.wrote(KeyModel.ABSENT, Ending.STRICT, 30);
+        assertEquals(List.of(Violation.RESURRECTED, Violation.RESURRECTED), List.of(read(1L), read(2L)));
     }
 
     @Test
