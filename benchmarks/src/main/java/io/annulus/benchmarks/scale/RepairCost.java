@@ -27,6 +27,9 @@ public final class RepairCost {
     private static final double MOST_PERCENT = 5;
     private static final int MOST_SECONDS = 60;
 
+    /** A check for the end of a round waits for the event loop, so one for each write would lower the rate. */
+    private static final int WRITES_PER_CHECK = 200;
+
     private final LocalCluster nodes;
     private final long keys;
     private final SplittableRandom random = new SplittableRandom(1);
@@ -101,7 +104,7 @@ public final class RepairCost {
         LoadDriver.Outcome writes = LoadDriver.pace(
                 System.nanoTime(),
                 WRITES_PER_SECOND,
-                any -> !isOver.getAsBoolean(),
+                i -> i % WRITES_PER_CHECK != 0 || !isOver.getAsBoolean(),
                 any -> keyspace.put(
                         NumberedKeys.key(random.nextLong(keys)), NumberedKeys.value(random.nextLong(), VALUE_BYTES)));
         failures += writes.failures().total();
