@@ -55,6 +55,17 @@ public record EmbeddedHost(AnnulusNode node, Function<String, Keyspace> keyspace
     }
 
     @Override
+    public long blockCacheBytes() {
+        String metric = node.monitor()
+                .metrics()
+                .lines()
+                .filter(line -> line.startsWith("annulus_memory_bytes{") && line.contains("kind=\"cache\""))
+                .findFirst()
+                .orElseThrow();
+        return (long) Double.parseDouble(metric.substring(metric.lastIndexOf(' ') + 1));
+    }
+
+    @Override
     public RepairRound startRepair() {
         return node.startRepair();
     }

@@ -21,6 +21,8 @@ public interface Host {
 
     List<String> objections(NodeWatch.Question question);
 
+    long blockCacheBytes();
+
     RepairRound startRepair();
 
     RepairStatus repairStatus();

@@ -2,8 +2,8 @@ package io.annulus.itests.soak.check;
 
 /** What must not keep growing, with its noise and the bounds of its known growth. docs/soak.md gives the reasons for the numbers. */
 public enum Resource {
-    /** The heap in use after a full collection. */
-    HEAP("Heap", "MiB", 1.5, 12, 3, 0.1, 0),
+    /** The heap in use after a full collection, without the block cache, which takes up to half an hour to fill. */
+    HEAP("Heap without the block cache", "MiB", 1.5, 12, 3, 0.1, 0),
     /** All resident pages, including mapped files. The heap is resident from the start, so it adds a constant. */
     RESIDENT("Resident memory", "MiB", 12, 64, 0, 6.4, 0),
     /** The threads of the process. */

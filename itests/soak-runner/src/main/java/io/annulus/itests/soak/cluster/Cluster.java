@@ -41,7 +41,7 @@ public final class Cluster implements AutoCloseable {
     /** The folder of a run that has the nodes' files and the backups. */
     public static final String DATA = "data";
 
-    /** The default limits follow the heap, so with a small one the caches are full early, and further growth is a leak. */
+    /** The default limits follow the heap, so with a small one the caches are too small to hide a leak. */
     private static final List<String> HEAP =
             List.of("-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch", "-XX:+ExitOnOutOfMemoryError");
 

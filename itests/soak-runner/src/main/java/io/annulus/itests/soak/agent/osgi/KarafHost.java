@@ -8,6 +8,7 @@ import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.watch.NodeWatch;
 import io.annulus.itests.soak.agent.Agent;
 import io.annulus.itests.soak.agent.Host;
@@ -58,6 +59,11 @@ public final class KarafHost implements BundleActivator, Host {
     @Override
     public List<String> objections(NodeWatch.Question question) {
         return service(NodeWatch.class).objections(question);
+    }
+
+    @Override
+    public long blockCacheBytes() {
+        return service(StorageEngine.class).figures().memory().cache();
     }
 
     @Override
