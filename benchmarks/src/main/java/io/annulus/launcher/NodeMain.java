@@ -52,7 +52,7 @@ public final class NodeMain {
         try {
             config = NodeArguments.parse(arguments);
         } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
+            System.err.println(e.getMessage() + "\n" + NodeArguments.USAGE);
             return WRONG_ARGUMENTS;
         }
         try (AnnulusNode node = Annulus.start(config.withKeyspaces(KEYSPACES))) {

@@ -35,7 +35,7 @@ public final class Churn {
         try {
             ChurnOptions.parse(arguments);
         } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
+            System.err.println(e.getMessage() + "\n" + ChurnOptions.USAGE);
             System.exit(WRONG_ARGUMENTS);
             return;
         }
@@ -46,7 +46,7 @@ public final class Churn {
      * Runs the load until a line comes, or the time is over, and reads all back.
      *
      * @return whether nothing is missing or wrong
-     * @throws IllegalArgumentException when the arguments make no sense; the message has the usage
+     * @throws IllegalArgumentException when the arguments make no sense
      */
     public static boolean run(InputStream input, String... arguments)
             throws IOException, InterruptedException, ExecutionException {

@@ -1,6 +1,7 @@
 package io.annulus.benchmarks.churn;
 
 import io.annulus.api.cluster.Endpoint;
+import io.annulus.rig.options.Options;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
@@ -32,44 +33,15 @@ record ChurnOptions(
             + " up, then reads all keys back.";
 
     static ChurnOptions parse(String... arguments) {
-        String seeds = "127.0.0.1:7800,127.0.0.2:7800,127.0.0.3:7800";
-        String endpoint = "127.0.0.10:7800";
-        int clients = 16;
-        int perSecond = 200;
-        int seconds = 3600;
-        Optional<Path> keys = Optional.empty();
-        Optional<Path> history = Optional.empty();
-        for (int i = 0; i < arguments.length; i += 2) {
-            if (i + 1 == arguments.length) {
-                throw new IllegalArgumentException("Option '" + arguments[i] + "' needs a value.\n" + USAGE);
-            }
-            String value = arguments[i + 1];
-            switch (arguments[i]) {
-                case "--seeds" -> seeds = value;
-                case "--endpoint" -> endpoint = value;
-                case "--clients" -> clients = number(arguments[i], value, 1000);
-                case "--per-second" -> perSecond = number(arguments[i], value, 1_000_000);
-                case "--seconds" -> seconds = number(arguments[i], value, 1_000_000);
-                case "--key" -> keys = Optional.of(Path.of(value));
-                case "--history" -> history = Optional.of(Path.of(value));
-                default -> throw new IllegalArgumentException("Unknown option '" + arguments[i] + "'.\n" + USAGE);
-            }
-        }
+        Options given = Options.parseOverriding(USAGE, List.of(arguments));
+        String seeds = given.text("--seeds").orElse("127.0.0.1:7800,127.0.0.2:7800,127.0.0.3:7800");
         return new ChurnOptions(
                 Arrays.stream(seeds.split(",")).map(Endpoint::parse).toList(),
-                Endpoint.parse(endpoint),
-                clients,
-                perSecond,
-                seconds,
-                keys,
-                history);
-    }
-
-    private static int number(String option, String text, int most) {
-        if (!text.matches("[0-9]{1,9}") || Integer.parseInt(text) < 1 || Integer.parseInt(text) > most) {
-            throw new IllegalArgumentException(
-                    option + " " + text + " is invalid: expected a whole number from 1 to " + most + ".\n" + USAGE);
-        }
-        return Integer.parseInt(text);
+                Endpoint.parse(given.text("--endpoint").orElse("127.0.0.10:7800")),
+                given.number("--clients", 16, 1, 1000),
+                given.number("--per-second", 200, 1, 1_000_000),
+                given.number("--seconds", 3600, 1, 1_000_000),
+                given.path("--key"),
+                given.path("--history"));
     }
 }

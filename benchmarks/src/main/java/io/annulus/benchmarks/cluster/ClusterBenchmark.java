@@ -1,10 +1,10 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Results;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
 import java.io.IOException;
@@ -55,7 +55,7 @@ public final class ClusterBenchmark {
         buildPeers(runs.stream().map(run -> run.contender().product()).toList());
         long startNanos = System.nanoTime();
         for (Run run : runs) {
-            String name = Arguments.label(run.contender()) + " on " + run.nodes() + " nodes";
+            String name = Options.label(run.contender()) + " on " + run.nodes() + " nodes";
             attempt(name, () -> generateLoad(run, runs.indexOf(run)));
         }
         if (karaf.isPresent()) {
@@ -106,7 +106,7 @@ public final class ClusterBenchmark {
                 checkout,
                 options.keys(),
                 options.valueBytes(),
-                Arguments.label(options.network()),
+                Options.label(options.network()),
                 Runtime.getRuntime().availableProcessors(),
                 Runtime.version(),
                 TimeUnit.NANOSECONDS.toSeconds(elapsedNanos));

@@ -1,10 +1,9 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.Arguments;
+import io.annulus.rig.options.Options;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The options of {@code benchmarks/cluster}. */
@@ -97,8 +96,8 @@ record ClusterOptions(
     }
 
     static ClusterOptions parse(List<String> words) {
-        Arguments arguments = new Arguments(words, Set.of("--short"));
-        boolean isShort = arguments.flag("--short");
+        Options arguments = Options.parse(USAGE, words);
+        boolean isShort = arguments.has("--short");
         int valueBytes = arguments.number("--value", 1024, Dataset.MIN_VALUE_BYTES, Dataset.MAX_VALUE_BYTES);
         int warmUpSeconds = arguments.number("--warm-up", isShort ? 10 : 20, 0, 600);
         Timing timing = new Timing(
@@ -110,18 +109,21 @@ record ClusterOptions(
                 parseContenders(arguments, isShort),
                 arguments.choices(
                         "--parts",
-                        List.of(Part.values()),
+                        Part.values(),
                         isShort ? List.of(Part.RATES) : List.of(Part.RATES, Part.KILL, Part.IDLE)),
-                arguments.choices("--steps", List.of(Step.values()), isShort ? SHORT_STEPS : List.of(Step.values())),
+                arguments.choices("--steps", Step.values(), isShort ? SHORT_STEPS : List.of(Step.values())),
                 arguments.numbers("--nodes", List.of(3, 5, 7, 9), 3, 9),
                 arguments.number("--keys", Math.min(DEFAULT_KEYS, DEFAULT_DATA_BYTES / valueBytes), 10, 10_000_000),
                 valueBytes,
-                arguments.choice("--network", List.of(Network.values()), Network.LOOPBACK),
+                arguments.choice("--network", Network.LOOPBACK),
                 timing,
                 arguments.path("--checkout"),
                 arguments.path("--out"));
-        arguments.rejectUnknown();
-        if (words.contains("--nodes") && !options.parts.contains(Part.SCALING)) {
+        if (arguments.has("--against")) {
+            throw new IllegalArgumentException(
+                    "--against takes its directory as the next word, in benchmarks/cluster.");
+        }
+        if (arguments.has("--nodes") && !options.parts.contains(Part.SCALING)) {
             throw new IllegalArgumentException("--nodes applies only to '--parts scaling'.");
         }
         if (Run.plan(options).isEmpty() && !options.measuresIdle()) {
@@ -131,13 +133,13 @@ record ClusterOptions(
         return options;
     }
 
-    private static List<Contender> parseContenders(Arguments arguments, boolean isShort) {
+    private static List<Contender> parseContenders(Options arguments, boolean isShort) {
         List<Product> all = List.of(Product.values());
-        List<Product> products =
-                arguments.choices("--stores", all, isShort ? List.of(Product.ANNULUS, Product.HAZELCAST) : all);
+        List<Product> products = arguments.choices(
+                "--stores", Product.values(), isShort ? List.of(Product.ANNULUS, Product.HAZELCAST) : all);
         List<Variant> variants = arguments.choices(
                 "--variants",
-                List.of(Variant.values()),
+                Variant.values(),
                 isShort ? List.of(Variant.QUORUM, Variant.ONE, Variant.CAUSAL) : List.of(Variant.values()));
         return Stream.of(Contender.values())
                 .filter(contender -> products.contains(contender.product()))

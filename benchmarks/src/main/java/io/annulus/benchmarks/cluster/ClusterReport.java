@@ -1,9 +1,9 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Results;
 import io.annulus.benchmarks.harness.TextTable;
+import io.annulus.rig.options.Options;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.LinkedHashMap;
@@ -26,7 +26,7 @@ final class ClusterReport {
         this.results = results;
         List<String> measured = part(ClusterOptions.Part.RATES).labels("store");
         peers = Stream.of(Contender.HAZELCAST, Contender.CASSANDRA, Contender.IGNITE)
-                .filter(peer -> measured.contains(Arguments.label(peer)))
+                .filter(peer -> measured.contains(Options.label(peer)))
                 .toList();
     }
 
@@ -40,8 +40,8 @@ final class ClusterReport {
 
     private String summary() {
         List<String> headings = new ArrayList<>(List.of("Measurement", "Annulus", "Ratio"));
-        peers.forEach(peer ->
-                headings.add(peer.name().charAt(0) + Arguments.label(peer).substring(1)));
+        peers.forEach(
+                peer -> headings.add(peer.name().charAt(0) + Options.label(peer).substring(1)));
         TextTable table = new TextTable(headings);
         compare(table, "50/50 mix, synced, ops/s", Contender.ANNULUS, Step.MIX, RATE);
         compare(table, "Writes, synced, ops/s", Contender.ANNULUS, Step.WRITES, RATE);
@@ -184,12 +184,12 @@ final class ClusterReport {
 
     private double median(Contender contender, Step step, String field) {
         return part(ClusterOptions.Part.RATES)
-                .where("store", Arguments.label(contender))
-                .where("step", Arguments.label(step))
+                .where("store", Options.label(contender))
+                .where("step", Options.label(step))
                 .median(field);
     }
 
     private Results part(ClusterOptions.Part part) {
-        return results.where("part", Arguments.label(part));
+        return results.where("part", Options.label(part));
     }
 }

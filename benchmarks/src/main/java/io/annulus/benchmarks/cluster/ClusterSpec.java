@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.JavaCommand;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -62,6 +62,6 @@ public record ClusterSpec(Contender contender, int nodes, Network network, Outpu
 
     /** The log file of one of this cluster's processes. */
     public Path log(String process) {
-        return output.log(Arguments.label(contender) + "-" + nodes + "-" + process);
+        return output.log(Options.label(contender) + "-" + nodes + "-" + process);
     }
 }

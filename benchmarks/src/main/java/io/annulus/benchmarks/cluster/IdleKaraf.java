@@ -1,8 +1,8 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.KarafProcess;
 import io.annulus.rig.process.LocalCluster;
@@ -91,7 +91,7 @@ final class IdleKaraf {
             double micros = (last.nanos() - first.nanos()) / 1e3;
             double compilerMicros = Math.max(0, last.compilerMicros() - first.compilerMicros());
             new Result()
-                    .put("part", Arguments.label(ClusterOptions.Part.IDLE))
+                    .put("part", Options.label(ClusterOptions.Part.IDLE))
                     .put("percent_of_core", 100 * (last.cpuMicros() - first.cpuMicros()) / micros)
                     .put("jit_percent_of_core", 100 * compilerMicros / micros)
                     .put("node_memory_mib", ProcFs.memoryMib(first.pid(), "VmRSS"))

@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProgram;
 import java.io.IOException;
 import java.util.List;
@@ -36,7 +36,7 @@ public final class LoadGenerator {
             }
             for (Step step : run.steps()) {
                 for (Result result : new StepMeter().measure(step, store, dataset, timing, nodes.pids())) {
-                    save(run.part(), result.put("step", Arguments.label(step)));
+                    save(run.part(), result.put("step", Options.label(step)));
                 }
             }
             if (run.killsNode()) {
@@ -47,8 +47,8 @@ public final class LoadGenerator {
     }
 
     private void save(ClusterOptions.Part part, Result result) throws IOException {
-        result.put("part", Arguments.label(part))
-                .put("store", Arguments.label(cluster.contender()))
+        result.put("part", Options.label(part))
+                .put("store", Options.label(cluster.contender()))
                 .put("nodes", Integer.toString(cluster.nodes()))
                 .appendTo(cluster.output().results());
     }

@@ -1,12 +1,12 @@
 package io.annulus.benchmarks.comparison;
 
 import io.annulus.benchmarks.cluster.Task;
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Results;
+import io.annulus.rig.options.Options;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -88,7 +88,7 @@ public final class Comparison {
             }
             alternate(stage, turns);
         } catch (IOException e) {
-            String name = Arguments.label(stage);
+            String name = Options.label(stage);
             String failure = "Measuring '" + name + "' failed. " + e.getMessage()
                     + " The directories of its clusters now end in -" + name + ".";
             tell(failure);
@@ -127,7 +127,7 @@ public final class Comparison {
                         : turns.stream().map(List::of).toList());
         for (int round = 0; round < runs * windows; round++) {
             for (List<Turn> together : order) {
-                measure(together, Arguments.label(stage), 1 + round / windows);
+                measure(together, Options.label(stage), 1 + round / windows);
             }
             Collections.reverse(order);
         }

@@ -1,10 +1,10 @@
 package io.annulus.benchmarks.comparison;
 
-import io.annulus.benchmarks.harness.Arguments;
+import io.annulus.rig.options.Options;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
+import java.util.function.Function;
 
 /** The options of {@code benchmarks/cluster --against}. */
 record ComparisonOptions(
@@ -31,19 +31,11 @@ record ComparisonOptions(
     record Schedule(int runs, int windows, int seconds, int warmUpSeconds) {}
 
     static ComparisonOptions parse(List<String> words) {
-        Arguments arguments = new Arguments(words, Set.of());
+        Options arguments = Options.parse(USAGE, words);
         List<String> known = Goal.ALL.stream().map(Goal::row).distinct().toList();
-        List<String> rows = arguments.list("--rows", known, row -> {
-            if (!known.contains(row)) {
-                throw new IllegalArgumentException(
-                        "--rows '" + row + "' is invalid: expected one of " + String.join(", ", known) + ".");
-            }
-            return row;
-        });
-        ComparisonOptions options = new ComparisonOptions(
-                arguments
-                        .path("--against")
-                        .orElseThrow(() -> new IllegalArgumentException("Name a built checkout with --against DIR.")),
+        List<String> rows = arguments.subset("--rows", known, Function.identity());
+        return new ComparisonOptions(
+                arguments.requiredPath("--against"),
                 arguments.path("--checkout"),
                 Goal.ALL.stream().filter(goal -> rows.contains(goal.row())).toList(),
                 arguments.number("--keys", 100_000, 1000, 200_000),
@@ -53,7 +45,5 @@ record ComparisonOptions(
                         arguments.number("--seconds", 3, 1, 120),
                         arguments.number("--warm-up", 90, 0, 600)),
                 arguments.path("--out"));
-        arguments.rejectUnknown();
-        return options;
     }
 }

@@ -1,9 +1,9 @@
 package io.annulus.benchmarks.comparison;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Results;
 import io.annulus.benchmarks.harness.TextTable;
+import io.annulus.rig.options.Options;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -20,7 +20,7 @@ final class ComparisonReport {
         TextTable table = new TextTable(
                 List.of("Measurement", "Against", "Goal", "Runs", "Met", "Errors", "Median", "Own", "Other"));
         for (Goal goal : goals) {
-            Results stage = results.where("stage", Arguments.label(goal.stage()));
+            Results stage = results.where("stage", Options.label(goal.stage()));
             Results runs = new Results(stage.labels("run").stream()
                     .map(run -> compare(goal, stage.where("run", run)))
                     .toList());

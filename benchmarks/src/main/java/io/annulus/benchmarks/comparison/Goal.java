@@ -1,7 +1,7 @@
 package io.annulus.benchmarks.comparison;
 
 import io.annulus.benchmarks.cluster.Task;
-import io.annulus.benchmarks.harness.Arguments;
+import io.annulus.rig.options.Options;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -38,7 +38,7 @@ record Goal(String row, String title, String field, Turn own, Optional<Turn> bas
 
     private static Goal against(Side side, Task task, String title, String field, double bound) {
         return new Goal(
-                Arguments.label(task),
+                Options.label(task),
                 title,
                 field,
                 new Turn(Side.CURRENT, task),

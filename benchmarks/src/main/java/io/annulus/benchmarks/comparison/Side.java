@@ -3,8 +3,8 @@ package io.annulus.benchmarks.comparison;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.Contender;
 import io.annulus.benchmarks.cluster.Network;
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.rig.options.Options;
 
 /** One of the clusters that take turns. */
 enum Side {
@@ -22,6 +22,6 @@ enum Side {
                 this == HAZELCAST ? Contender.HAZELCAST : Contender.ANNULUS_TASKS,
                 3,
                 this == ETHERNET ? Network.ETHERNET : Network.LOOPBACK,
-                new OutputDirectory(output.root().resolve(Arguments.label(this))));
+                new OutputDirectory(output.root().resolve(Options.label(this))));
     }
 }

@@ -1,11 +1,11 @@
 package io.annulus.benchmarks.comparison;
 
 import io.annulus.benchmarks.cluster.Task;
-import io.annulus.benchmarks.harness.Arguments;
+import io.annulus.rig.options.Options;
 
 /** A task on one cluster. */
 record Turn(Side side, Task task) {
     String label() {
-        return Arguments.label(side) + " " + Arguments.label(task);
+        return Options.label(side) + " " + Options.label(task);
     }
 }

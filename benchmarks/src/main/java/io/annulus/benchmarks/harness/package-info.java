@@ -1,5 +1,5 @@
 /**
- * Parts that the cluster, YCSB and storage benchmarks share: options, key distributions, histograms, child processes and results.
+ * Parts that the benchmarks share beyond the rig: class paths, key distributions, output directories and results.
  *
  * <p>A run writes only under its {@link io.annulus.benchmarks.harness.OutputDirectory}. Raw results are flat JSON objects, one per
  * line. Resource usage comes from {@code /proc}, so the benchmarks need Linux.

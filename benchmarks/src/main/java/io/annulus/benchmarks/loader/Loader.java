@@ -44,7 +44,7 @@ public final class Loader {
         try {
             loader = new Loader(LoaderOptions.parse(arguments));
         } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage());
+            System.err.println(e.getMessage() + "\n" + LoaderOptions.USAGE);
             System.exit(2);
             return;
         }

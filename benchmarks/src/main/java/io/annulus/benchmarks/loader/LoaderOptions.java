@@ -1,7 +1,8 @@
 package io.annulus.benchmarks.loader;
 
+import io.annulus.rig.options.Options;
 import java.nio.file.Path;
-import java.util.Optional;
+import java.util.List;
 
 /**
  * What the loader is asked to do.
@@ -19,48 +20,16 @@ record LoaderOptions(Path input, Path state, int nodes, int inFlight, boolean ki
             + " the run and restarts it.";
 
     static LoaderOptions parse(String[] arguments) {
-        Optional<Path> input = Optional.empty();
-        Path state = Path.of("target", "loader-state");
-        int nodes = 3;
-        int inFlight = 64;
-        boolean kill = false;
-        for (int i = 0; i < arguments.length; i++) {
-            String argument = arguments[i];
-            switch (argument) {
-                case "--kill" -> kill = true;
-                case "--input" -> input = Optional.of(Path.of(next(arguments, ++i, argument)));
-                case "--state" -> state = Path.of(next(arguments, ++i, argument));
-                case "--nodes" -> nodes = number(next(arguments, ++i, argument), argument, 9);
-                case "--in-flight" -> inFlight = number(next(arguments, ++i, argument), argument, 4096);
-                default -> throw new IllegalArgumentException("Unknown option '" + argument + "'.\n" + USAGE);
-            }
-        }
+        Options given = Options.parseOverriding(USAGE, List.of(arguments));
+        int nodes = given.number("--nodes", 3, 1, 9);
+        boolean kill = given.has("--kill");
         if (kill && nodes < 3) {
-            throw new IllegalArgumentException("--kill with --nodes " + nodes
-                    + " leaves fewer than two nodes to write to. Use 3 or more nodes.\n" + USAGE);
-        }
-        Path lines = input.orElseThrow(() -> new IllegalArgumentException("--input is missing.\n" + USAGE));
-        return new LoaderOptions(lines, state.toAbsolutePath().normalize(), nodes, inFlight, kill);
-    }
-
-    private static String next(String[] arguments, int index, String option) {
-        if (index >= arguments.length) {
-            throw new IllegalArgumentException("Option '" + option + "' needs a value.\n" + USAGE);
-        }
-        return arguments[index];
-    }
-
-    private static int number(String text, String option, int most) {
-        try {
-            int value = Integer.parseInt(text);
-            if (value >= 1 && value <= most) {
-                return value;
-            }
-        } catch (NumberFormatException e) {
             throw new IllegalArgumentException(
-                    option + " " + text + " is invalid: expected a whole number from 1 to " + most + ".", e);
+                    "--kill with --nodes " + nodes + " leaves fewer than two nodes to write to. Use 3 or more nodes.");
         }
-        throw new IllegalArgumentException(
-                option + " " + text + " is invalid: expected a whole number from 1 to " + most + ".");
+        Path state =
+                given.path("--state").orElse(Path.of("target", "loader-state").toAbsolutePath());
+        return new LoaderOptions(
+                given.requiredPath("--input"), state, nodes, given.number("--in-flight", 64, 1, 4096), kill);
     }
 }

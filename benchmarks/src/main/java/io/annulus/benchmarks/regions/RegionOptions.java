@@ -1,8 +1,7 @@
 package io.annulus.benchmarks.regions;
 
-import io.annulus.benchmarks.harness.Arguments;
+import io.annulus.rig.options.Options;
 import java.util.List;
-import java.util.Set;
 
 /**
  * The options of {@link RegionBenchmark}.
@@ -17,14 +16,12 @@ record RegionOptions(boolean isOnlyCut, int keys, int cutSeconds, int perSecond,
 
     /** @throws IllegalArgumentException if an option is unknown or out of range */
     static RegionOptions parse(List<String> words) {
-        Arguments arguments = new Arguments(words, Set.of("--only-cut"));
-        RegionOptions options = new RegionOptions(
-                arguments.flag("--only-cut"),
+        Options arguments = Options.parse("[--only-cut] [--keys N] [--seconds N] [--rate N] [--warm N]", words);
+        return new RegionOptions(
+                arguments.has("--only-cut"),
                 arguments.number("--keys", 1_000_000, 1, 100_000_000),
                 arguments.number("--seconds", 300, 0, 3_600),
                 arguments.number("--rate", LinkedNode.PER_SECOND, 1, 100_000),
                 arguments.number("--warm", 60, 0, 3_600));
-        arguments.rejectUnknown();
-        return options;
     }
 }

@@ -1,9 +1,9 @@
 package io.annulus.benchmarks.storage;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Zipfian;
 import io.annulus.rig.load.LatencyHistogram;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -40,7 +40,7 @@ final class CellMeter {
             hasWarmedUpReads = true;
         }
         Result result = new Result()
-                .put("workload", Arguments.label(cell.workload()))
+                .put("workload", Options.label(cell.workload()))
                 .put("threads", Integer.toString(cell.threads()));
         ProcFs.resetPeakMemory(pid);
         long diskBytesBefore = ProcFs.io(pid, "write_bytes");

@@ -1,8 +1,8 @@
 package io.annulus.benchmarks.storage;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProgram;
 import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
@@ -95,9 +95,9 @@ public final class EngineProcess {
     }
 
     private void save(Result result) throws IOException {
-        result.put("engine", Arguments.label(kind))
+        result.put("engine", Options.label(kind))
                 .put("group", group.name())
-                .put("durability", Arguments.label(group.durability()))
+                .put("durability", Options.label(group.durability()))
                 .appendTo(output.results());
     }
 }

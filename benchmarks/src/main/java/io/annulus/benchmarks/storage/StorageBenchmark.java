@@ -1,10 +1,10 @@
 package io.annulus.benchmarks.storage;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Results;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
 import io.annulus.rig.process.JavaCommand;
@@ -42,7 +42,7 @@ public final class StorageBenchmark {
         for (int repetition = 1; repetition <= options.repetitions(); repetition++) {
             for (Group group : options.groups()) {
                 for (EngineKind engine : order) {
-                    attempt(engine, group, group.name() + "-" + Arguments.label(engine) + "-" + repetition);
+                    attempt(engine, group, group.name() + "-" + Options.label(engine) + "-" + repetition);
                 }
             }
             Collections.rotate(order, -1);

@@ -1,10 +1,9 @@
 package io.annulus.benchmarks.storage;
 
-import io.annulus.benchmarks.harness.Arguments;
+import io.annulus.rig.options.Options;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The options of {@code benchmarks/storage}. */
@@ -43,30 +42,18 @@ record StorageOptions(
     }
 
     static StorageOptions parse(List<String> words) {
-        Arguments arguments = new Arguments(words, Set.of());
-        Profile profile = arguments.choice("--profile", List.of(Profile.values()), Profile.QUICK);
-        StorageOptions options = new StorageOptions(
-                arguments.choices(
-                        "--engines", List.of(EngineKind.values()), List.of(EngineKind.ROCKSDB, EngineKind.ANNULUS)),
+        Options arguments = Options.parse(USAGE, words);
+        Profile profile = arguments.choice("--profile", Profile.QUICK);
+        return new StorageOptions(
+                arguments.choices("--engines", EngineKind.values(), List.of(EngineKind.ROCKSDB, EngineKind.ANNULUS)),
                 profile,
-                arguments.list("--groups", profile.groups(), name -> group(profile, name)),
-                arguments.choices("--workloads", List.of(Workload.values()), List.of(Workload.values())),
+                arguments.subset("--groups", profile.groups(), Group::name),
+                arguments.subset("--workloads", List.of(Workload.values()), Options::label),
                 arguments.number("--reps", 1, 1, 100),
-                arguments.choice("--stat", List.of(Statistic.values()), Statistic.MEDIAN),
+                arguments.choice("--stat", Statistic.MEDIAN),
                 Stream.of(arguments.text("--jvm").orElse("").split("\\s+"))
                         .filter(flag -> !flag.isEmpty())
                         .toList(),
                 arguments.path("--out"));
-        arguments.rejectUnknown();
-        return options;
-    }
-
-    private static Group group(Profile profile, String name) {
-        List<String> names = profile.groups().stream().map(Group::name).toList();
-        if (!names.contains(name)) {
-            throw new IllegalArgumentException("The profile " + Arguments.label(profile) + " has no group '" + name
-                    + "', only " + String.join(", ", names) + ".");
-        }
-        return profile.groups().get(names.indexOf(name));
     }
 }

@@ -1,9 +1,9 @@
 package io.annulus.benchmarks.storage;
 
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Results;
 import io.annulus.benchmarks.harness.TextTable;
+import io.annulus.rig.options.Options;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -41,7 +41,7 @@ record StorageReport(Results results, EngineKind baseline, StorageOptions.Statis
                 .collect(Collectors.groupingBy(StorageReport::cellName, LinkedHashMap::new, Collectors.toList()));
         byCell.forEach((name, list) -> {
             Results cell = new Results(list);
-            Results base = cell.where("engine", Arguments.label(baseline));
+            Results base = cell.where("engine", Options.label(baseline));
             for (String engine : cell.labels("engine")) {
                 Results own = cell.where("engine", engine);
                 List<String> labels = List.of(name, engine, notes(own, base));
@@ -57,7 +57,7 @@ record StorageReport(Results results, EngineKind baseline, StorageOptions.Statis
                 }
             }
         });
-        return cells.render("Workloads. Ratios are to " + Arguments.label(baseline)
+        return cells.render("Workloads. Ratios are to " + Options.label(baseline)
                         + ". A mixed workload shows its read latency.")
                 + recoveries.render("Recovery after SIGKILL");
     }

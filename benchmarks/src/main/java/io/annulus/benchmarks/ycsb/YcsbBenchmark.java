@@ -3,13 +3,13 @@ package io.annulus.benchmarks.ycsb;
 import io.annulus.benchmarks.cluster.AnnulusBackend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.NodeProcesses;
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.Results;
 import io.annulus.benchmarks.harness.TextTable;
+import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
 import java.io.IOException;
@@ -45,7 +45,7 @@ public final class YcsbBenchmark {
             nodes.start(cluster, new AnnulusBackend(), classPath);
             runPhase("load", 0, options.loadArguments());
             for (CoreWorkload workload : options.workloads()) {
-                runPhase(Arguments.label(workload), options.warmUpSeconds(), options.runArguments(workload));
+                runPhase(Options.label(workload), options.warmUpSeconds(), options.runArguments(workload));
             }
         }
         Directories.deleteTree(output.data());

@@ -4,13 +4,12 @@ import io.annulus.benchmarks.cluster.AnnulusBackend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
 import io.annulus.benchmarks.cluster.Contender;
 import io.annulus.benchmarks.cluster.Network;
-import io.annulus.benchmarks.harness.Arguments;
 import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.rig.options.Options;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
 
 /** The options of {@code benchmarks/ycsb}. */
@@ -43,20 +42,17 @@ record YcsbOptions(
             """;
 
     static YcsbOptions parse(List<String> words) {
-        Arguments arguments = new Arguments(words, Set.of("--causal", "--write-all-fields"));
-        List<CoreWorkload> all = List.of(CoreWorkload.values());
-        YcsbOptions options = new YcsbOptions(
-                arguments.choices("--workloads", all, all),
+        Options arguments = Options.parse(USAGE, words);
+        return new YcsbOptions(
+                arguments.subset("--workloads", List.of(CoreWorkload.values()), Options::label),
                 arguments.number("--records", 100_000, 10, 100_000_000),
                 arguments.number("--threads", 64, 1, 1024),
                 arguments.number("--seconds", 60, 1, 86_400),
                 arguments.number("--warm-up", 30, 0, 600),
-                arguments.flag("--causal") ? Contender.ANNULUS_CAUSAL : Contender.ANNULUS,
-                arguments.flag("--write-all-fields"),
+                arguments.has("--causal") ? Contender.ANNULUS_CAUSAL : Contender.ANNULUS,
+                arguments.has("--write-all-fields"),
                 arguments.path("--checkout"),
                 arguments.path("--out"));
-        arguments.rejectUnknown();
-        return options;
     }
 
     ClusterSpec cluster(OutputDirectory output) {

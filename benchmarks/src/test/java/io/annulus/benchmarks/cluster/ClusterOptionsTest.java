@@ -71,10 +71,10 @@ class ClusterOptionsTest {
             delimiter = '|',
             value = {
                 "--value 15 | from 16 to 500000",
-                "--keys 9999999999 | --keys '9999999999' is invalid",
+                "--keys 9999999999 | Invalid --keys 9999999999",
                 "--keys | needs a value",
                 "--keys 10 --keys 20 | given twice",
-                "--stores redis | annulus, hazelcast, cassandra, ignite",
+                "--stores redis | annulus, cassandra, hazelcast, ignite",
                 "--parts scaling --nodes 3,10 | from 3 to 9",
                 "--nodes 5 | only to",
                 "--stores ignite --parts idle | nothing to measure",

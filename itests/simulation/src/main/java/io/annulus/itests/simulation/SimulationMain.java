@@ -16,7 +16,7 @@ import java.util.concurrent.TimeUnit;
 public final class SimulationMain {
 
     private static final int MOST_SHOWN = 5;
-    private static final String HELP = """
+    static final String HELP = """
             simulate [options]: runs a whole cluster in virtual time from a seed, and checks the history of its clients
 
               --seed S         first seed (default: random)

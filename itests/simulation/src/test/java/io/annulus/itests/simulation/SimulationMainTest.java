@@ -61,7 +61,7 @@ class SimulationMainTest {
     @ParameterizedTest
     @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
             --sede 1              | Unknown option '--sede'. Use --help to list the options.
-            --seed                | --seed requires a value.
+            --seed                | Option '--seed' needs a value.
             --seed x              | --seed x: expected an integer
             --seed 1 --seed 2     | --seed is given twice. Remove one.
             --nodes 0             | --nodes 0: expected an integer from 1 to 100

@@ -1,0 +1,2 @@
+/** The command lines of the benchmarks and simulations. */
+package io.annulus.rig.options;
