@@ -77,6 +77,7 @@
     <module>itests/compatibility</module>
     <module>karaf-assembly</module>
     <module>itests/karaf</module>
+    <module>itests/soak-runner</module>
   </modules>
 
   <properties>
@@ -703,8 +704,7 @@
                 <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/resp/**</exclude>
                 <exclude>io/annulus/http/server/**</exclude>
-                <exclude>io/annulus/rig/process/**</exclude>
-                <exclude>io/annulus/rig/load/**</exclude>
+                <exclude>io/annulus/rig/**</exclude>
                 <exclude>io/annulus/benchmarks/**</exclude>
                 <exclude>io/annulus/launcher/**</exclude>
                 <exclude>io/annulus/embedded/**</exclude>
