@@ -143,6 +143,7 @@ public final class PurgedTimes implements PastPurges.Times {
             receiver.accept(true);
             return;
         }
+        times.putIfAbsent(name, 0L);
         raise(name, millis);
         exchange(node.ring().presentAndFutureMembers(), replies -> {
             boolean isMajority = node.ring().isMajority(replies);
