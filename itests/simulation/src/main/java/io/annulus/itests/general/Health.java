@@ -67,14 +67,20 @@ final class Health {
         return problem -> problem.kind().equals(kind) && problem.message().contains(words);
     }
 
+    /** A keyspace that was dropped and used again between two looks is a new one, whose grace begins again. */
     private State lacking(Space space) {
+        Map<Object, Long> generations = new HashMap<>();
         String name = "'" + space.keyspace + "'";
         return new State(
                 "lacks keyspace " + name,
                 Duration.ofSeconds(20),
-                node -> node.keyspace(space.keyspace).isEmpty()
-                        && node.startFailure().isEmpty()
-                        && mustServe(node, space),
+                node -> {
+                    long generation = Region.generation(node, space);
+                    return Objects.equals(generations.put(node.node(), generation), generation)
+                            && node.keyspace(space.keyspace).isEmpty()
+                            && node.startFailure().isEmpty()
+                            && mustServe(node, space);
+                },
                 problem("definition", name).or(problem("repair", "does not serve keyspace " + name)));
     }
 
