@@ -45,7 +45,7 @@ class ComparisonReportTest {
         String message =
                 assertThrows(IllegalArgumentException.class, () -> row("write")).getMessage();
 
-        assertTrue(message.startsWith("--rows 'write' is invalid: expected one of cold, writes,"), message);
+        assertTrue(message.startsWith("Invalid --rows write: expected one of allocation, causal,"), message);
     }
 
     private static Result turn(String stage, int run, String turn) {
