@@ -8,8 +8,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import javax.cache.Cache;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Factory;
@@ -24,9 +28,16 @@ import org.slf4j.LoggerFactory;
 final class Integration<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(Integration.class);
 
+    /** A call that hangs must not keep its cache open. */
+    private static final int CLOSE_WAIT_SECONDS = 5;
+
+    /** Calls share the read lock, so that {@link #close} can wait for them. */
+    private final ReadWriteLock calls = new ReentrantReadWriteLock();
+
     private final Optional<CacheLoader<K, V>> loader;
     private final Optional<CacheWriter<K, V>> writer;
     private final boolean readsThrough;
+    private volatile boolean isClosed;
 
     Integration(CompleteConfiguration<K, V> configuration) {
         this.loader = Optional.ofNullable(configuration.getCacheLoaderFactory()).map(Factory::create);
@@ -92,13 +103,37 @@ final class Integration<K, V> {
     }
 
     void close() {
+        isClosed = true;
+        try {
+            if (calls.writeLock().tryLock(CLOSE_WAIT_SECONDS, TimeUnit.SECONDS)) {
+                calls.writeLock().unlock();
+            } else {
+                LOG.warn(
+                        "A cache loader or writer is closed during a call that did not end within {} s.",
+                        CLOSE_WAIT_SECONDS);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         loader.ifPresent(Integration::closeIfCloseable);
         writer.ifPresent(Integration::closeIfCloseable);
     }
 
+    private <T> T whileOpen(Supplier<T> call) {
+        calls.readLock().lock();
+        try {
+            if (isClosed) {
+                throw new IllegalStateException("The cache is closed, so its loader or writer was not called.");
+            }
+            return call.get();
+        } finally {
+            calls.readLock().unlock();
+        }
+    }
+
     private <T> T loading(Function<CacheLoader<K, V>, T> call) {
         try {
-            return call.apply(loader.orElseThrow());
+            return whileOpen(() -> call.apply(loader.orElseThrow()));
         } catch (RuntimeException e) {
             throw e instanceof CacheLoaderException known ? known : new CacheLoaderException(e);
         }
@@ -106,8 +141,10 @@ final class Integration<K, V> {
 
     private Optional<CacheWriterException> writing(Consumer<CacheWriter<K, V>> call) {
         try {
-            writer.ifPresent(call);
-            return Optional.empty();
+            return writer.flatMap(open -> whileOpen(() -> {
+                call.accept(open);
+                return Optional.empty();
+            }));
         } catch (RuntimeException e) {
             return Optional.of(e instanceof CacheWriterException known ? known : new CacheWriterException(e));
         }
