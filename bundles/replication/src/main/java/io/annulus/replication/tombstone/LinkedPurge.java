@@ -13,6 +13,8 @@ import java.util.function.Consumer;
 
 /** The part of the other regions in one round of purge. A region that purged by itself would get the deleted values back. Owned by the event loop. */
 final class LinkedPurge {
+    private static final String NO_MAJORITY = "most members are down or do not reply";
+
     private final NodeContext node;
     private final PurgedTimes purged;
     private final Consumer<String> problems;
@@ -54,14 +56,28 @@ final class LinkedPurge {
             List<Tombstone> tombstones,
             long youngestMillis,
             Consumer<List<Tombstone>> receiver) {
-        if (!tombstones.isEmpty() && isLinked(keyspace) && purged.isAheadOfRegions(keyspace)) {
+        if (tombstones.isEmpty()) {
+            receiver.accept(tombstones);
+            return;
+        }
+        purged.next(
+                keyspace,
+                youngestMillis,
+                next -> next.ifPresentOrElse(millis -> confirmAt(keyspace, tombstones, millis, receiver), () -> {
+                    problems.accept(NO_MAJORITY);
+                    receiver.accept(List.of());
+                }));
+    }
+
+    private void confirmAt(
+            KeyspaceState keyspace, List<Tombstone> tombstones, long millis, Consumer<List<Tombstone>> receiver) {
+        if (isLinked(keyspace) && purged.isAheadOfRegions(keyspace)) {
             problems.accept("linked keyspace '" + keyspace.name() + "' was purged up to "
                     + Instant.ofEpochMilli(purged.announcedMillis(keyspace))
                     + " under clocks that were ahead, and waits until half of tombstone.hours after that");
             receiver.accept(List.of());
             return;
         }
-        long millis = purged.next(keyspace, youngestMillis);
         ask(
                 keyspace,
                 tombstones,
@@ -90,7 +106,7 @@ final class LinkedPurge {
         }
         purged.announce(keyspace, millis, isStored -> {
             if (!isStored) {
-                problems.accept("most members are down or do not reply");
+                problems.accept(NO_MAJORITY);
             }
             receiver.accept(isStored ? tombstones : List.of());
         });

@@ -28,6 +28,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
@@ -67,8 +68,10 @@ public final class PurgedTimes implements PastPurges.Times {
     /** What a majority has stored at this node's request. */
     private final Map<String, Long> announced = new HashMap<>();
 
-    /** When this node has last seen each time rise. */
-    private final Map<String, Long> risenNanos = new HashMap<>();
+    /** The times that half of the members knew at a moment. */
+    private record Reading(Map<String, Long> times, long nanos) {}
+
+    private Optional<Reading> reading = Optional.empty();
 
     private final List<Consumer<Boolean>> waiting = new ArrayList<>();
     private String stored;
@@ -120,15 +123,27 @@ public final class PurgedTimes implements PastPurges.Times {
 
     /**
      * The time for a purge. It must have risen since the deletes, or a region that was detached before them would not notice the purge. Covering
-     * them is not enough for that if a wrong clock has put the time ahead.
+     * them is not enough for that if a wrong clock has put the time ahead. So it also exceeds a reading that is younger than the deletes.
+     *
+     * @param receiver gets nothing if too few members reply
      */
-    long next(KeyspaceState keyspace, long tombstoneMillis) {
-        String name = keyspace.wireName();
+    void next(KeyspaceState keyspace, long tombstoneMillis, Consumer<OptionalLong> receiver) {
         long keepMillis = retention.keepMillis();
-        boolean hasRisen = risenNanos.containsKey(name)
-                && node.now() - risenNanos.get(name) < TimeUnit.MILLISECONDS.toNanos(keepMillis / 2);
-        return Math.max(
-                PurgedTime.covering(tombstoneMillis, keepMillis), announcedMillis(keyspace) + (hasRisen ? 0 : 1));
+        Consumer<Reading> exceed = read -> receiver.accept(OptionalLong.of(Math.max(
+                PurgedTime.covering(tombstoneMillis, keepMillis),
+                Math.max(announcedMillis(keyspace), read.times().getOrDefault(keyspace.wireName(), 0L) + 1))));
+        reading.filter(read -> node.now() - read.nanos() < TimeUnit.MILLISECONDS.toNanos(keepMillis / 2))
+                .ifPresentOrElse(
+                        exceed,
+                        () -> confirm(isKnown -> {
+                            if (isKnown) {
+                                reading =
+                                        Optional.of(new Reading(Map.copyOf(times), confirmedNanos.orElse(node.now())));
+                                exceed.accept(reading.get());
+                            } else {
+                                receiver.accept(OptionalLong.empty());
+                            }
+                        }));
     }
 
     /** Whether the time is further ahead than regions can raise it together. */
@@ -143,8 +158,7 @@ public final class PurgedTimes implements PastPurges.Times {
             receiver.accept(true);
             return;
         }
-        times.putIfAbsent(name, 0L);
-        raise(name, millis);
+        times.merge(name, millis, Math::max);
         exchange(node.ring().presentAndFutureMembers(), replies -> {
             boolean isMajority = node.ring().isMajority(replies);
             if (isMajority) {
@@ -265,20 +279,11 @@ public final class PurgedTimes implements PastPurges.Times {
     }
 
     private void learn(List<PurgedTime> others) {
-        others.forEach(time -> raise(time.keyspace(), time.millis()));
-    }
-
-    /** The first time that a new node learns may be old, so it does not count as a rise. */
-    private void raise(String name, long millis) {
-        if (times.getOrDefault(name, millis) < millis) {
-            risenNanos.put(name, node.now());
-        }
-        times.merge(name, millis, Math::max);
+        others.forEach(time -> times.merge(time.keyspace(), time.millis(), Math::max));
     }
 
     private void store(Consumer<Boolean> receiver) {
         times.keySet().removeIf(name -> Generation.hasEnded(node.ring().agreed(), name.replace(ASSUMED, "")));
-        risenNanos.keySet().retainAll(times.keySet());
         String text = times.entrySet().stream()
                 .map(time -> time.getValue() + " " + time.getKey())
                 .collect(Collectors.joining("\n"));
