@@ -32,11 +32,11 @@ final class Memory {
 
     /** Whether it binds a call: no data was lost or replaced during the call, or truncated since the memory began. */
     boolean binds(Call call) {
+        long first = generations.computeIfAbsent(List.of(call.region().name, call.space()), any -> call.generation());
         return stage.upsets.isQuietSince(call.start())
                 && call.isCurrent()
                 && call.region().writtenOff.isEmpty()
-                && generations.computeIfAbsent(List.of(call.region().name, call.space()), any -> call.generation())
-                        == call.generation();
+                && first == call.generation();
     }
 
     /** Without the writes that a later event may have undone. */

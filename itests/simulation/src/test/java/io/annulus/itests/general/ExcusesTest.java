@@ -170,6 +170,20 @@ class ExcusesTest {
     }
 
     @Test
+    void whatWasSeenWhileNothingWasOwedBindsOnlyItsOwnGeneration() {
+        Memory memory = new Memory(stage, "watch");
+        Write seen = put(Space.CAUSAL, "key");
+        region.writtenOff.add("east5");
+        memory.saw(call(Space.CAUSAL), List.of(), seen.key, valuesOf(seen));
+        region.writtenOff.clear();
+
+        stage.command("truncate", () -> first.annulus().orElseThrow().truncate(Space.CAUSAL.keyspace));
+        pass(2);
+
+        assertFalse(memory.binds(call(Space.CAUSAL)));
+    }
+
+    @Test
     void anotherProblemDoesNotReportAWrongState() {
         SimulatedAnnulus client = region.nodes.get(5);
         Map<String, String> keys = new TreeMap<>(region.settings.keys);
