@@ -3,10 +3,13 @@ package io.annulus.itests.scenario.regions;
 import static io.annulus.itests.scenario.regions.Carts.KEYSPACE;
 import static io.annulus.itests.scenario.regions.Carts.assertHas;
 import static io.annulus.itests.scenario.regions.Carts.carts;
+import static io.annulus.rig.sim.TestData.bytes;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 
+import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.message.Verb;
 import io.annulus.api.region.RegionLink;
@@ -18,6 +21,8 @@ import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.region.RegionReply;
 import io.annulus.spi.region.RegionRequest;
 import io.annulus.testkit.wiring.Seams;
+import io.annulus.versioning.RecordVersioning;
+import java.time.Duration;
 import java.util.Collections;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeEach;
@@ -94,6 +99,22 @@ class RegionUpgradeTest {
         rings.links.heal();
         west.catchUp(east);
         assertEquals(Set.of("salt"), west.get("later"));
+    }
+
+    @Test
+    void aValueWithAnUnconfirmedTimeReachesTheOlderRegionInItsFormat() {
+        upgrade(east);
+        east.isolate(1);
+        east.bootWithSkew(1, Duration.ofSeconds(3));
+        rings.until(() -> east.serves(1));
+        east.put(1, "later", "salt", WriteOptions.acks(1));
+        byte[] bounded = east.table(1).read(bytes("later")).orElseThrow();
+        rings.world.network().heal();
+        west.catchUp(east);
+
+        byte[] plain = new RecordVersioning().withoutBounds(bounded);
+        assertNotEquals(bounded.length, plain.length);
+        assertArrayEquals(plain, west.table(1).read(bytes("later")).orElseThrow());
     }
 
     /** The other region gets the new version too, with its next start. */
