@@ -1,6 +1,8 @@
 package io.annulus.itests.karaf;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static io.annulus.itests.karaf.Probes.await;
+import static io.annulus.itests.karaf.Probes.within;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotNull;
@@ -17,21 +19,16 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Leases;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.TableFigures;
+import io.annulus.itests.karaf.upgrade.ConsumerJars;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Arrays;
 import java.util.List;
-import java.util.concurrent.Callable;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.jar.Attributes;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import javax.inject.Inject;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.junit.Test;
@@ -102,10 +99,7 @@ public class ConsumerIT {
 
     @Test
     public void singleJobRunsAndGetsAGreaterTokenAfterARestartOfItsBundle() throws Exception {
-        Bundle job = Arrays.stream(bundles.getBundles())
-                .filter(bundle -> "org.example.job".equals(bundle.getSymbolicName()))
-                .findAny()
-                .orElseThrow();
+        Bundle job = Probes.bundle(bundles, "org.example.job");
         long first = awaitJobToken();
         job.stop();
         job.start();
@@ -114,16 +108,13 @@ public class ConsumerIT {
         ServiceReference<Leases> service = bundles.getServiceReferences(Leases.class, "(kv.keyspace=jobs)")
                 .iterator()
                 .next();
-        assertTrue(bundles.getService(service)
-                .acquire("report", "test", Duration.ofSeconds(1), Duration.ZERO)
-                .toCompletableFuture()
-                .get(30, TimeUnit.SECONDS)
+        assertTrue(await(bundles.getService(service).acquire("report", "test", Duration.ofSeconds(1), Duration.ZERO))
                 .isEmpty());
         bundles.ungetService(service);
     }
 
     private long awaitJobToken() throws Exception {
-        await(() -> run("job:where ").startsWith("runs here"));
+        within(60, () -> run("job:where ").startsWith("runs here"));
         return Long.parseLong(run("job:where ").replaceAll("\\D", ""));
     }
 
@@ -131,7 +122,7 @@ public class ConsumerIT {
     public void sessionEnds() throws Exception {
         String session = run("session:begin ada 5").strip();
         assertEquals("ada\n", run("session:user " + session));
-        await(() -> run("session:user " + session).equals("(expired)\n"));
+        within(60, () -> run("session:user " + session).equals("(expired)\n"));
     }
 
     @Test
@@ -139,28 +130,17 @@ public class ConsumerIT {
         byte[] key = "1".getBytes(UTF_8);
         String settings = "\"mode\": \"last-write-wins\", \"timeoutMillis\": 7000, \"sloppy\": false";
         Bundle shop = install("shop", settings);
-        awaitOrders("bundle shop 1.0.0", 7_000)
-                .put(key, "tea".getBytes(UTF_8))
-                .toCompletableFuture()
-                .get(30, TimeUnit.SECONDS);
+        await(awaitOrders("bundle shop 1.0.0", 7_000).put(key, "tea".getBytes(UTF_8)));
 
         configure("orders", "mode = last-write-wins\ntimeoutMillis = 8000");
         assertTrue(awaitOrders("annulus.keyspace-orders.cfg", 8_000).settings().sloppy());
         shop.uninstall();
         Files.delete(FILE);
-        await(() -> annulus.keyspace("orders").isEmpty());
+        within(60, () -> annulus.keyspace("orders").isEmpty());
 
         shop = install("shop", settings);
         Keyspace again = awaitOrders("bundle shop 1.0.0", 7_000);
-        assertEquals(
-                "tea",
-                new String(
-                        again.get(key)
-                                .toCompletableFuture()
-                                .get(30, TimeUnit.SECONDS)
-                                .value()
-                                .orElseThrow(),
-                        UTF_8));
+        assertEquals("tea", new String(await(again.get(key)).value().orElseThrow(), UTF_8));
 
         Bundle stranger = install("stranger", "\"mode\": \"causal\"");
         ServiceReference<Keyspace> orders = awaitService("orders");
@@ -176,7 +156,7 @@ public class ConsumerIT {
         assertTrue(bytesWrittenForZeros(handle) > ZEROS);
 
         configure("tuned", "compression = zstd\nfilterBits = 16\ntuning = 4");
-        await(() -> handle.settings().storage().tuning() == 4);
+        within(60, () -> handle.settings().storage().tuning() == 4);
 
         assertEquals(List.of(service), services("tuned"));
         assertTrue(bytesWrittenForZeros(handle) < ZEROS / 10);
@@ -187,8 +167,10 @@ public class ConsumerIT {
         Path log = Path.of(System.getProperty("karaf.log"), "karaf.log");
         for (int wrong : List.of(98, 99)) {
             configure("mended", "tuning = " + wrong);
-            await(() -> Files.readString(log).contains("tuning = '" + wrong + "' is invalid. Allowed: -8 to 8")
-                    && services("mended").isEmpty());
+            within(
+                    60,
+                    () -> Files.readString(log).contains("tuning = '" + wrong + "' is invalid. Allowed: -8 to 8")
+                            && services("mended").isEmpty());
 
             configure("mended", "tuning = 1");
             assertEquals(
@@ -213,12 +195,12 @@ public class ConsumerIT {
                 List.of(saved.copies(), saved.reads(), saved.writes(), saved.maxValueBytes(), saved.timeoutMillis()));
 
         configure("misspelt", "mdoe = last-write-wins");
-        await(() -> Files.readString(Path.of(System.getProperty("karaf.log"), "karaf.log"))
+        within(60, () -> Files.readString(Path.of(System.getProperty("karaf.log"), "karaf.log"))
                 .contains("Did you mean mode? The keyspace 'misspelt' is not created"));
         assertEquals(List.of(), services("misspelt"));
 
         configure("repeated", "copies = 5\ncopies = 1");
-        await(() -> Files.readString(Path.of(System.getProperty("karaf.log"), "karaf.log"))
+        within(60, () -> Files.readString(Path.of(System.getProperty("karaf.log"), "karaf.log"))
                 .contains("The keyspace 'repeated' is not created"));
         configure("repeated", "copies = 1");
         assertEquals(1, bundles.getService(awaitService("repeated")).settings().copies());
@@ -256,7 +238,7 @@ public class ConsumerIT {
     }
 
     private ServiceReference<Keyspace> awaitService(String keyspace) throws Exception {
-        await(() -> !services(keyspace).isEmpty());
+        within(60, () -> !services(keyspace).isEmpty());
         return services(keyspace).get(0);
     }
 
@@ -266,9 +248,7 @@ public class ConsumerIT {
 
     private long bytesWrittenForZeros(Keyspace keyspace) throws Exception {
         long before = bytesWritten(keyspace);
-        keyspace.put(("after " + before).getBytes(UTF_8), new byte[ZEROS])
-                .toCompletableFuture()
-                .get(30, TimeUnit.SECONDS);
+        await(keyspace.put(("after " + before).getBytes(UTF_8), new byte[ZEROS]));
         return bytesWritten(keyspace) - before;
     }
 
@@ -281,8 +261,10 @@ public class ConsumerIT {
 
     /** The keyspace, once it comes from there. */
     private Keyspace awaitOrders(String source, int timeoutMillis) throws Exception {
-        await(() -> source.equals(annulus.keyspaceSources().get("orders"))
-                && !services("orders").isEmpty());
+        within(
+                60,
+                () -> source.equals(annulus.keyspaceSources().get("orders"))
+                        && !services("orders").isEmpty());
         Keyspace orders = annulus.keyspace("orders").orElseThrow();
         assertEquals(timeoutMillis, orders.settings().timeoutMillis());
         return orders;
@@ -290,19 +272,16 @@ public class ConsumerIT {
 
     /** Starts a bundle that has nothing but a keyspace. */
     private Bundle install(String name, String settings) throws IOException, BundleException {
-        Manifest manifest = new Manifest();
-        Attributes headers = manifest.getMainAttributes();
-        headers.put(Attributes.Name.MANIFEST_VERSION, "1.0");
-        headers.putValue("Bundle-ManifestVersion", "2");
-        headers.putValue("Bundle-SymbolicName", name);
-        headers.putValue("Bundle-Version", "1.0.0");
-        headers.putValue("Require-Capability", "osgi.extender;filter:=\"(osgi.extender=osgi.configurator)\"");
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (JarOutputStream jar = new JarOutputStream(bytes, manifest)) {
-            jar.putNextEntry(new JarEntry("OSGI-INF/configurator/annulus.json"));
-            jar.write(("{\"annulus.keyspace~orders\": {" + settings + "}}").getBytes(UTF_8));
-        }
-        Bundle bundle = bundles.installBundle("test:" + name, new ByteArrayInputStream(bytes.toByteArray()));
+        Map<String, String> headers = Map.of(
+                "Bundle-SymbolicName",
+                name,
+                "Bundle-Version",
+                "1.0.0",
+                "Require-Capability",
+                "osgi.extender;filter:=\"(osgi.extender=osgi.configurator)\"");
+        byte[] json = ("{\"annulus.keyspace~orders\": {" + settings + "}}").getBytes(UTF_8);
+        byte[] jar = ConsumerJars.jar(headers, Map.of("OSGI-INF/configurator/annulus.json", json));
+        Bundle bundle = bundles.installBundle("test:" + name, new ByteArrayInputStream(jar));
         bundle.start();
         return bundle;
     }
@@ -310,16 +289,8 @@ public class ConsumerIT {
     /** The output of a command, once it is there: it comes with the keyspace. */
     private String run(String command) throws Exception {
         String name = command.substring(0, command.indexOf(' '));
-        await(() -> sessions.getRegistry().getCommands().stream()
+        within(60, () -> sessions.getRegistry().getCommands().stream()
                 .anyMatch(there -> name.equals(there.getScope() + ":" + there.getName())));
         return new Console(sessions).run(command);
-    }
-
-    private static void await(Callable<Boolean> condition) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        while (!condition.call()) {
-            assertTrue("it did not happen within a minute", System.nanoTime() - deadline < 0);
-            Thread.sleep(100);
-        }
     }
 }

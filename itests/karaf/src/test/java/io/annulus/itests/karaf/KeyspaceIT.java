@@ -1,6 +1,8 @@
 package io.annulus.itests.karaf;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static io.annulus.itests.karaf.Probes.await;
+import static io.annulus.itests.karaf.Probes.within;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertFalse;
@@ -25,24 +27,20 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.api.version.Versioning;
+import io.annulus.itests.karaf.upgrade.ConsumerJars;
 import java.io.ByteArrayInputStream;
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.lang.ref.WeakReference;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionStage;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
-import java.util.jar.JarEntry;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
 import javax.inject.Inject;
 import org.junit.Test;
 import org.junit.runner.RunWith;
@@ -183,7 +181,7 @@ public class KeyspaceIT {
         bundles.addServiceListener(consumer, "(objectClass=" + Keyspace.class.getName() + ")");
         await(annulus.drain(5_000));
         // They are taken back beside that; where they are not yet, there is nothing to be offered anew.
-        until(() -> bundles.getServiceReference(Keyspace.class) == null);
+        within(30, () -> bundles.getServiceReference(Keyspace.class) == null);
         annulus.undoDrain();
         for (int keyspaces = 0; keyspaces < 3; keyspaces++) {
             Object answer = told.poll(30, TimeUnit.SECONDS);
@@ -205,17 +203,17 @@ public class KeyspaceIT {
         restless.start();
         WeakReference<ClassLoader> loader =
                 new WeakReference<>(restless.adapt(BundleWiring.class).getClassLoader());
-        until(() -> clientsOf("restless") == 1 && loadOf("restless").perSecond() > 1);
+        within(30, () -> clientsOf("restless") == 1 && loadOf("restless").perSecond() > 1);
 
         restless.stop();
 
         assertEquals(0, clientsOf("restless"));
-        until(() -> System.getProperty(RestlessConsumer.ENDED) != null);
+        within(30, () -> System.getProperty(RestlessConsumer.ENDED) != null);
         String ended = System.getProperty(RestlessConsumer.ENDED);
         assertTrue(ended, ended.contains("StoreClosedException") && ended.contains("bundle restless 0.0.0"));
         restless.uninstall();
         bundles.getBundle(0).adapt(FrameworkWiring.class).refreshBundles(List.of(restless));
-        until(() -> {
+        within(30, () -> {
             System.gc();
             return loader.get() == null;
         });
@@ -236,32 +234,12 @@ public class KeyspaceIT {
     }
 
     private static InputStream consumer() throws IOException {
-        Manifest manifest = new Manifest();
-        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
-        manifest.getMainAttributes().putValue("Bundle-ManifestVersion", "2");
-        manifest.getMainAttributes().putValue("Bundle-SymbolicName", "restless");
-        manifest.getMainAttributes().putValue("Bundle-Activator", RestlessConsumer.class.getName());
-        manifest.getMainAttributes().putValue("Import-Package", "io.annulus.api,org.osgi.framework");
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        String file = RestlessConsumer.class.getName().replace('.', '/') + ".class";
-        try (JarOutputStream jar = new JarOutputStream(bytes, manifest);
-                InputStream in = RestlessConsumer.class.getClassLoader().getResourceAsStream(file)) {
-            jar.putNextEntry(new JarEntry(file));
-            in.transferTo(jar);
-        }
-        return new ByteArrayInputStream(bytes.toByteArray());
-    }
-
-    private static void until(BooleanSupplier condition) throws InterruptedException {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(30);
-        while (!condition.getAsBoolean()) {
-            assertTrue("not within 30 s", System.nanoTime() - deadline < 0);
-            TimeUnit.MILLISECONDS.sleep(50);
-        }
-    }
-
-    private static <T> T await(CompletionStage<T> stage) throws Exception {
-        return stage.toCompletableFuture().get(30, TimeUnit.SECONDS);
+        Map<String, String> headers = Map.of(
+                "Bundle-SymbolicName", "restless",
+                "Bundle-Activator", RestlessConsumer.class.getName(),
+                "Import-Package", "io.annulus.api,org.osgi.framework");
+        return new ByteArrayInputStream(
+                ConsumerJars.jar(headers, ConsumerJars.classes(RestlessConsumer.class, "RestlessConsumer")));
     }
 
     private static byte[] bytes(String text) {

@@ -1,6 +1,7 @@
 package io.annulus.itests.karaf;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static io.annulus.itests.karaf.Probes.await;
 import static org.junit.Assert.assertArrayEquals;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
@@ -39,7 +40,6 @@ import org.osgi.framework.Bundle;
 import org.osgi.framework.BundleContext;
 import org.osgi.framework.BundleException;
 import org.osgi.framework.wiring.BundleWiring;
-import org.osgi.framework.wiring.FrameworkWiring;
 import org.osgi.util.tracker.ServiceTracker;
 
 /**
@@ -129,7 +129,7 @@ public class LifecycleIT {
         for (Bundle bundle : ours()) {
             bundle.update();
         }
-        refresh();
+        Probes.refresh(context, ours());
         assertKept();
         for (Bundle bundle : ours()) {
             classLoaders.add(
@@ -142,13 +142,7 @@ public class LifecycleIT {
     }
 
     private void assertKept() throws Exception {
-        byte[] value = keyspace()
-                .get(KEY)
-                .toCompletableFuture()
-                .get(30, TimeUnit.SECONDS)
-                .value()
-                .orElseThrow();
-        assertArrayEquals(KEY, value);
+        assertArrayEquals(KEY, await(keyspace().get(KEY)).value().orElseThrow());
     }
 
     /**
@@ -186,24 +180,6 @@ public class LifecycleIT {
     private void startAll() throws BundleException {
         for (Bundle bundle : ours()) {
             bundle.start();
-        }
-    }
-
-    private void refresh() throws InterruptedException {
-        FrameworkWiring wiring = context.getBundle(0).adapt(FrameworkWiring.class);
-        Object done = new Object();
-        boolean[] refreshed = new boolean[1];
-        wiring.refreshBundles(ours(), event -> {
-            synchronized (done) {
-                refreshed[0] = true;
-                done.notifyAll();
-            }
-        });
-        synchronized (done) {
-            long deadline = System.currentTimeMillis() + SERVICE_MILLIS;
-            while (!refreshed[0] && System.currentTimeMillis() < deadline) {
-                done.wait(SERVICE_MILLIS);
-            }
         }
     }
 

@@ -1,6 +1,7 @@
 package io.annulus.itests.karaf;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static io.annulus.itests.karaf.Probes.within;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -23,7 +24,6 @@ import java.net.URL;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.Base64;
 import java.util.Hashtable;
 import java.util.List;
@@ -65,7 +65,6 @@ public class MonitoringIT {
     private static final String SERVER = "http://127.0.0.1:" + System.getProperty(AnnulusOptions.HTTP_PORT);
     private static final String ADDRESSES = "org.ops4j.pax.web.listening.addresses";
     private static final String FOLLOW = "annulus.http.follow.node";
-    private static final long WAIT_MILLIS = 60_000;
 
     @Inject
     private BundleContext context;
@@ -128,10 +127,7 @@ public class MonitoringIT {
                 EventHandler.class,
                 handler,
                 new Hashtable<>(Map.of(EventConstants.EVENT_TOPIC, "io/annulus/node/stopped")));
-        Bundle replication = Arrays.stream(context.getBundles())
-                .filter(bundle -> "io.annulus.replication".equals(bundle.getSymbolicName()))
-                .findFirst()
-                .orElseThrow();
+        Bundle replication = Probes.bundle(context, "io.annulus.replication");
         replication.stop();
         try {
             await("/annulus/health/ready", 503, "the node has not started");
@@ -238,7 +234,7 @@ public class MonitoringIT {
         awaitOnlyAt("127.0.0.3");
     }
 
-    private static void awaitOnlyAt(String host) throws IOException, InterruptedException {
+    private static void awaitOnlyAt(String host) throws Exception {
         await(SERVER.replace("127.0.0.1", host), "/annulus/health/live", 200, "yes\n");
         for (String other : List.of("127.0.0.1", "127.0.0.2", "127.0.0.3")) {
             assertTrue(
@@ -248,21 +244,13 @@ public class MonitoringIT {
         }
     }
 
-    private static void await(String path, int status, String text) throws IOException, InterruptedException {
+    private static void await(String path, int status, String text) throws Exception {
         await(SERVER, path, status, text);
     }
 
     /** Karaf's HTTP service takes servlets in its own time. */
-    private static void await(String server, String path, int status, String text)
-            throws IOException, InterruptedException {
-        long deadline = System.currentTimeMillis() + WAIT_MILLIS;
-        String answer = ask(server + path, "");
-        while (!(answer.startsWith(status + "\n") && answer.contains(text)) && System.currentTimeMillis() < deadline) {
-            Thread.sleep(100);
-            answer = ask(server + path, "");
-        }
-        assertTrue(path + " said " + answer, answer.contains(text));
-        assertEquals(Integer.toString(status), answer.substring(0, answer.indexOf('\n')));
+    private static void await(String server, String path, int status, String text) throws Exception {
+        within(60, () -> ask(server + path, ""), answer -> answer.startsWith(status + "\n") && answer.contains(text));
     }
 
     private static String ask(String url, String credentials) throws IOException {

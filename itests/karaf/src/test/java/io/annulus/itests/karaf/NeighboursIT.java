@@ -1,6 +1,7 @@
 package io.annulus.itests.karaf;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static io.annulus.itests.karaf.Probes.within;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertTrue;
 import static org.ops4j.pax.exam.CoreOptions.options;
@@ -108,13 +109,7 @@ public class NeighboursIT {
 
     /** The command fails if it finds an error, which depends on the machine. */
     private void awaitDoctor(Predicate<String> expected) throws Exception {
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        String report = "";
-        while (!expected.test(report) && System.nanoTime() < deadline) {
-            Thread.sleep(100);
-            report = new Console(sessions).run("try { kv:doctor } catch { echo $exception }");
-        }
-        assertTrue(report, expected.test(report));
+        within(60, () -> new Console(sessions).run("try { kv:doctor } catch { echo $exception }"), expected);
     }
 
     private static String name(int type) {

@@ -19,7 +19,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.stream.Stream;
 import javax.inject.Inject;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.junit.Before;
@@ -215,10 +214,7 @@ public class RestartRaceIT {
     }
 
     private Bundle bundle(String name) {
-        return Stream.of(context.getBundles())
-                .filter(bundle -> ("io.annulus." + name).equals(bundle.getSymbolicName()))
-                .findFirst()
-                .orElseThrow();
+        return Probes.bundle(context, "io.annulus." + name);
     }
 
     private String doctor() throws Exception {

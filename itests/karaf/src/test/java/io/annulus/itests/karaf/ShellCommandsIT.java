@@ -1,6 +1,7 @@
 package io.annulus.itests.karaf;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static io.annulus.itests.karaf.Probes.within;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertThrows;
 import static org.junit.Assert.assertTrue;
@@ -8,7 +9,7 @@ import static org.ops4j.pax.exam.CoreOptions.options;
 
 import java.security.PrivilegedActionException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
+import java.util.concurrent.Callable;
 import javax.inject.Inject;
 import org.apache.karaf.shell.api.console.SessionFactory;
 import org.junit.Test;
@@ -110,13 +111,9 @@ public class ShellCommandsIT {
         run("config:property-delete -p org.apache.karaf.command.acl.kv upgrade");
 
         // Karaf takes the change a moment later, and hides the command until then.
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(60);
-        String refusal = "Command not found";
-        while (refusal.startsWith("Command not found") && System.nanoTime() < deadline) {
-            Thread.sleep(50);
-            refusal = assertThrows(Exception.class, () -> run("kv:upgrade --commit", "viewer"))
-                    .getMessage();
-        }
+        Callable<String> attempt = () -> assertThrows(Exception.class, () -> run("kv:upgrade --commit", "viewer"))
+                .getMessage();
+        String refusal = within(60, attempt, message -> !message.startsWith("Command not found"));
 
         assertTrue(refusal, refusal.contains("kv:upgrade needs the role admin"));
         assertTrue(run("kv:upgrade --commit").contains("the highest of this version"));

@@ -11,6 +11,7 @@ import static org.ops4j.pax.exam.karaf.options.KarafDistributionOption.editConfi
 
 import io.annulus.exam.AnnulusOptions;
 import io.annulus.itests.karaf.Console;
+import io.annulus.itests.karaf.Probes;
 import io.annulus.itests.karaf.ShortRun;
 import io.annulus.itests.karaf.upgrade.Ledger.Entry;
 import io.annulus.itests.karaf.upgrade.Ledger.Kind;
@@ -31,7 +32,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.WeakHashMap;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
@@ -53,7 +53,6 @@ import org.osgi.framework.BundleContext;
 import org.osgi.framework.Constants;
 import org.osgi.framework.InvalidSyntaxException;
 import org.osgi.framework.wiring.BundleWiring;
-import org.osgi.framework.wiring.FrameworkWiring;
 import org.osgi.util.tracker.ServiceTracker;
 
 /**
@@ -181,10 +180,7 @@ public class BundleUpdateIT {
         // The API is a singleton, so its new revision can start only once the refresh has removed the old one.
         bundle.stop();
         bundle.update();
-        FrameworkWiring framework = context.getBundle(0).adapt(FrameworkWiring.class);
-        CountDownLatch refreshed = new CountDownLatch(1);
-        framework.refreshBundles(null, event -> refreshed.countDown());
-        assertTrue("refresh after " + bundle, refreshed.await(WAIT_SECONDS, TimeUnit.SECONDS));
+        Probes.refresh(context, null);
         bundle.start();
         assertNotSame(old, loader(bundle));
     }

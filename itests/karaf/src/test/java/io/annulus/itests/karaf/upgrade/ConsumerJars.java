@@ -14,7 +14,7 @@ import java.util.jar.JarOutputStream;
 import java.util.jar.Manifest;
 
 /** Packs the consumers as bundles. It names their classes as text, because loading one would wire a Pax Exam probe to the API. */
-final class ConsumerJars {
+public final class ConsumerJars {
     private static final String PACKAGE = ConsumerJars.class.getPackageName() + ".";
 
     private ConsumerJars() {}
@@ -71,7 +71,7 @@ final class ConsumerJars {
                 classes(ChildProcess.class, "ChildProcess", "JavaCommand", "Await", "Await$Condition"));
     }
 
-    private static Map<String, byte[]> classes(Class<?> neighbour, String... names) throws IOException {
+    public static Map<String, byte[]> classes(Class<?> neighbour, String... names) throws IOException {
         Map<String, byte[]> entries = new TreeMap<>();
         for (String name : names) {
             try (InputStream in = neighbour.getResourceAsStream(name + ".class")) {
@@ -81,7 +81,7 @@ final class ConsumerJars {
         return entries;
     }
 
-    private static byte[] jar(Map<String, String> headers, Map<String, byte[]> entries) throws IOException {
+    public static byte[] jar(Map<String, String> headers, Map<String, byte[]> entries) throws IOException {
         Manifest manifest = new Manifest();
         manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
         manifest.getMainAttributes().putValue("Bundle-ManifestVersion", "2");
