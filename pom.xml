@@ -704,7 +704,9 @@
                 <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/resp/**</exclude>
                 <exclude>io/annulus/http/server/**</exclude>
-                <exclude>io/annulus/rig/**</exclude>
+                <exclude>io/annulus/rig/process/**</exclude>
+                <exclude>io/annulus/rig/load/**</exclude>
+                <exclude>io/annulus/rig/sim/WorldDriver.class</exclude>
                 <exclude>io/annulus/benchmarks/**</exclude>
                 <exclude>io/annulus/launcher/**</exclude>
                 <exclude>io/annulus/embedded/**</exclude>
