@@ -1,17 +1,10 @@
 package io.annulus.launcher;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.embedded.AnnulusConfig;
-import io.annulus.embedded.AnnulusNode;
-import io.annulus.rig.process.NodeCommands;
-import java.io.BufferedReader;
-import java.io.IOException;
+import io.annulus.rig.process.NodeProgram;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.nio.charset.StandardCharsets;
-import java.util.function.Consumer;
 
 /**
  * Runs one node until its standard input ends or says {@code quit}, or the process is asked to stop. Prints {@code ready} once the
@@ -32,8 +25,7 @@ public final class NodeMain {
     public static void main(String[] arguments) {
         int code = ENDED_BY_FAILURE;
         try {
-            code = run(arguments, System.in, RING_SECONDS, node -> Runtime.getRuntime()
-                    .addShutdownHook(new Thread(node::close, "kv-shutdown")));
+            code = run(arguments, System.in, RING_SECONDS);
         } catch (Error e) {
             e.printStackTrace();
         }
@@ -44,10 +36,9 @@ public final class NodeMain {
     /**
      * Runs a node until its input ends.
      *
-     * @param started told of the node before it has a ring
      * @return the exit code: 0, 1 when the node could not be started or has found no ring, 2 when the arguments are wrong
      */
-    static int run(String[] arguments, InputStream input, int ringSeconds, Consumer<AnnulusNode> started) {
+    static int run(String[] arguments, InputStream input, int ringSeconds) {
         AnnulusConfig config;
         try {
             config = NodeArguments.parse(arguments);
@@ -55,13 +46,11 @@ public final class NodeMain {
             System.err.println(e.getMessage() + "\n" + NodeArguments.USAGE);
             return WRONG_ARGUMENTS;
         }
-        try (AnnulusNode node = Annulus.start(config.withKeyspaces(KEYSPACES))) {
-            started.accept(node);
-            node.awaitServing(ringSeconds);
-            System.out.println("ready");
-            serve(new NodeCommands(node, NodeArguments.USAGE.replace('\n', ' ')), input);
+        try {
+            NodeProgram.runInteractive(
+                    config.withKeyspaces(KEYSPACES), ringSeconds, input, NodeArguments.USAGE.replace('\n', ' '));
             return 0;
-        } catch (IOException | RuntimeException e) {
+        } catch (RuntimeException e) {
             System.err.println("Node " + config.node().node() + " failed: " + reason(e));
             return ENDED_BY_FAILURE;
         }
@@ -69,12 +58,5 @@ public final class NodeMain {
 
     private static String reason(Exception e) {
         return e.getMessage() == null ? e.toString() : e.getMessage();
-    }
-
-    private static void serve(NodeCommands commands, InputStream input) throws IOException {
-        BufferedReader lines = new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8));
-        for (String line = lines.readLine(); line != null && !line.equals("quit"); line = lines.readLine()) {
-            System.out.println(commands.answer(line));
-        }
     }
 }

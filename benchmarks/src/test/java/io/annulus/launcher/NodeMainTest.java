@@ -12,7 +12,6 @@ import java.io.InputStream;
 import java.io.PrintStream;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
-import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import org.junit.jupiter.api.AfterEach;
@@ -64,7 +63,7 @@ class NodeMainTest {
 
     @Test
     void portInUseIsNamed() throws IOException {
-        try (DatagramSocket taken = new DatagramSocket(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0))) {
+        try (DatagramSocket taken = new DatagramSocket(Ports.free(), InetAddress.getLoopbackAddress())) {
             String port = Integer.toString(taken.getLocalPort());
 
             assertEquals(1, run("", 1, "--data", data(), "--port", port));
@@ -97,7 +96,7 @@ class NodeMainTest {
 
     private int run(String input, int ringSeconds, String... arguments) {
         InputStream lines = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
-        return NodeMain.run(arguments, lines, ringSeconds, node -> {});
+        return NodeMain.run(arguments, lines, ringSeconds);
     }
 
     private String text() {

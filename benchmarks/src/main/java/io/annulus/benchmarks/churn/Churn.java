@@ -2,8 +2,10 @@ package io.annulus.benchmarks.churn;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.benchmarks.harness.Program;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.Await;
 import io.annulus.rig.process.LocalCluster;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -12,7 +14,6 @@ import java.io.InputStreamReader;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
 
@@ -23,22 +24,11 @@ import java.util.concurrent.ExecutionException;
 public final class Churn {
 
     private static final int START_SECONDS = 120;
-    private static final int WRONG_ARGUMENTS = 2;
 
     private Churn() {}
 
     public static void main(String[] arguments) throws Exception {
-        if (List.of(arguments).contains("--help")) {
-            System.out.println(ChurnOptions.USAGE);
-            return;
-        }
-        try {
-            ChurnOptions.parse(arguments);
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage() + "\n" + ChurnOptions.USAGE);
-            System.exit(WRONG_ARGUMENTS);
-            return;
-        }
+        Program.parseOrExit(ChurnOptions.USAGE, arguments, () -> ChurnOptions.parse(arguments));
         System.exit(run(System.in, arguments) ? 0 : 1);
     }
 
@@ -84,20 +74,15 @@ public final class Churn {
     /** Open until a line comes; the end of the input is none. */
     private static CountDownLatch lineOf(InputStream input) {
         CountDownLatch line = new CountDownLatch(1);
-        Thread reader = new Thread(
-                () -> {
-                    try {
-                        if (new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8)).readLine()
-                                != null) {
-                            line.countDown();
-                        }
-                    } catch (IOException e) {
-                        throw new UncheckedIOException(e);
-                    }
-                },
-                "churn-input");
-        reader.setDaemon(true);
-        reader.start();
+        Await.NEW_THREAD.execute(() -> {
+            try {
+                if (new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8)).readLine() != null) {
+                    line.countDown();
+                }
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
+            }
+        });
         return line;
     }
 }

@@ -1,5 +1,7 @@
 package io.annulus.benchmarks.churn;
 
+import static io.annulus.rig.sim.TestData.bytes;
+
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Context;
 import io.annulus.api.Keyspace;
@@ -149,9 +151,5 @@ final class Client {
                 .map(value -> new String(value, StandardCharsets.UTF_8).trim().split(" "))
                 .map(words -> words.length == 2 && words[0].equals(key.key()) ? Long.parseLong(words[1]) : -1L)
                 .toList();
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,14 +1,12 @@
 package io.annulus.benchmarks.churn;
 
 import io.annulus.api.Keyspace;
+import io.annulus.benchmarks.harness.Threads;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CountDownLatch;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
-import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 
 /** Lets several clients write and read until they are told to stop, and then read all back. */
@@ -30,43 +28,28 @@ final class Load {
     }
 
     /** Returns how many keys could not be read back. */
-    int run(CountDownLatch stop, int seconds) throws InterruptedException, ExecutionException {
-        ExecutorService threads = Executors.newFixedThreadPool(clients.size());
-        try {
-            long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-            List<Future<Integer>> writing = submit(threads, client -> write(client, stop));
-            while (System.nanoTime() < end && !stop.await(Math.min(PROGRESS_SECONDS, seconds), TimeUnit.SECONDS)) {
-                System.out.println(tally.progress());
-            }
-            stop.countDown();
-            sum(writing);
-            System.out.println("Reading all keys back.");
-            return sum(submit(threads, Client::readBack));
-        } finally {
-            threads.shutdownNow();
-        }
-    }
-
-    private interface Task {
-        int run(Client client) throws InterruptedException;
-    }
-
-    private List<Future<Integer>> submit(ExecutorService threads, Task task) {
-        return clients.stream()
-                .map(client -> threads.submit((Callable<Integer>) () -> task.run(client)))
+    int run(CountDownLatch stop, int seconds) throws IOException, InterruptedException {
+        List<Callable<Long>> tasks = new ArrayList<>(List.of(() -> printProgress(stop, seconds)));
+        clients.forEach(client -> tasks.add(() -> write(client, stop)));
+        Threads.runAll(tasks);
+        System.out.println("Reading all keys back.");
+        List<Callable<Long>> reads = clients.stream()
+                .<Callable<Long>>map(client -> () -> (long) client.readBack())
                 .toList();
+        return Threads.runAll(reads).stream().mapToInt(Long::intValue).sum();
     }
 
-    private static int sum(List<Future<Integer>> results) throws InterruptedException, ExecutionException {
-        int sum = 0;
-        for (Future<Integer> result : results) {
-            sum += result.get();
+    private long printProgress(CountDownLatch stop, int seconds) throws InterruptedException {
+        long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
+        while (System.nanoTime() < end && !stop.await(Math.min(PROGRESS_SECONDS, seconds), TimeUnit.SECONDS)) {
+            System.out.println(tally.progress());
         }
-        return sum;
+        stop.countDown();
+        return 0;
     }
 
     /** A client that was held up does not make up for it. */
-    private int write(Client client, CountDownLatch stop) throws InterruptedException {
+    private long write(Client client, CountDownLatch stop) throws InterruptedException {
         long next = System.nanoTime();
         while (!stop.await(next - System.nanoTime(), TimeUnit.NANOSECONDS)) {
             client.step();

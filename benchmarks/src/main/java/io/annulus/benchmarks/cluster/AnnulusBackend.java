@@ -7,6 +7,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.storage.Durability;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.NodeProgram;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -75,12 +76,11 @@ public final class AnnulusBackend implements Backend {
             keyspaces.add(KeyspaceSettings.of(LARGE_KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS));
         }
         keyspaces.replaceAll(settings -> settings.with(Durability.SYNCED));
-        return AnnulusConfig.in(cluster.directory(number).resolve("data"))
+        return NodeProgram.start(AnnulusConfig.in(cluster.directory(number).resolve("data"))
                 .withAddress(cluster.host(number), PORT)
                 .withRack(cluster.rack(number))
                 .withSeeds(cluster.endpoints(PORT).toArray(String[]::new))
                 .withClusterKey(clusterKey(cluster))
-                .withKeyspaces(keyspaces.toArray(KeyspaceSettings[]::new))
-                .start();
+                .withKeyspaces(keyspaces.toArray(KeyspaceSettings[]::new)));
     }
 }

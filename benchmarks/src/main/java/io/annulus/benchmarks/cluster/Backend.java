@@ -1,5 +1,7 @@
 package io.annulus.benchmarks.cluster;
 
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.util.List;
 
@@ -20,6 +22,20 @@ public interface Backend {
     /** The command of a node process. By default, it is a JVM with the given class path that calls {@link #startNode}. */
     default List<String> nodeCommand(ClusterSpec cluster, int number, String classPath) throws IOException {
         return NodeLauncher.command(cluster, number, classPath);
+    }
+
+    /** Starts the nodes that have processes of their own, and waits until all are ready. */
+    default LocalCluster spawn(ClusterSpec cluster, String classPath) throws IOException, InterruptedException {
+        LocalCluster nodes = LocalCluster.in(cluster.output().data(), cluster.nodes());
+        for (int number = isEmbedded() ? 2 : 1; number <= cluster.nodes(); number++) {
+            nodes.node(number - 1).spawn(nodeCommand(cluster, number, classPath), cluster.log("node" + number));
+            if (!startsConcurrently() || number == cluster.nodes()) {
+                for (ChildProcess child : nodes.children()) {
+                    child.awaitReady(() -> isReady(child.output()));
+                }
+            }
+        }
+        return nodes;
     }
 
     /** Whether the node processes may start at the same time, instead of each after the previous one is ready. */

@@ -6,7 +6,6 @@ import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.KarafProcess;
 import io.annulus.rig.process.LocalCluster;
-import io.annulus.rig.process.LocalNode;
 import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -73,9 +72,7 @@ final class IdleKaraf {
                 karaf.await("kv:status --json", "\"membersUp\":" + cluster.nodes(), START_SECONDS);
             }
             TimeUnit.SECONDS.sleep(REST_STEPS * timing.warmUpSeconds());
-            List<ChildProcess> processes =
-                    nodes.nodes().stream().map(LocalNode::process).toList();
-            measure(processes, LENGTHENING * timing.windows() * timing.windowSeconds(), output);
+            measure(nodes.children(), LENGTHENING * timing.windows() * timing.windowSeconds(), output);
         }
     }
 

@@ -3,6 +3,7 @@ package io.annulus.benchmarks.cluster;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProgram;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.util.List;
 
@@ -27,20 +28,19 @@ public final class LoadGenerator {
         Backend backend = cluster.contender().product().newBackend();
         Dataset dataset = new Dataset(options.keys(), options.valueBytes());
         Timing timing = options.timing();
-        try (NodeProcesses nodes = new NodeProcesses()) {
-            nodes.start(cluster, backend, System.getProperty("java.class.path"));
+        try (LocalCluster nodes = backend.spawn(cluster, System.getProperty("java.class.path"))) {
             Store store = backend.connect(cluster);
             WarmUp.writeAllKeys(store, dataset);
             for (Step step : run.warmUp()) {
                 WarmUp.run(step, store, dataset, timing.warmUpSeconds());
             }
             for (Step step : run.steps()) {
-                for (Result result : new StepMeter().measure(step, store, dataset, timing, nodes.pids())) {
+                for (Result result : StepMeter.measure(step, store, dataset, timing, nodes)) {
                     save(run.part(), result.put("step", Options.label(step)));
                 }
             }
             if (run.killsNode()) {
-                save(ClusterOptions.Part.KILL, new NodeKill().measure(store, dataset, timing, nodes));
+                save(ClusterOptions.Part.KILL, NodeKill.measure(store, dataset, timing, nodes));
             }
         }
         return 0;

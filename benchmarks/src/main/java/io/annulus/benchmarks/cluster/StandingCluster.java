@@ -2,11 +2,15 @@ package io.annulus.benchmarks.cluster;
 
 import io.annulus.api.Keyspace;
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.load.ClosedLoop;
+import io.annulus.rig.process.Await;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.StringJoiner;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 
 /** A cluster with node 1 in this JVM, which stays warm for many {@link Task tasks} and ends with the JVM. One thread. */
@@ -18,8 +22,8 @@ public final class StandingCluster {
     /** A flush or a compaction slows a step or two while the rate still rises. */
     private static final int PATIENCE = 4;
 
-    private final NodeProcesses nodes = new NodeProcesses();
-    private final TurnMeter meter = new TurnMeter(nodes);
+    private final LocalCluster nodes;
+    private final TurnMeter meter;
     private final Map<Task, Function<Load.Listener, Load>> loads = new EnumMap<>(Task.class);
     private final Dataset dataset;
     private final Dataset firstPuts;
@@ -34,7 +38,8 @@ public final class StandingCluster {
         dataset = new Dataset(keys, VALUE_BYTES);
         firstPuts = new Dataset(keys + keys / 2, VALUE_BYTES);
         Backend backend = cluster.contender().product().newBackend();
-        nodes.start(cluster, backend, System.getProperty("java.class.path"));
+        nodes = backend.spawn(cluster, System.getProperty("java.class.path"));
+        meter = new TurnMeter(nodes);
         if (cluster.contender().product() == Product.ANNULUS) {
             keyspaces = Optional.of(AnnulusBackend.joinAsFirstNode(cluster)::keyspace);
             store = storeOf(AnnulusBackend.KEYSPACE, Contender.ANNULUS);
@@ -65,17 +70,17 @@ public final class StandingCluster {
             case COLD -> loadCold();
             case IDLE -> meter.run(loadOf(task), 2 * seconds);
             case HEAP -> meter.runAndSettle(loadOf(task), 1).put("live_heap_mib", meter.liveMibPerNode());
-            case KILL -> new NodeKill().measure(store, dataset, new Timing(0, 0, seconds, 1), nodes);
+            case KILL -> NodeKill.measure(store, dataset, new Timing(0, 0, seconds, 1), nodes);
             default -> meter.runAndSettle(loadOf(task), seconds);
         };
     }
 
     private Result loadCold() throws IOException, InterruptedException {
-        Usage before = Usage.sample(nodes.pids());
+        Usage before = Usage.sample(nodes);
         long startNanos = System.nanoTime();
         WarmUp.writeKeys(store, firstPuts, 0, Runnable::run);
         Result result = new Result().put("ops_per_s", firstPuts.keys() * 1e9 / (System.nanoTime() - startNanos));
-        Usage.sample(nodes.pids()).reportSince(before, firstPuts.keys(), result);
+        Usage.sample(nodes).reportSince(before, firstPuts.keys(), result);
         meter.settle();
         return result;
     }
@@ -105,27 +110,47 @@ public final class StandingCluster {
         };
     }
 
-    private static Function<Load.Listener, Load> prepareWrites(Store target, Dataset data) throws InterruptedException {
+    private static Function<Load.Listener, Load> prepareWrites(Store target, Dataset data) {
         WarmUp.writeKeys(target, data, 0, Runnable::run);
         return listener -> Step.WRITES.start(target, data, listener);
     }
 
-    private Function<Load.Listener, Load> prepareUniform() throws InterruptedException {
+    private Function<Load.Listener, Load> prepareUniform() {
         Dataset many = new Dataset(10 * dataset.keys(), VALUE_BYTES);
         WarmUp.writeKeys(store, many, firstPuts.keys(), Runnable::run);
         Workload workload = new Workload(store, many, random -> random.nextLong(many.keys()), 0);
-        return listener -> ClosedLoop.start(workload, IN_FLIGHT, listener);
+        return listener -> workload.repeat(IN_FLIGHT, listener);
     }
 
     private Function<Load.Listener, Load> prepareYcsb() throws InterruptedException {
         BlockingClient client = ycsb.apply(keyspaces.orElseThrow().apply(AnnulusBackend.YCSB_KEYSPACE));
         Window inserts = new Window();
-        BlockingLoop.start(client::insert, dataset.keys(), inserts).awaitEnd();
+        AtomicInteger begun = new AtomicInteger();
+        new ClosedLoop(
+                        IN_FLIGHT,
+                        Await.NEW_THREAD,
+                        () -> begun.getAndIncrement() < dataset.keys(),
+                        slot -> timed(client::insert, () -> inserts))
+                .awaitEnd();
         if (inserts.replies() < dataset.keys()) {
             throw new IllegalStateException(
                     "YCSB wrote only " + inserts.replies() + " of " + dataset.keys() + " records.");
         }
-        return listener -> BlockingLoop.start(client::operate, Long.MAX_VALUE, listener);
+        return listener -> Load.closed(IN_FLIGHT, slot -> timed(client::operate, listener));
+    }
+
+    /** Every success of a blocking operation is reported as a write. */
+    private static ClosedLoop.Caller timed(Runnable operation, Load.Listener listener) {
+        return next -> {
+            long startNanos = System.nanoTime();
+            try {
+                operation.run();
+                listener.window().onReply(startNanos, Workload.Outcome.WRITTEN);
+            } catch (RuntimeException e) {
+                listener.window().onFailure(e);
+            }
+            next.run();
+        };
     }
 
     private Store storeOf(String keyspace, Contender contender) {

@@ -34,8 +34,6 @@ enum Step {
         ToLongFunction<SplittableRandom> keys =
                 this == UNCONTENDED ? random -> turn.getAndIncrement() % dataset.keys() : dataset::nextZipfian;
         Workload workload = new Workload(store, dataset, keys, readShare);
-        return perSecond > 0
-                ? OpenLoop.start(workload, perSecond, listener)
-                : ClosedLoop.start(workload, inFlight, listener);
+        return perSecond > 0 ? workload.pace(perSecond, listener) : workload.repeat(inFlight, listener);
     }
 }

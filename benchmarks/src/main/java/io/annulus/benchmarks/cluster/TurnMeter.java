@@ -1,6 +1,8 @@
 package io.annulus.benchmarks.cluster;
 
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.LocalCluster;
 import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.util.concurrent.TimeUnit;
@@ -15,23 +17,23 @@ final class TurnMeter {
     /** A second, which is the period at which a node looks for background work. */
     private static final int RESTING_LOOKS = 4;
 
-    private final NodeProcesses nodes;
+    private final LocalCluster nodes;
     private final HeapMeter heap = new HeapMeter();
 
-    TurnMeter(NodeProcesses nodes) {
+    TurnMeter(LocalCluster nodes) {
         this.nodes = nodes;
     }
 
     /** Runs a load, without regard to the work that it leaves behind. */
     Result run(Function<Load.Listener, Load> starter, int seconds) throws IOException, InterruptedException {
         Window window = new Window();
-        Usage before = Usage.sample(nodes.pids());
+        Usage before = Usage.sample(nodes);
         long startNanos = System.nanoTime();
-        Load load = starter.apply(window);
+        Load load = starter.apply(() -> window);
         TimeUnit.SECONDS.sleep(seconds);
         Result result = new Result().put("unanswered", load.stop());
         result.put("ops_per_s", window.replies() * 1e9 / (System.nanoTime() - startNanos));
-        Usage after = Usage.sample(nodes.pids());
+        Usage after = Usage.sample(nodes);
         after.reportSince(before, window.replies(), result);
         window.report(result);
         double micros = after.microsWithoutJitSince(before);
@@ -41,16 +43,16 @@ final class TurnMeter {
                         1e5
                                 * micros
                                 / (after.nanos() - before.nanos())
-                                / (nodes.pids().size() + 1));
+                                / nodes.nodes().size());
     }
 
     /** Runs a load and waits for its background work. The rate is lowered as if that CPU time had been spent under load. */
     Result runAndSettle(Function<Load.Listener, Load> starter, int seconds) throws IOException, InterruptedException {
         double allocated = sum(HeapMeter.ALLOCATED);
         Result result = run(starter, seconds);
-        Usage stopped = Usage.sample(nodes.pids());
+        Usage stopped = Usage.sample(nodes);
         long restingMicros = settle();
-        Usage settled = Usage.sample(nodes.pids());
+        Usage settled = Usage.sample(nodes);
         double operations = result.number("ops");
         double leftShare = Math.max(0, settled.microsWithoutJitSince(stopped) - restingMicros)
                 / operations
@@ -77,17 +79,21 @@ final class TurnMeter {
     }
 
     double liveMibPerNode() throws IOException, InterruptedException {
-        return sum(HeapMeter.LIVE) / (nodes.pids().size() + 1) / (1 << 20);
+        return sum(HeapMeter.LIVE) / nodes.nodes().size() / (1 << 20);
     }
 
     private double sum(String request) throws IOException, InterruptedException {
-        return nodes.sum(request) + heap.answer(request).number(request);
+        double sum = 0;
+        for (ChildProcess child : nodes.children()) {
+            sum += Result.parse(child.ask(request)).number(request);
+        }
+        return sum + heap.answer(request).number(request);
     }
 
     private long cpuMicros() throws IOException {
         long micros = ProcFs.cpuMicros(ProcessHandle.current().pid());
-        for (long pid : nodes.pids()) {
-            micros += ProcFs.cpuMicros(pid);
+        for (ChildProcess child : nodes.children()) {
+            micros += ProcFs.cpuMicros(child.pid());
         }
         return micros;
     }

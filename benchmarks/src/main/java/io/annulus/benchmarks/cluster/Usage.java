@@ -1,6 +1,8 @@
 package io.annulus.benchmarks.cluster;
 
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.rig.process.ChildProcess;
+import io.annulus.rig.process.LocalCluster;
 import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.util.List;
@@ -25,7 +27,8 @@ record Usage(
         long diskFlushes,
         double nodeMemoryMib) {
 
-    static Usage sample(List<Long> nodePids) throws IOException {
+    static Usage sample(LocalCluster nodes) throws IOException {
+        List<Long> nodePids = nodes.children().stream().map(ChildProcess::pid).toList();
         long nanos = System.nanoTime();
         long self = ProcessHandle.current().pid();
         long nodesMicros = 0;

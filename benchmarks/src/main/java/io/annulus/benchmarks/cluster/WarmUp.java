@@ -1,14 +1,15 @@
 package io.annulus.benchmarks.cluster;
 
 import io.annulus.api.Keyspace;
+import io.annulus.rig.load.LoadDriver;
 import java.util.List;
 import java.util.Queue;
 import java.util.SplittableRandom;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
@@ -27,7 +28,8 @@ public final class WarmUp {
     }
 
     static void run(Step step, Store store, Dataset dataset, int seconds) throws InterruptedException {
-        Load load = step.start(store, dataset, new Window());
+        Window ignored = new Window();
+        Load load = step.start(store, dataset, () -> ignored);
         TimeUnit.SECONDS.sleep(seconds);
         int unanswered = load.stop();
         if (unanswered > 0) {
@@ -36,7 +38,7 @@ public final class WarmUp {
     }
 
     /** Writes every key once. Failed writes are retried, because a store that has just started may time out. */
-    static void writeAllKeys(Store store, Dataset dataset) throws InterruptedException {
+    static void writeAllKeys(Store store, Dataset dataset) {
         // Ignite syncs its own copy on the calling thread, so one thread would wait for the disk once per key.
         ExecutorService callers = Executors.newFixedThreadPool(inFlight(dataset));
         try {
@@ -47,7 +49,7 @@ public final class WarmUp {
     }
 
     /** As {@link #writeAllKeys}, from the key with the number {@code first} on. */
-    static void writeKeys(Store store, Dataset dataset, int first, Executor callers) throws InterruptedException {
+    static void writeKeys(Store store, Dataset dataset, int first, Executor callers) {
         List<Long> remaining = LongStream.range(first, dataset.keys()).boxed().toList();
         AtomicReference<Throwable> lastFailure = new AtomicReference<>();
         for (int attempt = 0; attempt < LOAD_ATTEMPTS && !remaining.isEmpty(); attempt++) {
@@ -61,34 +63,29 @@ public final class WarmUp {
     }
 
     private static List<Long> write(
-            Store store, Dataset dataset, List<Long> numbers, Executor callers, AtomicReference<Throwable> lastFailure)
-            throws InterruptedException {
-        int inFlight = inFlight(dataset);
-        Semaphore permits = new Semaphore(inFlight);
+            Store store,
+            Dataset dataset,
+            List<Long> numbers,
+            Executor callers,
+            AtomicReference<Throwable> lastFailure) {
         Queue<Long> failed = new ConcurrentLinkedQueue<>();
-        for (long number : numbers) {
-            acquire(permits, 1);
+        LoadDriver.run(numbers.size(), inFlight(dataset), i -> {
+            long number = numbers.get(i);
+            CompletableFuture<Void> ended = new CompletableFuture<>();
             callers.execute(() -> store.put(
                     dataset.key(number), dataset.newValue(number, new SplittableRandom(number)), (value, failure) -> {
                         if (failure != null) {
                             lastFailure.set(failure);
                             failed.add(number);
                         }
-                        permits.release();
+                        ended.complete(null);
                     }));
-        }
-        acquire(permits, inFlight);
+            return ended;
+        });
         return List.copyOf(failed);
     }
 
     private static int inFlight(Dataset dataset) {
         return dataset.valueBytes() > LARGE_VALUE_BYTES ? 8 : 64;
-    }
-
-    private static void acquire(Semaphore permits, int count) throws InterruptedException {
-        if (!permits.tryAcquire(count, Load.DRAIN_SECONDS, TimeUnit.SECONDS)) {
-            throw new IllegalStateException(
-                    "The store did not acknowledge a write within " + Load.DRAIN_SECONDS + " s.");
-        }
     }
 }

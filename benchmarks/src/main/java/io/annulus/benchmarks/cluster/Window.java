@@ -6,7 +6,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Counts the operations that end during one measurement window. Any thread. */
-final class Window implements Load.Listener {
+final class Window {
 
     private final LatencyHistogram reads = LatencyHistogram.shared();
     private final LatencyHistogram writes = LatencyHistogram.shared();
@@ -15,8 +15,7 @@ final class Window implements Load.Listener {
     private final LongAdder failed = new LongAdder();
     private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
 
-    @Override
-    public void onReply(long startNanos, Workload.Outcome outcome) {
+    void onReply(long startNanos, Workload.Outcome outcome) {
         (outcome == Workload.Outcome.WRITTEN ? writes : reads).record(System.nanoTime() - startNanos);
         if (outcome == Workload.Outcome.MISSING) {
             missing.increment();
@@ -25,8 +24,7 @@ final class Window implements Load.Listener {
         }
     }
 
-    @Override
-    public void onFailure(long startNanos, Throwable failure) {
+    void onFailure(Throwable failure) {
         failed.increment();
         firstFailure.compareAndSet(null, failure);
     }

@@ -7,6 +7,7 @@ import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
+import io.annulus.rig.process.Await;
 import io.annulus.rig.process.NodeProgram;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +49,7 @@ public final class IncrementingNode {
             long endNanos = Long.getLong(END_NANOS);
             List<CompletableFuture<Void>> clients = IntStream.range(0, CLIENTS)
                     .mapToObj(i -> new IncrementingNode(node.keyspace("totals"), prefix + i))
-                    .map(client ->
-                            CompletableFuture.runAsync(() -> client.run(endNanos), task -> new Thread(task).start()))
+                    .map(client -> CompletableFuture.runAsync(() -> client.run(endNanos), Await.NEW_THREAD))
                     .toList();
             return request -> {
                 clients.forEach(CompletableFuture::join);

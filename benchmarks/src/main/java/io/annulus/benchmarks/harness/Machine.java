@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.harness;
 
+import io.annulus.rig.process.ProcFs;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.charset.StandardCharsets;
@@ -27,9 +28,7 @@ public final class Machine {
     }
 
     public static long descriptors() throws IOException {
-        try (Stream<Path> open = Files.list(Path.of("/proc/self/fd"))) {
-            return open.count();
-        }
+        return ProcFs.list(ProcessHandle.current().pid(), "fd").size();
     }
 
     /** Mappings of files whose name holds a text. */

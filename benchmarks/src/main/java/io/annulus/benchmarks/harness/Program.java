@@ -3,6 +3,7 @@ package io.annulus.benchmarks.harness;
 import io.annulus.rig.process.ChildProgram;
 import java.io.IOException;
 import java.util.List;
+import java.util.concurrent.Callable;
 
 /** Runs the main method of a benchmark process, and makes sure that the processes it started end with it. */
 public final class Program {
@@ -38,6 +39,21 @@ public final class Program {
         } catch (IOException e) {
             System.err.println("The benchmark failed: " + e);
             System.exit(1);
+        }
+    }
+
+    /** Returns what the parser makes of the arguments, or prints the usage and exits: with 0 for {@code --help}, and with 2 if they are invalid. */
+    public static <T> T parseOrExit(String usage, String[] arguments, Callable<T> parser) throws Exception {
+        if (List.of(arguments).contains("--help")) {
+            System.out.println(usage);
+            System.exit(0);
+        }
+        try {
+            return parser.call();
+        } catch (IllegalArgumentException e) {
+            System.err.println(e.getMessage() + "\n" + usage);
+            System.exit(2);
+            throw e;
         }
     }
 

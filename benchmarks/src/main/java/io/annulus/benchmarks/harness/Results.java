@@ -36,27 +36,30 @@ public record Results(List<Result> all) {
     }
 
     public double median(String name) {
-        double[] sorted = sorted(name);
+        return median(values(name));
+    }
+
+    public static double median(double[] values) {
+        double[] sorted = Arrays.stream(values).sorted().toArray();
         return sorted.length == 0 ? Double.NaN : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
     public double min(String name) {
-        return Arrays.stream(sorted(name)).min().orElse(Double.NaN);
+        return Arrays.stream(values(name)).min().orElse(Double.NaN);
     }
 
     public double max(String name) {
-        return Arrays.stream(sorted(name)).max().orElse(Double.NaN);
+        return Arrays.stream(values(name)).max().orElse(Double.NaN);
     }
 
     public double sum(String name) {
-        return Arrays.stream(sorted(name)).reduce(Double::sum).orElse(Double.NaN);
+        return Arrays.stream(values(name)).reduce(Double::sum).orElse(Double.NaN);
     }
 
-    private double[] sorted(String name) {
+    private double[] values(String name) {
         return all.stream()
                 .mapToDouble(result -> result.number(name))
                 .filter(Double::isFinite)
-                .sorted()
                 .toArray();
     }
 }

@@ -1,5 +1,7 @@
 package io.annulus.benchmarks.loader;
 
+import static io.annulus.rig.sim.TestData.bytes;
+
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
@@ -12,7 +14,6 @@ import io.annulus.rig.process.LocalCluster;
 import io.annulus.rig.process.LocalNode;
 import io.annulus.rig.process.NodeProgram;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -36,18 +37,8 @@ public final class Loader {
     }
 
     public static void main(String[] arguments) throws Exception {
-        if (List.of(arguments).contains("--help")) {
-            System.out.println(LoaderOptions.USAGE);
-            return;
-        }
-        Loader loader;
-        try {
-            loader = new Loader(LoaderOptions.parse(arguments));
-        } catch (IllegalArgumentException e) {
-            System.err.println(e.getMessage() + "\n" + LoaderOptions.USAGE);
-            System.exit(2);
-            return;
-        }
+        Loader loader =
+                Program.parseOrExit(LoaderOptions.USAGE, arguments, () -> new Loader(LoaderOptions.parse(arguments)));
         System.exit(loader.run() ? 0 : 1);
     }
 
@@ -158,9 +149,5 @@ public final class Loader {
 
     private byte[] valueOf(int index) {
         return bytes(index + ":" + lines.get(index));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -15,6 +15,7 @@ import io.annulus.embedded.AnnulusNode;
 import io.annulus.rig.load.LatencyHistogram;
 import io.annulus.rig.load.LoadDriver;
 import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.Await;
 import io.annulus.rig.process.NodeProgram;
 import io.annulus.spi.health.Blocking;
 import java.io.IOException;
@@ -113,8 +114,7 @@ public final class LinkedNode {
                 i -> keyspace.put(key(first + i), NumberedKeys.value(first + i, VALUE_BYTES));
         isStopped = false;
         writes = CompletableFuture.supplyAsync(
-                () -> LoadDriver.pace(startNanos, perSecond, i -> i < count && !isStopped, put),
-                task -> new Thread(task, "bench-writes").start());
+                () -> LoadDriver.pace(startNanos, perSecond, i -> i < count && !isStopped, put), Await.NEW_THREAD);
     }
 
     private static void report(LoadDriver.Outcome outcome, Result reply) {

@@ -3,7 +3,9 @@ package io.annulus.benchmarks.scale;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
 import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.rig.load.ClosedLoop;
 import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.Await;
 import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -12,9 +14,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.LongAdder;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** Compares {@code getAll} of 1,000 keys with single gets at their best concurrency, on three nodes in one JVM of which one is stopped. */
 public final class BatchReads {
@@ -42,11 +42,13 @@ public final class BatchReads {
     }
 
     /** The first rounds warm up, and the median of the others counts. */
-    private void compare() {
+    private void compare() throws InterruptedException {
         List<double[]> rounds = new ArrayList<>();
         for (int round = -3; round < ROUNDS; round++) {
-            double singles =
-                    IN_FLIGHT.stream().mapToDouble(this::singleRate).max().orElseThrow();
+            double singles = 0;
+            for (int inFlight : IN_FLIGHT) {
+                singles = Math.max(singles, singleRate(inFlight));
+            }
             double batches = batchRate();
             if (round >= 0) {
                 rounds.add(new double[] {batches / singles, batches, singles});
@@ -81,26 +83,14 @@ public final class BatchReads {
         return read * 1e9 / (System.nanoTime() - start);
     }
 
-    private double singleRate(int inFlight) {
-        long start = System.nanoTime();
+    /** A refused get idles its slot for the rest of the window. */
+    private double singleRate(int inFlight) throws InterruptedException {
+        long millis = TimeUnit.NANOSECONDS.toMillis(WINDOW_NANOS);
+        CompletableFuture<Boolean> end = CompletableFuture.supplyAsync(() -> false, Await.after(millis + 1));
         AtomicLong begun = new AtomicLong();
-        LongAdder read = new LongAdder();
-        List<CompletableFuture<Long>> slots =
-                Stream.generate(CompletableFuture<Long>::new).limit(inFlight).toList();
-        slots.forEach(slot -> readOn(slot, start + WINDOW_NANOS, begun, read));
-        slots.forEach(CompletableFuture::join);
-        return read.sum() * 1e9 / (System.nanoTime() - start);
-    }
-
-    /** A refused get ends its slot. */
-    private void readOn(CompletableFuture<Long> slot, long endNanos, AtomicLong begun, LongAdder read) {
-        keyspace.get(keys.get((int) (begun.getAndIncrement() % KEYS))).whenComplete((result, failure) -> {
-            read.add(failure == null ? 1 : 0);
-            if (failure == null && System.nanoTime() < endNanos) {
-                readOn(slot, endNanos, begun, read);
-            } else {
-                slot.complete(endNanos);
-            }
-        });
+        return ClosedLoop.rate(
+                inFlight, Runnable::run, millis, slot -> keyspace.get(keys.get((int) (begun.getAndIncrement() % KEYS)))
+                        .thenApply(result -> true)
+                        .exceptionallyCompose(refusal -> end));
     }
 }

@@ -1,26 +1,19 @@
 package io.annulus.benchmarks.scale;
 
 import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.benchmarks.harness.Machine;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.ScaleRow;
+import io.annulus.benchmarks.harness.Station;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
 import io.annulus.rig.process.JavaCommand;
 import io.annulus.rig.process.Ports;
 import io.annulus.rig.process.ProcFs;
-import io.annulus.runtime.RuntimeConfig;
 import io.annulus.runtime.system.CompiledApart;
-import io.annulus.runtime.system.SystemRuntime;
-import io.annulus.transport.NodeIdentity;
-import io.annulus.transport.TransportConfig;
-import io.annulus.transport.aeron.AeronMessenger;
-import io.annulus.transport.seal.ClusterKey;
-import io.annulus.transport.seal.Keyring;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -28,11 +21,8 @@ import java.time.Duration;
 import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -52,8 +42,7 @@ public final class ManyPeers {
     /** One period of a sparse stream's keepalive. */
     private static final int IDLE_SECONDS = 8;
 
-    private final SystemRuntime runtime;
-    private final AeronMessenger messenger;
+    private final Station station;
     private final ChildProcess others;
     private final Path files;
     private final List<Endpoint> peers;
@@ -63,20 +52,18 @@ public final class ManyPeers {
     private int connected;
     private double fewestMicros;
 
-    private ManyPeers(SystemRuntime runtime, AeronMessenger messenger, ChildProcess others, Path files)
-            throws IOException, InterruptedException {
-        this.runtime = runtime;
-        this.messenger = messenger;
+    private ManyPeers(Station station, ChildProcess others, Path files) throws IOException, InterruptedException {
+        this.station = station;
         this.others = others;
         this.files = files;
         peers = Stream.of(ask("ports").label("ports").split(" "))
                 .map(port -> new Endpoint(HOST, Integer.parseInt(port)))
                 .toList();
-        messenger.listen(EnumSet.allOf(Verb.class), (from, message) -> {
+        station.messenger.listen(EnumSet.allOf(Verb.class), (from, message) -> {
             if (!silent.isEmpty()) {
                 silent.remove(from.endpoint());
             }
-            load.take(message).ifPresent(reply -> messenger.send(from.endpoint(), reply));
+            load.take(message).ifPresent(reply -> station.messenger.send(from.endpoint(), reply));
         });
     }
 
@@ -93,25 +80,18 @@ public final class ManyPeers {
         });
     }
 
-    static Keyring keyring() {
-        return new Keyring(List.of(new ClusterKey(new byte[ClusterKey.BYTES])));
-    }
-
     private static boolean run(int most, Path directory) throws IOException, InterruptedException {
         CompiledApart.tell();
         int port = Ports.free();
-        NodeIdentity identity = new NodeIdentity(new NodeId("node"), port, new Endpoint(HOST, port));
         Path files = directory.resolve("aeron");
         List<String> command = JavaCommand.of(
                 directory,
                 List.of("-Xmx768m", "-XX:+UseSerialGC"),
                 ThinPeers.class,
                 List.of(String.valueOf(port), String.valueOf(most)));
-        try (SystemRuntime runtime = SystemRuntime.start(RuntimeConfig.standard());
-                AeronMessenger messenger = AeronMessenger.start(
-                        TransportConfig.in(files), identity, Optional.of(keyring()), runtime.loop(), runtime.time());
+        try (Station station = new Station(files, port, true);
                 ChildProcess others = ChildProcess.start(command, directory.resolve("peers.log"))) {
-            ManyPeers node = new ManyPeers(runtime, messenger, others, files);
+            ManyPeers node = new ManyPeers(station, others, files);
             boolean isMet = true;
             for (int count : IntStream.of(FEWEST, 100, 300, most)
                     .filter(size -> size <= most)
@@ -131,9 +111,9 @@ public final class ManyPeers {
         TimeUnit.SECONDS.sleep(count <= 100 ? 15 : 8);
 
         Result before = setRate(RATE);
-        long operations = -onLoop(() -> load.operations);
+        long operations = -station.call(() -> load.operations);
         double micros = cpuMicrosIn(LOAD_SECONDS);
-        operations += onLoop(() -> load.operations);
+        operations += station.call(() -> load.operations);
         Result after = setRate(0);
         micros /= operations;
         fewestMicros = count == FEWEST ? micros : fewestMicros;
@@ -143,8 +123,9 @@ public final class ManyPeers {
 
         TimeUnit.SECONDS.sleep(1);
         double idlePercent = cpuMicrosIn(IDLE_SECONDS) / IDLE_SECONDS / 1e4;
-        long unanswered = onLoop(() -> load.unanswered) + (long) setRate(0).number("unanswered");
-        long mebibytes = fileBytes() >> 20;
+        long unanswered =
+                station.call(() -> load.unanswered) + (long) setRate(0).number("unanswered");
+        long mebibytes = Directories.sizeOf(files.toFile()) >> 20;
         long rate = Math.round((double) operations / LOAD_SECONDS);
         boolean isServed = unanswered == 0 && rate >= RATE * 0.95;
         return ScaleRow.print(
@@ -169,14 +150,14 @@ public final class ManyPeers {
     /** Greets all new peers at once, as a node does after a restart, and returns the seconds until each has replied. */
     private double connect(int count) throws IOException, InterruptedException {
         long start = System.nanoTime();
-        onLoop(() -> silent.addAll(peers.subList(connected, count)));
-        for (int tenths = 0; !onLoop(silent::isEmpty); tenths++) {
+        station.call(() -> silent.addAll(peers.subList(connected, count)));
+        for (int tenths = 0; !station.call(silent::isEmpty); tenths++) {
             if (tenths > 10 * Rings.LIMIT_SECONDS) {
-                throw new IOException(onLoop(silent::size) + " peers have not replied: " + others.output());
+                throw new IOException(station.call(silent::size) + " peers have not replied: " + others.output());
             }
             if (tenths % 50 == 0) {
-                runtime.loop().execute(() -> peers.subList(0, count)
-                        .forEach(peer -> messenger.send(peer, PeerLoad.greeting())));
+                station.runtime.loop().execute(() -> peers.subList(0, count)
+                        .forEach(peer -> station.messenger.send(peer, PeerLoad.greeting())));
             }
             TimeUnit.MILLISECONDS.sleep(100);
         }
@@ -187,7 +168,7 @@ public final class ManyPeers {
     /** Returns the counts of the peers. */
     private Result setRate(int perSecond) throws IOException, InterruptedException {
         int count = connected;
-        runtime.loop().execute(() -> {
+        station.runtime.loop().execute(() -> {
             timer.cancel();
             load.set(count, perSecond);
             if (perSecond > 0) {
@@ -198,18 +179,12 @@ public final class ManyPeers {
     }
 
     private void sendDue() {
-        load.sendDue((message, peer) -> messenger.send(peers.get(peer), message));
-        timer = runtime.loop().schedule(TimeUnit.SECONDS.toNanos(1) / RATE, this::sendDue);
+        load.sendDue((message, peer) -> station.messenger.send(peers.get(peer), message));
+        timer = station.runtime.loop().schedule(TimeUnit.SECONDS.toNanos(1) / RATE, this::sendDue);
     }
 
     private Result ask(String request) throws IOException, InterruptedException {
         return Result.ask(others, Duration.ofSeconds(Rings.LIMIT_SECONDS), request);
-    }
-
-    private <T> T onLoop(Supplier<T> task) {
-        return CompletableFuture.supplyAsync(task, runtime.loop()::execute)
-                .orTimeout(Rings.LIMIT_SECONDS, TimeUnit.SECONDS)
-                .join();
     }
 
     private static double cpuMicrosIn(int seconds) throws IOException, InterruptedException {
@@ -217,11 +192,5 @@ public final class ManyPeers {
         long before = -ProcFs.compilerMicros(pid) + ProcFs.cpuMicros(pid);
         TimeUnit.SECONDS.sleep(seconds);
         return ProcFs.cpuMicros(pid) - ProcFs.compilerMicros(pid) - before;
-    }
-
-    private long fileBytes() throws IOException {
-        try (Stream<Path> all = Files.walk(files)) {
-            return all.mapToLong(file -> file.toFile().length()).sum();
-        }
     }
 }

@@ -9,10 +9,10 @@ import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.benchmarks.harness.Results;
 import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.ring.RingBuilder;
 import java.lang.management.ManagementFactory;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Random;
 import java.util.function.IntFunction;
@@ -62,8 +62,8 @@ public final class PlacementCost {
         ThreadMXBean thread = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
         // Storing the results keeps the compiler from removing their allocation.
         Object[] results = new Object[64];
-        long[] nanos = new long[ROUNDS];
-        long[] bytes = new long[ROUNDS];
+        double[] nanos = new double[ROUNDS];
+        double[] bytes = new double[ROUNDS];
         for (int round = 0; round < ROUNDS; round++) {
             long allocated = thread.getCurrentThreadAllocatedBytes();
             long start = System.nanoTime();
@@ -73,8 +73,6 @@ public final class PlacementCost {
             nanos[round] = System.nanoTime() - start;
             bytes[round] = thread.getCurrentThreadAllocatedBytes() - allocated;
         }
-        Arrays.sort(nanos);
-        Arrays.sort(bytes);
-        return new Cost((double) nanos[ROUNDS / 2] / count, (double) bytes[ROUNDS / 2] / count);
+        return new Cost(Results.median(nanos) / count, Results.median(bytes) / count);
     }
 }

@@ -1,9 +1,9 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.benchmarks.harness.Results;
 import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
 import java.io.IOException;
-import java.util.Arrays;
 
 /** Compares the time from starting a node to its first answered read. The goal is stated for 2 and 20 million keys of 1 kB. */
 public final class RestartTime {
@@ -35,11 +35,10 @@ public final class RestartTime {
     }
 
     private static long medianMillis(FilledStore store) throws IOException, InterruptedException {
-        long[] millis = new long[RUNS];
+        double[] millis = new double[RUNS];
         for (int run = 0; run < RUNS; run++) {
             millis[run] = store.run(Step.RESTART).whole("serveMillis");
         }
-        Arrays.sort(millis);
-        return millis[RUNS / 2];
+        return (long) Results.median(millis);
     }
 }

@@ -6,10 +6,11 @@ import io.annulus.benchmarks.harness.Result;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.rig.load.LoadDriver;
 import io.annulus.rig.load.NumberedKeys;
+import io.annulus.rig.process.Directories;
 import io.annulus.rig.process.NodeProgram;
+import io.annulus.rig.sim.TestData;
 import java.io.File;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.SplittableRandom;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
@@ -67,7 +68,7 @@ public final class SingleNodeProcess {
 
     private Result run(Step step, long startNanos) throws IOException, InterruptedException {
         switch (step) {
-            case FILL -> perSecond(keys, i -> keyspace.put(key(i), NumberedKeys.value(i, valueBytes)));
+            case FILL -> perSecond(keys, i -> keyspace.put(TestData.key(i), NumberedKeys.value(i, valueBytes)));
             case SETTLE -> settle();
             case RESTART -> restart(startNanos);
             case READ -> read();
@@ -77,7 +78,7 @@ public final class SingleNodeProcess {
 
     private void settle() throws InterruptedException {
         long before = -1;
-        for (long now = sizeOf(new File(DATA)); now != before; now = sizeOf(new File(DATA))) {
+        for (long now = Directories.sizeOf(new File(DATA)); now != before; now = Directories.sizeOf(new File(DATA))) {
             before = now;
             TimeUnit.SECONDS.sleep(QUIET_SECONDS);
         }
@@ -100,7 +101,7 @@ public final class SingleNodeProcess {
     }
 
     private CompletionStage<?> get(int number) {
-        return keyspace.get(key(number)).thenAccept(found -> {
+        return keyspace.get(TestData.key(number)).thenAccept(found -> {
             if (found.values().size() != 1) {
                 throw new IllegalStateException(
                         "Key " + number + " has " + found.values().size() + " values.");
@@ -111,19 +112,5 @@ public final class SingleNodeProcess {
     private double perSecond(int count, IntFunction<CompletionStage<?>> operation) {
         int window = Math.max(1, Math.min(MAX_IN_FLIGHT, MAX_IN_FLIGHT_BYTES / valueBytes));
         return LoadDriver.runOrThrow(count, window, operation).perSecond();
-    }
-
-    private static byte[] key(int number) {
-        return ByteBuffer.allocate(2 * Long.BYTES).putLong(Long.BYTES, number).array();
-    }
-
-    /** Uses {@link File}, which tolerates files that compaction deletes meanwhile. */
-    private static long sizeOf(File file) {
-        File[] children = file.listFiles();
-        long bytes = file.length();
-        for (int i = 0; children != null && i < children.length; i++) {
-            bytes += sizeOf(children[i]);
-        }
-        return bytes;
     }
 }

@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.rig.process.Ports;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -36,7 +37,7 @@ final class StreamRelay implements AutoCloseable {
 
     /** Opens and returns a port that leads to another one. */
     int portFor(int targetPort) throws IOException {
-        ServerSocket front = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
+        ServerSocket front = new ServerSocket(Ports.free(), 0, InetAddress.getLoopbackAddress());
         sockets.add(front);
         start(() -> {
             while (!front.isClosed()) {

@@ -3,6 +3,8 @@ package io.annulus.benchmarks.scale;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Message;
+import io.annulus.benchmarks.harness.Station;
+import io.annulus.rig.process.Ports;
 import io.annulus.runtime.system.SystemTime;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportStats;
@@ -65,14 +67,14 @@ final class ThinPeer {
                 new NodeId("peer" + number),
                 new SplittableRandom(number).nextLong(),
                 new Endpoint(ManyPeers.HOST, port.socket().getLocalPort()));
-        Sealing sealing = new Sealing(ManyPeers.keyring(), ManyPeers.CLUSTER, identity, new SystemTime());
+        Sealing sealing = new Sealing(Station.keyring(), ManyPeers.CLUSTER, identity, new SystemTime());
         incoming = new IncomingSeal(sealing, new TransportStats(), System.nanoTime());
         outgoing = new OutgoingSeal(sealing, System.nanoTime());
         streams = new ThinStreams(number, this::sendToPort, this::sendToSender);
     }
 
     private DatagramChannel open(Selector selector) throws IOException {
-        DatagramChannel socket = DatagramChannel.open().bind(new InetSocketAddress(ManyPeers.HOST, 0));
+        DatagramChannel socket = DatagramChannel.open().bind(new InetSocketAddress(ManyPeers.HOST, Ports.free()));
         socket.configureBlocking(false).register(selector, SelectionKey.OP_READ, this);
         return socket;
     }

@@ -1,6 +1,7 @@
 package io.annulus.benchmarks.storage;
 
 import io.annulus.benchmarks.harness.Result;
+import io.annulus.benchmarks.harness.Threads;
 import io.annulus.benchmarks.harness.Zipfian;
 import io.annulus.rig.load.LatencyHistogram;
 import io.annulus.rig.options.Options;

@@ -1,6 +1,8 @@
 package io.annulus.benchmarks.storage;
 
+import io.annulus.benchmarks.harness.Machine;
 import io.annulus.benchmarks.harness.OutputDirectory;
+import io.annulus.benchmarks.harness.Threads;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
 import java.io.IOException;
@@ -85,9 +87,7 @@ final class Subject implements AutoCloseable {
 
     /** Allocated disk space, which is less than the file sizes if files are sparse. */
     long diskBytes() throws IOException, InterruptedException {
-        List<String> command = List.of("du", "-s", "--block-size=1", directory().toString());
-        return Long.parseLong(ChildProcess.run(command, output.log("du"), Duration.ofMinutes(1))
-                .split("\\s")[0]);
+        return Machine.kilobytes(directory()) << 10;
     }
 
     Engine engine() {

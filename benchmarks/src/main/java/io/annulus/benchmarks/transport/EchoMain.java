@@ -1,6 +1,7 @@
 package io.annulus.benchmarks.transport;
 
 import io.annulus.benchmarks.harness.Program;
+import io.annulus.benchmarks.harness.Station;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.ChildProgram;
 import io.annulus.rig.process.Directories;

@@ -3,6 +3,7 @@ package io.annulus.benchmarks.transport;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.message.Message;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.benchmarks.harness.Station;
 
 /** Sends long messages to one peer as fast as they are taken. Its state belongs to the loop of its station. */
 final class Flood {
@@ -31,7 +32,7 @@ final class Flood {
     }
 
     /** Stops, and returns megabytes a second. */
-    double end() throws InterruptedException {
+    double end() {
         sending.cancel();
         double seconds = (System.nanoTime() - sinceNanos) / 1e9;
         return station.call(() -> taken) / 1e6 / seconds;

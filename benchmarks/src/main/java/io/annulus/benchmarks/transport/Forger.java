@@ -1,13 +1,12 @@
 package io.annulus.benchmarks.transport;
 
 import io.annulus.api.cluster.NodeId;
+import io.annulus.benchmarks.harness.Station;
 import io.annulus.runtime.system.SystemTime;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportStats;
 import io.annulus.transport.frame.DroppedFrameException;
-import io.annulus.transport.seal.ClusterKey;
 import io.annulus.transport.seal.IncomingSeal;
-import io.annulus.transport.seal.Keyring;
 import io.annulus.transport.seal.OutgoingSeal;
 import io.annulus.transport.seal.Sealing;
 import java.net.InetAddress;
@@ -53,7 +52,7 @@ final class Forger {
 
     private static Sealing sealing(int port) {
         return new Sealing(
-                new Keyring(List.of(new ClusterKey(new byte[ClusterKey.BYTES]))),
+                Station.keyring(),
                 "cluster",
                 new NodeIdentity(new NodeId("n" + port), port, Station.endpoint(port)),
                 new SystemTime());

@@ -3,6 +3,7 @@ package io.annulus.benchmarks.transport;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.RingRequest;
 import io.annulus.api.message.Verb;
+import io.annulus.benchmarks.harness.Station;
 import io.annulus.rig.process.Ports;
 import io.annulus.transport.TransportConfig;
 import java.io.IOException;

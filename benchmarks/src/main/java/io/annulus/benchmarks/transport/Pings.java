@@ -6,7 +6,10 @@ import io.annulus.api.message.RingRequest;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WriteRequest;
+import io.annulus.benchmarks.harness.Station;
 import io.annulus.rig.load.LatencyHistogram;
+import io.annulus.rig.process.Await;
+import java.time.Duration;
 import java.util.EnumSet;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -71,7 +74,7 @@ final class Pings {
         });
     }
 
-    void begin(int window) throws InterruptedException {
+    void begin(int window) {
         station.call(() -> {
             stopped = false;
             for (int i = 0; i < window; i++) {
@@ -84,10 +87,7 @@ final class Pings {
     /** How many were asked and not answered, and how many were answered twice, once nothing is asked any more. */
     long[] end(int seconds) throws InterruptedException {
         station.call(() -> stopped = true);
-        long deadline = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
-        while (station.call(() -> asked > answered) && System.nanoTime() < deadline) {
-            TimeUnit.MILLISECONDS.sleep(20);
-        }
+        Await.holdsWithin(Duration.ofSeconds(seconds), () -> station.call(() -> asked <= answered));
         return station.call(() -> new long[] {asked - answered, twice, asked});
     }
 

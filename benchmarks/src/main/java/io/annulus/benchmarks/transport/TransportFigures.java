@@ -1,9 +1,13 @@
 package io.annulus.benchmarks.transport;
 
+import static io.annulus.benchmarks.harness.Results.median;
+import static io.annulus.benchmarks.harness.ScaleRow.printPlain;
+
 import io.annulus.api.message.Message;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.benchmarks.harness.Machine;
+import io.annulus.benchmarks.harness.Station;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
 import io.annulus.rig.process.Ports;
@@ -44,8 +48,8 @@ public final class TransportFigures {
         System.exit(status);
     }
 
-    /** A row by its name. */
-    private record Named(String name, Callable<List<Row>> rows) {}
+    /** Prints the rows of a name, and returns whether their targets are met. */
+    private record Named(String name, Callable<Boolean> rows) {}
 
     private int print(List<String> names) throws Exception {
         List<Named> all = List.of(
@@ -63,17 +67,14 @@ public final class TransportFigures {
         boolean reached = true;
         for (Named named : all) {
             if (names.isEmpty() || names.contains(named.name())) {
-                for (Row row : named.rows().call()) {
-                    System.out.println(row);
-                    reached &= row.reached();
-                }
+                reached &= named.rows().call();
             }
         }
         return reached ? 0 : 1;
     }
 
     /** Round trips between two processes; the kinds take turns, so that all meet the same machine. */
-    private List<Row> echo() throws Exception {
+    private boolean echo() throws Exception {
         double[][] trips = new double[3][ROUNDS];
         double[][] rates = new double[3][ROUNDS];
         List<String> kinds = List.of(EchoMain.BARE, EchoMain.SEALED, EchoMain.PLAIN);
@@ -85,23 +86,25 @@ public final class TransportFigures {
         }
         double trip = median(trips[1]) / median(trips[0]);
         double rate = median(rates[1]) / median(rates[0]);
-        return List.of(
-                new Row(
-                        "encrypted round trip of a 100-byte request between two JVMs: p50 relative to a bare Aeron"
-                                + " echo",
-                        "at most 1.5 times",
-                        text(
-                                "%.2f times: %.0f us, bare %.0f us, unencrypted %.0f us",
-                                trip, median(trips[1]), median(trips[0]), median(trips[2])),
-                        trip <= 1.5),
-                new Row(
-                        "the same with " + WINDOW
-                                + " requests in flight: replies per second relative to a bare Aeron echo",
-                        "at least 0.6 times",
-                        text(
-                                "%.2f times: %,.0f, bare %,.0f, unencrypted %,.0f",
-                                rate, median(rates[1]), median(rates[0]), median(rates[2])),
-                        rate >= 0.6));
+        boolean isQuick = printPlain(
+                "encrypted round trip of a 100-byte request between two JVMs: p50 relative to a bare Aeron" + " echo",
+                "at most 1.5 times",
+                trip <= 1.5,
+                "%.2f times: %.0f us, bare %.0f us, unencrypted %.0f us",
+                trip,
+                median(trips[1]),
+                median(trips[0]),
+                median(trips[2]));
+        boolean isFast = printPlain(
+                "the same with " + WINDOW + " requests in flight: replies per second relative to a bare Aeron echo",
+                "at least 0.6 times",
+                rate >= 0.6,
+                "%.2f times: %,.0f, bare %,.0f, unencrypted %,.0f",
+                rate,
+                median(rates[1]),
+                median(rates[0]),
+                median(rates[2]));
+        return isQuick && isFast;
     }
 
     private Timing timed(String kind, int window) throws Exception {
@@ -120,7 +123,7 @@ public final class TransportFigures {
         }
     }
 
-    private List<Row> bulk() throws Exception {
+    private boolean bulk() throws Exception {
         int mine = Ports.free();
         int other = Ports.free();
         try (ChildProcess echo = EchoMain.start(EchoMain.SEALED, directory, other, mine);
@@ -138,18 +141,20 @@ public final class TransportFigures {
                 rates[round] = flood.end();
             }
             double times = median(busy) / median(idle);
-            return List.of(new Row(
+            return printPlain(
                     "round trip of a control message during bulk traffic at full speed: p99 relative to an idle"
                             + " link",
                     "at most 2 times",
-                    text(
-                            "%.2f times: %.0f us, idle %.0f us; bulk %.0f MB/s",
-                            times, median(busy), median(idle), median(rates)),
-                    times <= 2));
+                    times <= 2,
+                    "%.2f times: %.0f us, idle %.0f us; bulk %.0f MB/s",
+                    times,
+                    median(busy),
+                    median(idle),
+                    median(rates));
         }
     }
 
-    private List<Row> loss() throws Exception {
+    private boolean loss() throws Exception {
         int mine = Ports.free();
         int other = Ports.free();
         try (Station asker = new Station(directory, mine, true);
@@ -161,42 +166,46 @@ public final class TransportFigures {
             pings.begin(WINDOW);
             Thread.sleep(SECONDS * 5_000L);
             long[] end = pings.end(5);
-            return List.of(new Row(
+            return printPlain(
                     "5 % of datagrams lost, 5 % delayed, 5 % duplicated: unanswered requests, duplicate replies",
-                    "0, 0", text("%d, %d of %,d", end[0], end[1], end[2]), end[0] == 0 && end[1] == 0));
+                    "0, 0", end[0] == 0 && end[1] == 0, "%d, %d of %,d", end[0], end[1], end[2]);
         }
     }
 
-    private List<Row> mesh() throws Exception {
+    private boolean mesh() throws Exception {
         Path own = Files.createDirectory(directory.resolve("mesh"));
         try (Mesh mesh = new Mesh(own, MESH)) {
             long lost = mesh.talk(240);
             long megabytes = Machine.kilobytes(own) >> 10;
-            return List.of(new Row(
+            return printPlain(
                     "full mesh of " + MESH + " nodes on this machine: total shared memory, lost messages",
                     "at most " + MESH_MEGABYTES + " MB, 0",
-                    text(
-                            "%,d MB, %.0f kB per node and peer, %d",
-                            megabytes, megabytes * 1024.0 / MESH / (MESH - 1), lost),
-                    megabytes <= MESH_MEGABYTES && lost == 0));
+                    megabytes <= MESH_MEGABYTES && lost == 0,
+                    "%,d MB, %.0f kB per node and peer, %d",
+                    megabytes,
+                    megabytes * 1024.0 / MESH / (MESH - 1),
+                    lost);
         }
     }
 
-    private static List<Row> forgery() throws DroppedFrameException {
+    private static boolean forgery() throws DroppedFrameException {
         Forger forger = new Forger(1);
         forger.send(FORGERIES / 10);
         long before = Machine.liveHeap();
         long accepted = forger.send(FORGERIES);
         long grown = Math.max(0, Machine.liveHeap() - before) >> 20;
-        return List.of(new Row(
-                text("%,d forged datagrams and handshakes: number accepted, heap growth", FORGERIES),
+        return printPlain(
+                String.format(
+                        Locale.ROOT, "%,d forged datagrams and handshakes: number accepted, heap growth", FORGERIES),
                 "0, 0 MB",
-                accepted + ", " + grown + " MB",
-                accepted == 0 && grown == 0));
+                accepted == 0 && grown == 0,
+                "%d, %d MB",
+                accepted,
+                grown);
     }
 
     /** The port and the directory are the same each time, as when a bundle is restarted. */
-    private List<Row> restarts() throws Exception {
+    private boolean restarts() throws Exception {
         int port = Ports.free();
         long[] warm = {};
         try (Station load = new Station(directory, Ports.free(), true)) {
@@ -213,12 +222,15 @@ public final class TransportFigures {
             }
             long[] end = taken();
             boolean isFlat = end[0] <= warm[0] && end[1] <= warm[1] + 2 && end[2] <= warm[2];
-            return List.of(new Row(
+            return printPlain(
                     RESTARTS + " restarts under load: growth in threads, open files and mappings after the first "
                             + WARM,
                     "0, 0, 0",
-                    (end[0] - warm[0]) + ", " + (end[1] - warm[1]) + ", " + (end[2] - warm[2]),
-                    isFlat));
+                    isFlat,
+                    "%d, %d, %d",
+                    end[0] - warm[0],
+                    end[1] - warm[1],
+                    end[2] - warm[2]);
         }
     }
 
@@ -228,15 +240,5 @@ public final class TransportFigures {
 
     static Message bulkMessage(byte[] record) {
         return new WriteRequest(1, 1, TimeLeft.UNLIMITED, "k", Optional.empty(), new byte[16], record);
-    }
-
-    private static double median(double[] values) {
-        double[] sorted = values.clone();
-        Arrays.sort(sorted);
-        return sorted[sorted.length / 2];
-    }
-
-    private static String text(String format, Object... values) {
-        return String.format(Locale.ROOT, format, values);
     }
 }

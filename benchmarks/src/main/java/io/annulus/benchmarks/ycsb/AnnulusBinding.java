@@ -1,5 +1,7 @@
 package io.annulus.benchmarks.ycsb;
 
+import static io.annulus.rig.sim.TestData.bytes;
+
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
@@ -7,7 +9,7 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.Sibling;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
-import java.nio.charset.StandardCharsets;
+import io.annulus.rig.process.NodeProgram;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -116,9 +118,8 @@ public final class AnnulusBinding extends DB {
     }
 
     private AnnulusNode startNode() {
-        return AnnulusConfig.in(requiredPath("annulus.data"))
-                .withFiles(requiredPath("annulus.config"))
-                .start();
+        return NodeProgram.start(
+                AnnulusConfig.in(requiredPath("annulus.data")).withFiles(requiredPath("annulus.config")));
     }
 
     private Path requiredPath(String property) {
@@ -154,9 +155,5 @@ public final class AnnulusBinding extends DB {
         Map<String, byte[]> fields = new LinkedHashMap<>();
         values.forEach((name, content) -> fields.put(name, content.toArray()));
         return fields;
-    }
-
-    private static byte[] bytes(String key) {
-        return key.getBytes(StandardCharsets.UTF_8);
     }
 }

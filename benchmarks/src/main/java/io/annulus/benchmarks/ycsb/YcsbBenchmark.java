@@ -2,7 +2,6 @@ package io.annulus.benchmarks.ycsb;
 
 import io.annulus.benchmarks.cluster.AnnulusBackend;
 import io.annulus.benchmarks.cluster.ClusterSpec;
-import io.annulus.benchmarks.cluster.NodeProcesses;
 import io.annulus.benchmarks.harness.ClassPaths;
 import io.annulus.benchmarks.harness.OutputDirectory;
 import io.annulus.benchmarks.harness.Program;
@@ -12,6 +11,7 @@ import io.annulus.benchmarks.harness.TextTable;
 import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
+import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -41,8 +41,8 @@ public final class YcsbBenchmark {
     }
 
     private int run() throws IOException, InterruptedException {
-        try (NodeProcesses nodes = new NodeProcesses()) {
-            nodes.start(cluster, new AnnulusBackend(), classPath);
+        LocalCluster nodes = new AnnulusBackend().spawn(cluster, classPath);
+        try (nodes) {
             runPhase("load", 0, options.loadArguments());
             for (CoreWorkload workload : options.workloads()) {
                 runPhase(Options.label(workload), options.warmUpSeconds(), options.runArguments(workload));

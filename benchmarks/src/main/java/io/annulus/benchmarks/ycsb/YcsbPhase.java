@@ -22,7 +22,6 @@ public final class YcsbPhase {
             ClusterSpec cluster = ClusterSpec.fromWords(List.of(arguments));
             // Starting the node here keeps its start and stop out of the run time that YCSB reports.
             AnnulusNode node = SharedNode.INSTANCE.acquire(() -> AnnulusBackend.joinAsFirstNode(cluster));
-            Runtime.getRuntime().addShutdownHook(new Thread(node::close));
             WarmUp.run(node.keyspace(AnnulusBackend.KEYSPACE), Integer.parseInt(arguments[ClusterSpec.WORDS]));
             Client.main(Arrays.copyOfRange(arguments, ClusterSpec.WORDS + 1, arguments.length));
             return 0;

@@ -36,7 +36,7 @@ class ClosedLoopTest {
 
     @Test
     void synchronousRepliesAreCheckedAndDoNotGrowTheStack() throws InterruptedException {
-        Load load = ClosedLoop.start(new Workload(new SynchronousStore(), dataset, random -> 1, 1), 2, window);
+        Load load = new Workload(new SynchronousStore(), dataset, random -> 1, 1).repeat(2, () -> window);
 
         boolean isComplete = replies.await(60, TimeUnit.SECONDS);
         int unanswered = load.stop();

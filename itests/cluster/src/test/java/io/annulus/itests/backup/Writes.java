@@ -2,24 +2,19 @@ package io.annulus.itests.backup;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
-import io.annulus.api.ReadOptions;
-import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
-import io.annulus.api.WriteResult;
 import io.annulus.api.bulk.KeyResult;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.load.AcknowledgedWrites;
+import io.annulus.rig.load.AcknowledgedWrites.Write;
 import io.annulus.spi.health.Blocking;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Queue;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -31,11 +26,10 @@ final class Writes {
     private static final String SET = "set";
     private static final int DELETED = 3;
     private static final int LOADED = 5_000;
+    private static final int COUNTERS = 50;
 
-    /** @param step 1 and 2 are values, and 3 is the delete */
-    private record Ack(String kind, int key, int step, long millis) {}
-
-    private final Queue<Ack> acks = new ConcurrentLinkedQueue<>();
+    private final AcknowledgedWrites acks = new AcknowledgedWrites();
+    private final int[] increments = new int[COUNTERS];
     private final AtomicInteger rounds = new AtomicInteger();
 
     /** Enough for a backup to last until its node is killed. */
@@ -48,7 +42,7 @@ final class Writes {
                                             .toList(),
                                     WriteOptions.defaults()))
                     .forEach(KeyResult::orElseThrow);
-            IntStream.range(-LOADED, 0).forEach(key -> acks.add(new Ack(mode, key, 1, System.currentTimeMillis())));
+            IntStream.range(-LOADED, 0).forEach(key -> acknowledge(mode, key, 1));
         }
     }
 
@@ -58,20 +52,16 @@ final class Writes {
             for (String mode : MODES) {
                 Keyspace keyspace = client.keyspace(mode);
                 WriteOptions options = mode.equals("causal") ? WriteOptions.overwriting() : WriteOptions.defaults();
-                await(mode, key, 1, keyspace.put(bytes(key), value(key, 1)));
-                await(mode, key, 2, keyspace.put(bytes(key), value(key, 2), options));
+                Blocking.await(keyspace.put(bytes(key), value(key, 1)));
+                acknowledge(mode, key, 1);
+                Blocking.await(keyspace.put(bytes(key), value(key, 2), options));
+                acknowledge(mode, key, 2);
                 if (isDoomed(key)) {
-                    await(mode, key, DELETED, keyspace.delete(bytes(key), options));
+                    Blocking.await(keyspace.delete(bytes(key), options));
+                    acknowledge(mode, key, DELETED);
                 }
             }
-            await(
-                    COUNTER,
-                    key,
-                    1,
-                    client.keyspace("default")
-                            .counter(bytes(COUNTER + key % 50))
-                            .increment(1));
-            await(SET, key, 1, client.keyspace("default").set(bytes(SET)).add(bytes(key)));
+            changeCrdts(client.keyspace("default"), key);
         } catch (AnnulusException e) {
             System.out.println("A write of round " + key + " was not acknowledged: " + e.getMessage());
         }
@@ -79,59 +69,47 @@ final class Writes {
 
     /** @return the number of checked writes of each kind */
     Map<String, Long> check(AnnulusNode client, long beforeMillis) {
-        List<Ack> owed =
-                acks.stream().filter(ack -> ack.millis() < beforeMillis).toList();
-        MODES.forEach(mode -> checkValues(
-                client.keyspace(mode),
-                owed.stream().filter(ack -> ack.kind().equals(mode)).toList()));
-        Keyspace crdts = client.keyspace("default");
-        Set<ByteBuffer> elements = Blocking.await(crdts.set(bytes(SET)).get()).stream()
-                .map(ByteBuffer::wrap)
-                .collect(Collectors.toSet());
-        owed.stream()
-                .filter(ack -> ack.kind().equals(SET))
-                .forEach(ack ->
-                        BackupProof.require(elements.contains(ByteBuffer.wrap(bytes(ack.key()))), "lost " + ack));
-        owed.stream()
-                .filter(ack -> ack.kind().equals(COUNTER))
-                .collect(Collectors.groupingBy(ack -> ack.key() % 50, Collectors.counting()))
-                .forEach((counter, least) -> {
-                    long count = Blocking.await(
-                            crdts.counter(bytes(COUNTER + counter)).get());
-                    long most = IntStream.rangeClosed(1, rounds.get())
-                            .filter(key -> key % 50 == counter)
-                            .count();
-                    BackupProof.require(
-                            count >= least && count <= most,
-                            "counter " + counter + " is " + count + ", not " + least + " to " + most);
-                });
+        List<Write> owed =
+                acks.all().stream().filter(ack -> ack.millis() < beforeMillis).toList();
+        List<Write> lost = AcknowledgedWrites.lacking(owed, client);
+        BackupProof.require(
+                lost.isEmpty(), "lost or wrong: " + lost.stream().limit(20).toList());
         Map<String, Long> checked =
-                owed.stream().collect(Collectors.groupingBy(Ack::kind, TreeMap::new, Collectors.counting()));
+                owed.stream().collect(Collectors.groupingBy(Write::kind, TreeMap::new, Collectors.counting()));
         BackupProof.require(checked.getOrDefault(SET, 0L) >= 50, "too few writes: " + checked);
         return checked;
     }
 
-    private static void checkValues(Keyspace keyspace, List<Ack> all) {
-        // The last write of a key supersedes the others.
-        List<Ack> owed = List.copyOf(all.stream()
-                .collect(Collectors.toMap(Ack::key, ack -> ack, (earlier, later) -> later))
-                .values());
-        List<KeyResult<ReadResult>> reads = Blocking.await(
-                keyspace.getAll(owed.stream().map(ack -> bytes(ack.key())).toList(), ReadOptions.defaults()));
-        for (int i = 0; i < owed.size(); i++) {
-            Ack ack = owed.get(i);
-            List<byte[]> values = reads.get(i).orElseThrow().values();
-            boolean isRight = values.isEmpty()
-                    ? isDoomed(ack.key())
-                    : values.stream().allMatch(found -> IntStream.range(ack.step(), DELETED)
-                            .anyMatch(step -> Arrays.equals(found, value(ack.key(), step))));
-            BackupProof.require(isRight, "lost " + ack);
-        }
+    /** @param step 1 and 2 are values, and 3 is the delete. A later step may have replaced it. */
+    private void acknowledge(String mode, int key, int step) {
+        Predicate<byte[]> isRecent =
+                found -> IntStream.range(step, DELETED).anyMatch(later -> Arrays.equals(found, value(key, later)));
+        acks.add(mode, key, reader -> reader.keyspace(mode)
+                .get(bytes(key))
+                .thenApply(read -> read.values().isEmpty()
+                        ? isDoomed(key)
+                        : read.values().stream().allMatch(isRecent)));
     }
 
-    private void await(String kind, int key, int step, CompletionStage<WriteResult> write) {
-        Blocking.await(write);
-        acks.add(new Ack(kind, key, step, System.currentTimeMillis()));
+    private void changeCrdts(Keyspace keyspace, int key) {
+        int counter = key % COUNTERS;
+        Blocking.await(keyspace.counter(bytes(COUNTER + counter)).increment(1));
+        int least = ++increments[counter];
+        acks.add(COUNTER, key, reader -> reader.keyspace("default")
+                .counter(bytes(COUNTER + counter))
+                .get()
+                .thenApply(count -> count >= least && count <= roundsOf(counter)));
+        Blocking.await(keyspace.set(bytes(SET)).add(bytes(key)));
+        acks.add(SET, key, reader -> reader.keyspace("default")
+                .set(bytes(SET))
+                .get()
+                .thenApply(elements -> elements.stream().anyMatch(found -> Arrays.equals(found, bytes(key)))));
+    }
+
+    private long roundsOf(int counter) {
+        return IntStream.rangeClosed(1, rounds.get())
+                .filter(key -> key % COUNTERS == counter)
+                .count();
     }
 
     private static boolean isDoomed(int key) {

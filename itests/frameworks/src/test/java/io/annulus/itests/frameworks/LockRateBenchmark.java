@@ -10,6 +10,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.lock.Locks;
 import io.annulus.api.map.Codecs;
+import io.annulus.rig.load.ClosedLoop;
 import io.annulus.rig.process.Await;
 import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.JavaCommand;
@@ -20,11 +21,8 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.Lock;
 import java.util.function.Consumer;
-import java.util.function.IntUnaryOperator;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -68,7 +66,7 @@ class LockRateBenchmark {
         });
     }
 
-    private static void takeTurns(Keyspace keyspace, IMap<String, String> map) {
+    private static void takeTurns(Keyspace keyspace, IMap<String, String> map) throws InterruptedException {
         Locks locks = new Locks(keyspace, "first", Duration.ofSeconds(10));
         Consumer<String> bare = name -> {
             byte[] key = Codecs.STRING.encode(name);
@@ -103,20 +101,12 @@ class LockRateBenchmark {
         }
     }
 
-    private static double rate(Consumer<String> lockAndUnlock, int threads, long millis) {
-        long start = System.nanoTime();
-        IntUnaryOperator work = thread -> {
-            int count = 0;
-            while (System.nanoTime() - start < TimeUnit.MILLISECONDS.toNanos(millis)) {
-                lockAndUnlock.accept(thread + "-" + count++ % NAMES_PER_THREAD);
-            }
-            return count;
-        };
-        List<CompletableFuture<Integer>> counts = IntStream.range(0, threads)
-                .mapToObj(thread ->
-                        CompletableFuture.supplyAsync(() -> work.applyAsInt(thread), task -> new Thread(task).start()))
-                .toList();
-        return counts.stream().mapToLong(CompletableFuture::join).sum() * 1e9 / (System.nanoTime() - start);
+    private static double rate(Consumer<String> lockAndUnlock, int threads, long millis) throws InterruptedException {
+        int[] counts = new int[threads];
+        return ClosedLoop.rate(threads, Await.NEW_THREAD, millis, thread -> {
+            lockAndUnlock.accept(thread + "-" + counts[thread]++ % NAMES_PER_THREAD);
+            return CompletableFuture.completedStage(true);
+        });
     }
 
     private static Config hazelcastConfig(NodeSettings node) {

@@ -1,6 +1,6 @@
 package io.annulus.itests.resp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -181,9 +181,5 @@ class CommandsTest extends OnOneNode {
 
     private double number(String command) throws IOException {
         return Long.parseLong(client.call(command).substring(1));
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(UTF_8);
     }
 }

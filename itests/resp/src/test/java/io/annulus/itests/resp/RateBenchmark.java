@@ -8,6 +8,7 @@ import io.annulus.api.OverloadedException;
 import io.annulus.api.WriteOptions;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.resp.RespServer;
+import io.annulus.rig.load.ClosedLoop;
 import io.annulus.rig.process.Await;
 import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
@@ -23,8 +24,8 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
+import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -119,14 +120,12 @@ class RateBenchmark {
         Function<byte[], CompletionStage<?>> call = cell.command().equals("get")
                 ? keyspace::get
                 : key -> keyspace.put(key, value, WriteOptions.overwriting());
-        AtomicLong done = new AtomicLong();
-        long start = System.nanoTime();
-        List<CompletableFuture<Void>> callers = Stream.generate(CompletableFuture<Void>::new)
-                .limit((long) CONNECTIONS * cell.depth())
-                .toList();
-        callers.forEach(caller -> loop(call, start + TURN_MILLIS * 1_000_000L, done, caller));
-        callers.forEach(CompletableFuture::join);
-        double javaRate = done.get() * 1e9 / (System.nanoTime() - start);
+        IntFunction<CompletionStage<Boolean>> operation =
+                slot -> call.apply(keys[ThreadLocalRandom.current().nextInt(KEYS)])
+                        .thenApply(result -> true)
+                        .exceptionallyCompose(RateBenchmark::pauseIfOverloaded);
+        double javaRate = ClosedLoop.rate(CONNECTIONS * cell.depth(), Runnable::run, TURN_MILLIS, operation);
+        long done = Math.max(CONNECTIONS * cell.depth(), Math.round(javaRate * TURN_MILLIS / 1e3));
         double listener = listenerMicros();
         double client = childMicros();
         String csv = RedisTools.run(
@@ -136,27 +135,13 @@ class RateBenchmark {
                         + cell.command() + " --dbnum " + cell.database());
         double respRate =
                 Double.parseDouble(csv.substring(csv.lastIndexOf('\n')).split("\"")[3]);
-        return new Turn(
-                javaRate, respRate, (listenerMicros() - listener) / done.get(), (childMicros() - client) / done.get());
+        return new Turn(javaRate, respRate, (listenerMicros() - listener) / done, (childMicros() - client) / done);
     }
 
-    private void loop(
-            Function<byte[], CompletionStage<?>> call, long endNanos, AtomicLong done, CompletableFuture<Void> caller) {
-        if (System.nanoTime() - endNanos > 0) {
-            caller.complete(null);
-            return;
-        }
-        call.apply(keys[ThreadLocalRandom.current().nextInt(KEYS)]).whenComplete((result, failure) -> {
-            if (failure == null) {
-                done.incrementAndGet();
-                loop(call, endNanos, done, caller);
-            } else if (failure instanceof OverloadedException overload) {
-                Await.after(Math.min(100, overload.retryAfterMillis()))
-                        .execute(() -> loop(call, endNanos, done, caller));
-            } else {
-                caller.completeExceptionally(failure);
-            }
-        });
+    private static CompletionStage<Boolean> pauseIfOverloaded(Throwable failure) {
+        return failure.getCause() instanceof OverloadedException overload
+                ? CompletableFuture.supplyAsync(() -> false, Await.after(Math.min(100, overload.retryAfterMillis())))
+                : CompletableFuture.failedStage(failure);
     }
 
     private static double listenerMicros() {

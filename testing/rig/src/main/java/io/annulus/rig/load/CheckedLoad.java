@@ -17,13 +17,11 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 
 /** Default puts of new keys at a fixed rate, through some nodes and keyspaces in turn. One thread controls it. */
 public final class CheckedLoad implements AutoCloseable {
 
     private static final int VALUE_BYTES = 1_000;
-    private static final int CHECKS_AT_ONCE = 32;
     private static final int WARM_UP_PUTS_PER_NODE = 30;
 
     /** A node is marked down within this time of its death. */
@@ -31,8 +29,8 @@ public final class CheckedLoad implements AutoCloseable {
 
     private final List<AnnulusNode> nodes;
     private final List<String> keyspaces;
-    private final List<CompletableFuture<LoadDriver.Outcome>> loads = new ArrayList<>();
-    private final List<Integer> acknowledged = new ArrayList<>();
+    private final List<PacedLoad> loads = new ArrayList<>();
+    private final AcknowledgedWrites acknowledged = new AcknowledgedWrites();
     private final List<Integer> overlapping = new ArrayList<>();
     private final List<Long> killNanos = new ArrayList<>();
     private final Random random = new Random(1);
@@ -41,20 +39,17 @@ public final class CheckedLoad implements AutoCloseable {
     private int failed;
     private int forwardedToKilled;
 
-    /** Set by the controlling thread and read by those of the loads. */
-    private volatile boolean isClosed;
-
     /** Warms the nodes up and starts the puts. Each keyspace must have three replicas. */
     public CheckedLoad(List<AnnulusNode> nodes, List<String> keyspaces, int perSecond) {
         this.nodes = nodes;
         this.keyspaces = keyspaces;
         warmUp();
-        repeat(this::put, perSecond);
+        loads.add(new PacedLoad(perSecond, due -> attempt(this::put)));
     }
 
     /** Adds quorum reads of keys that a quorum of owners has acknowledged. One that misses the value counts as failed. */
     public void read(int perSecond) {
-        repeat(this::get, perSecond);
+        loads.add(new PacedLoad(perSecond, due -> attempt(this::get)));
     }
 
     /** Sends SIGKILL. A causal put that was forwarded to a dying node cannot be sent again, so those are counted apart. */
@@ -68,21 +63,21 @@ public final class CheckedLoad implements AutoCloseable {
     /** Starts no further operation, waits for those in flight, and lists the failures by kind on standard error. */
     public void finish() {
         close();
-        loads.forEach(load -> load.join().failures().lines().forEach(System.err::println));
+        loads.forEach(load -> load.outcome().failures().lines().forEach(System.err::println));
     }
 
     /** After {@link #finish}, counts the acknowledged puts that one of their owners lacks. It repairs nothing, and gives the journals a minute. */
     public int countLacking() throws InterruptedException {
-        List<Integer> lacking = lacking(acknowledged);
+        List<AcknowledgedWrites.Write> lacking = AcknowledgedWrites.lacking(acknowledged.all(), nodes.get(0));
         for (int i = 0; i < 12 && !lacking.isEmpty(); i++) {
             TimeUnit.SECONDS.sleep(5);
-            lacking = lacking(lacking);
+            lacking = AcknowledgedWrites.lacking(lacking, nodes.get(0));
         }
         return lacking.size();
     }
 
     public synchronized boolean hasSucceeded() {
-        return failed == 0 && !acknowledged.isEmpty();
+        return failed == 0 && !acknowledged.all().isEmpty();
     }
 
     public synchronized String summary() {
@@ -97,7 +92,7 @@ public final class CheckedLoad implements AutoCloseable {
 
     @Override
     public void close() {
-        isClosed = true;
+        loads.forEach(PacedLoad::close);
     }
 
     /** Patient puts of other keys, one at a time, because the nodes load code and open their streams on cores that they all share. */
@@ -106,12 +101,6 @@ public final class CheckedLoad implements AutoCloseable {
         LoadDriver.runOrThrow(WARM_UP_PUTS_PER_NODE * nodes.size(), 1, i -> anyNode()
                 .keyspace(keyspaceOf(i))
                 .put(NumberedKeys.key(-1 - i), NumberedKeys.value(i, VALUE_BYTES), patient));
-    }
-
-    private void repeat(Supplier<CompletionStage<?>> operation, int perSecond) {
-        loads.add(CompletableFuture.supplyAsync(
-                () -> LoadDriver.pace(System.nanoTime(), perSecond, any -> !isClosed, any -> attempt(operation)),
-                task -> new Thread(task, "rig-load").start()));
     }
 
     private CompletionStage<?> attempt(Supplier<CompletionStage<?>> operation) {
@@ -137,7 +126,8 @@ public final class CheckedLoad implements AutoCloseable {
     }
 
     private synchronized void acknowledge(int number, Receipt receipt) {
-        acknowledged.add(number);
+        acknowledged.add(keyspaceOf(number), number, reader -> countHolders(reader, number)
+                .thenApply(count -> count == 3));
         if (receipt.guarantee() == Guarantee.OVERLAP) {
             overlapping.add(number);
         }
@@ -160,22 +150,10 @@ public final class CheckedLoad implements AutoCloseable {
                 });
     }
 
-    private List<Integer> lacking(List<Integer> numbers) {
-        int[] holders = new int[numbers.size()];
-        LoadDriver.runOrThrow(holders.length, CHECKS_AT_ONCE, i -> countHolders(numbers.get(i))
-                .thenAccept(count -> holders[i] = count.intValue()));
-        return IntStream.range(0, holders.length)
-                .filter(i -> holders[i] != 3)
-                .mapToObj(numbers::get)
-                .toList();
-    }
-
-    private CompletableFuture<Long> countHolders(int number) {
+    private CompletionStage<Long> countHolders(AnnulusNode reader, int number) {
         byte[] value = NumberedKeys.value(number, VALUE_BYTES);
-        return nodes.get(0)
-                .annulus()
+        return reader.annulus()
                 .endpoints(keyspaceOf(number), NumberedKeys.key(number), 5_000)
-                .toCompletableFuture()
                 .thenApply(replicas -> replicas.stream()
                         .filter(replica -> replica.role() == ReplicaAnswer.Role.OWNER)
                         .flatMap(replica -> replica.siblings().stream())

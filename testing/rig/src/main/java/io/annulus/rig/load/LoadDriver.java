@@ -67,7 +67,9 @@ public final class LoadDriver {
         LoadDriver driver = new LoadDriver(MAX_PACED_IN_FLIGHT, startNanos, operation);
         while (goesOn.test(driver.begun)) {
             long dueNanos = startNanos + driver.begun * SECOND_NANOS / perSecond;
-            LockSupport.parkNanos(dueNanos - System.nanoTime());
+            while (dueNanos - System.nanoTime() > 0) {
+                LockSupport.parkNanos(dueNanos - System.nanoTime());
+            }
             driver.begin(dueNanos);
         }
         return driver.finish();

@@ -8,6 +8,13 @@ import java.util.concurrent.TimeUnit;
 /** Waits for threads and processes that run on the real clock. Any thread. */
 public final class Await {
 
+    /** Runs each task on a thread of its own, which does not keep the JVM alive. */
+    public static final Executor NEW_THREAD = task -> {
+        Thread thread = new Thread(task, "rig-task");
+        thread.setDaemon(true);
+        thread.start();
+    };
+
     private static final Duration LIMIT = Duration.ofMinutes(2);
     private static final long MAX_POLL_MILLIS = 50;
 

@@ -31,9 +31,7 @@ public final class ChildProgram {
 
     /** Ends the process when the body returns or throws, or when the parent dies and the standard input closes. */
     public static void run(Body body) {
-        Thread watcher = new Thread(ChildProgram::readInput, "rig-parent-watcher");
-        watcher.setDaemon(true);
-        watcher.start();
+        Await.NEW_THREAD.execute(ChildProgram::readInput);
         int status = 1;
         try {
             status = body.run();

@@ -166,6 +166,15 @@ public final class LocalCluster implements AutoCloseable {
         return node(number).embedded();
     }
 
+    /** The child JVMs that were started, and not stopped or killed through their node. */
+    public List<ChildProcess> children() {
+        return nodes.stream()
+                .filter(node -> node.isStarted() && !node.isEmbedded())
+                .map(LocalNode::process)
+                .distinct()
+                .toList();
+    }
+
     /** The addresses of the founders, separated by commas. */
     public String seeds() {
         return nodes.stream().limit(founders).map(LocalNode::address).collect(Collectors.joining(","));
@@ -196,8 +205,7 @@ public final class LocalCluster implements AutoCloseable {
     /** Stops them together, because each may wait some seconds for the others. */
     private void stopNodes() {
         CompletableFuture.allOf(nodes.stream()
-                        .map(node ->
-                                CompletableFuture.runAsync(node::close, task -> new Thread(task, "rig-stop").start()))
+                        .map(node -> CompletableFuture.runAsync(node::close, Await.NEW_THREAD))
                         .toArray(CompletableFuture<?>[]::new))
                 .join();
     }

@@ -130,9 +130,15 @@ public final class LocalNode {
             arguments.add(NodeProgram.NEXT_NODE);
             arguments.addAll(other.settings());
         }
-        ProcessBuilder builder = surroundings.apply(new ProcessBuilder(cluster.command(options, arguments)));
-        process = ChildProcess.start(builder, cluster.directory().resolve(name + "-" + ++spawns + ".log"));
+        spawn(cluster.command(options, arguments), cluster.directory().resolve(name + "-" + ++spawns + ".log"));
         others.forEach(other -> other.process = process);
+        return this;
+    }
+
+    /** Starts a command that brings its own configuration, such as that of another release or store. Wait for it through {@link #process}. */
+    public LocalNode spawn(List<String> command, Path log) throws IOException {
+        requireStopped();
+        process = ChildProcess.start(surroundings.apply(new ProcessBuilder(command)), log);
         return this;
     }
 

@@ -1,5 +1,7 @@
 package io.annulus.rig.process;
 
+import static io.annulus.rig.sim.TestData.bytes;
+
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
@@ -17,10 +19,9 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Collectors;
 
 /** Answers the commands of a node's standard input on keyspace {@code default}, one line each. */
-public final class NodeCommands implements ChildProgram.Commands {
+final class NodeCommands implements ChildProgram.Commands {
 
-    public static final String USAGE =
-            "commands: put KEY VALUE [W] | get KEY [R] | delete KEY | endpoints KEY | status";
+    static final String USAGE = "commands: put KEY VALUE [W] | get KEY [R] | delete KEY | endpoints KEY | status";
 
     private static final int LIMIT_SECONDS = 60;
     private static final int ENDPOINTS_MILLIS = 2_000;
@@ -30,7 +31,7 @@ public final class NodeCommands implements ChildProgram.Commands {
     private final String usage;
 
     /** @param usage one line that follows the error for a malformed command */
-    public NodeCommands(AnnulusNode node, String usage) {
+    NodeCommands(AnnulusNode node, String usage) {
         this.usage = usage;
         this.node = node;
         this.keyspace = node.keyspace("default");
@@ -117,10 +118,6 @@ public final class NodeCommands implements ChildProgram.Commands {
         } catch (TimeoutException e) {
             throw new IllegalStateException("no answer within " + LIMIT_SECONDS + " s", e);
         }
-    }
-
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
     }
 
     private static String text(byte[] value) {

@@ -2,6 +2,10 @@ package io.annulus.rig.process;
 
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusNode;
+import java.io.BufferedReader;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -46,9 +50,7 @@ public final class NodeProgram {
                         .skip(from)
                         .takeWhile(word -> !word.equals(NEXT_NODE))
                         .toList();
-                AnnulusNode node = config(own).start();
-                Runtime.getRuntime().addShutdownHook(new Thread(node::close, "rig-shutdown"));
-                nodes.add(node);
+                nodes.add(start(config(own)));
                 from += own.size() + 1;
             }
             if (nodes.isEmpty()) {
@@ -61,6 +63,26 @@ public final class NodeProgram {
             ChildProgram.serve(commands);
             return 0;
         });
+    }
+
+    /** Starts a node that stops cleanly when this JVM exits. Unlike {@link #config}, it works with the jars of every release. */
+    public static AnnulusNode start(AnnulusConfig config) {
+        AnnulusNode node = config.start();
+        Runtime.getRuntime().addShutdownHook(new Thread(node::close, "rig-shutdown"));
+        return node;
+    }
+
+    /** Runs a node for a terminal: prints {@code ready}, and answers each line without a prefix until {@code quit} or the end of the input. */
+    public static void runInteractive(AnnulusConfig config, int ringSeconds, InputStream input, String usage) {
+        try (AnnulusNode node = start(config)) {
+            node.awaitServing(ringSeconds);
+            System.out.println("ready");
+            new BufferedReader(new InputStreamReader(input, StandardCharsets.UTF_8))
+                    .lines()
+                    .takeWhile(line -> !line.equals("quit"))
+                    .map(new NodeCommands(node, usage)::answer)
+                    .forEach(System.out::println);
+        }
     }
 
     /** Applies the settings in order. The node has the keyspaces that they name, or {@code default} if they name none. */

@@ -2,12 +2,13 @@ package io.annulus.rig.process;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.List;
 import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /** Resource usage of processes and of the machine, from Linux's {@code /proc} (see proc(5)). Any thread. */
 public final class ProcFs {
@@ -27,24 +28,29 @@ public final class ProcFs {
     /** User and system time of the JIT compiler threads of a HotSpot JVM. Threads that have ended are not included. */
     public static long compilerMicros(long pid) throws IOException {
         long micros = 0;
-        try (DirectoryStream<Path> threads = Files.newDirectoryStream(file(pid, "task"))) {
-            for (Path thread : threads) {
-                micros += threadStat(thread)
-                        .filter(stat -> stat.contains(" CompilerThre"))
-                        .map(ProcFs::cpuMicros)
-                        .orElse(0L);
-            }
+        for (Path thread : list(pid, "task")) {
+            micros += readOfThread(thread.resolve("stat"))
+                    .filter(stat -> stat.contains(" CompilerThre"))
+                    .map(ProcFs::cpuMicros)
+                    .orElse(0L);
         }
         return micros;
     }
 
+    /** The entries of a folder of a process, such as {@code fd} or {@code task}. */
+    public static List<Path> list(long pid, String folder) throws IOException {
+        try (Stream<Path> entries = Files.list(file(pid, folder))) {
+            return entries.toList();
+        }
+    }
+
     /** Empty if the thread has ended since it was listed. */
-    private static Optional<String> threadStat(Path thread) throws IOException {
+    public static Optional<String> readOfThread(Path file) throws IOException {
         try {
             // The kernel truncates names to 15 bytes, possibly inside a UTF-8 sequence.
-            return Optional.of(Files.readString(thread.resolve("stat"), StandardCharsets.ISO_8859_1));
+            return Optional.of(Files.readString(file, StandardCharsets.ISO_8859_1));
         } catch (IOException e) {
-            if (Files.exists(thread)) {
+            if (Files.exists(file)) {
                 throw e;
             }
             return Optional.empty();

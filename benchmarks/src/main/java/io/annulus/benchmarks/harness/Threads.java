@@ -1,4 +1,4 @@
-package io.annulus.benchmarks.storage;
+package io.annulus.benchmarks.harness;
 
 import java.io.IOException;
 import java.util.ArrayList;
@@ -11,12 +11,12 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 
 /** Runs tasks at the same time. */
-final class Threads {
+public final class Threads {
 
     private Threads() {}
 
     /** Runs each task on its own thread, starts them together, and returns their results in order. */
-    static List<Long> runAll(List<Callable<Long>> tasks) throws IOException, InterruptedException {
+    public static List<Long> runAll(List<Callable<Long>> tasks) throws IOException, InterruptedException {
         ExecutorService pool = Executors.newFixedThreadPool(tasks.size());
         CyclicBarrier start = new CyclicBarrier(tasks.size());
         try {
