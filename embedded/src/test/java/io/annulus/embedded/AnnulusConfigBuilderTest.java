@@ -29,7 +29,7 @@ class AnnulusConfigBuilderTest {
     private static final KeyspaceSettings CARTS = KeyspaceSettings.of("carts", KeyspaceMode.CAUSAL, 5);
     private static final DiscardListener LISTENER = write -> {};
 
-    private record Largest(String name) implements MergeFunction {
+    record Largest(String name) implements MergeFunction {
         @Override
         public byte[] merge(byte[] left, byte[] right) {
             return left[0] >= right[0] ? left : right;

@@ -8,8 +8,6 @@ import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -32,16 +30,9 @@ class HotComputeTest {
 
     @BeforeAll
     static void start(@TempDir Path directory) throws IOException {
-        List<DatagramSocket> reserved = new ArrayList<>();
-        for (int i = 0; i < 3; i++) {
-            reserved.add(new DatagramSocket(0, InetAddress.getLoopbackAddress()));
-        }
-        String[] seeds = reserved.stream()
-                .map(socket -> HOST + ":" + socket.getLocalPort())
-                .toArray(String[]::new);
-        for (DatagramSocket socket : reserved) {
-            int port = socket.getLocalPort();
-            socket.close();
+        List<Integer> ports = AnnulusNodeTest.freePorts(3);
+        String[] seeds = ports.stream().map(port -> HOST + ":" + port).toArray(String[]::new);
+        for (int port : ports) {
             NODES.add(AnnulusConfig.in(directory.resolve("n" + port))
                     .withName("n" + port)
                     .withAddress(HOST, port)

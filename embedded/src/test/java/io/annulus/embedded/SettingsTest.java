@@ -1,5 +1,6 @@
 package io.annulus.embedded;
 
+import static io.annulus.embedded.AnnulusNodeTest.freePorts;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -13,21 +14,18 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.type.MergeFunction;
+import io.annulus.embedded.AnnulusConfigBuilderTest.Largest;
 import io.annulus.storage.disk.DiskNames;
 import io.annulus.support.config.HistoryCodec;
 import io.annulus.support.config.Schema;
 import io.annulus.support.config.generate.ShippedFiles;
 import io.annulus.support.config.keys.Schemas;
 import java.io.IOException;
-import java.net.DatagramSocket;
-import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.random.RandomGenerator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -40,19 +38,6 @@ class SettingsTest {
 
     private static final byte[] KEY = "k".getBytes(UTF_8);
 
-    private record Largest(String name) implements MergeFunction {
-
-        @Override
-        public byte[] merge(byte[] left, byte[] right) {
-            return left[0] >= right[0] ? left : right;
-        }
-
-        @Override
-        public byte[] sample(RandomGenerator random) {
-            return new byte[] {(byte) random.nextInt()};
-        }
-    }
-
     @TempDir
     Path state;
 
@@ -62,9 +47,8 @@ class SettingsTest {
     @BeforeEach
     void chooseDirectoriesAndPort() throws IOException {
         etc = Files.createDirectory(state.resolve("etc"));
-        try (DatagramSocket free = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
-            base = AnnulusConfig.in(state.resolve("data")).withAddress("127.0.0.1", free.getLocalPort());
-        }
+        base = AnnulusConfig.in(state.resolve("data"))
+                .withAddress("127.0.0.1", freePorts(1).get(0));
     }
 
     @Test

@@ -21,41 +21,24 @@ import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.seal.Keyring;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two messengers on loopback ports. */
-class AeronMessengerTest {
+class AeronMessengerTest extends OnTwoNodes {
 
-    @TempDir
-    private Path directory;
-
-    private final MovableTime time = new MovableTime();
     private final RandomMessages messages = new RandomMessages(41);
-    private final List<TestNode> open = new ArrayList<>();
-    private TestNode one;
-    private TestNode two;
 
     @BeforeEach
     void start() throws Exception {
         one = node("one");
         two = node("two");
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (TestNode node : open) {
-            node.close();
-        }
     }
 
     @Test
@@ -196,17 +179,7 @@ class AeronMessengerTest {
 
     @Test
     void peersThatAreDownFillNoOtherPeersWay() throws Exception {
-        TransportConfig tight = new TransportConfig(
-                "test",
-                directory,
-                new TransportConfig.Lengths(1 << 20, 1_408, 20 << 20),
-                1_000,
-                24 << 20,
-                24 << 20,
-                60_000,
-                60_000,
-                false,
-                1_024);
+        TransportConfig tight = TestNode.config("test", directory, TestNode.LENGTHS, 24 << 20, 60_000, false);
         TestNode three = new TestNode(tight, TestNode.identity("three", TestNode.freePort()), keyring(), time);
         open.add(three);
         assertTrue(three.send(two.messenger.local(), write(60_000)));

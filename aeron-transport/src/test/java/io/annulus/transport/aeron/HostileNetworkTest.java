@@ -16,7 +16,6 @@ import java.net.DatagramPacket;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -25,25 +24,16 @@ import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Two sealed messengers, and somebody between them who sees, repeats, alters and makes up datagrams on real sockets. */
-class HostileNetworkTest {
+class HostileNetworkTest extends OnTwoNodes {
 
     private static final ClusterKey KEY = key(1);
     private static final ClusterKey OTHER = key(2);
     private static final String SECRET = "nobody else may read this";
 
-    @TempDir
-    private Path directory;
-
-    private final MovableTime time = new MovableTime();
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private TestNode one;
-    private TestNode two;
     private Wire wire;
 
     @BeforeEach
@@ -52,13 +42,6 @@ class HostileNetworkTest {
         two = node("two", "test", KEY);
         wire = new Wire(two.messenger.local());
         open.add(wire);
-    }
-
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : open) {
-            each.close();
-        }
     }
 
     @Test
@@ -282,17 +265,8 @@ class HostileNetworkTest {
     }
 
     private TestNode node(String name, String cluster, ClusterKey key, int datagramBytes) throws Exception {
-        TransportConfig config = new TransportConfig(
-                cluster,
-                directory,
-                new TransportConfig.Lengths(1 << 20, datagramBytes, 20 << 20),
-                1_000,
-                24 << 20,
-                64 << 20,
-                30_000,
-                60_000,
-                false,
-                1_024);
+        TransportConfig.Lengths lengths = new TransportConfig.Lengths(1 << 20, datagramBytes, 20 << 20);
+        TransportConfig config = TestNode.config(cluster, directory, lengths, 64 << 20, 30_000, false);
         int port = TestNode.freePort();
         NodeIdentity identity = TestNode.identity(name, port);
         TestNode node = new TestNode(

@@ -222,17 +222,8 @@ class LifecycleTest {
     void aConfigurationThatMakesNoSenseIsNamed() {
         IllegalArgumentException refusal = assertThrows(
                 IllegalArgumentException.class,
-                () -> new TransportConfig(
-                        "c",
-                        directory,
-                        new TransportConfig.Lengths(3 << 20, 1_408, 20 << 20),
-                        1,
-                        24 << 20,
-                        64 << 20,
-                        5_000,
-                        60_000,
-                        false,
-                        1_024));
+                () -> TestNode.config(
+                        "c", directory, new TransportConfig.Lengths(3 << 20, 1_408, 20 << 20), 64 << 20, 5_000, false));
         assertTrue(refusal.getMessage().contains("term.length.bytes = '3145728'"), refusal.getMessage());
     }
 

@@ -11,44 +11,27 @@ import io.annulus.transport.TransportCounter;
 import io.annulus.transport.seal.ClusterKey;
 import io.annulus.transport.seal.Keyring;
 import io.annulus.transport.seal.Sealing;
-import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Long datagrams that the kernel cuts into packets, on real sockets. */
 @EnabledOnOs(OS.LINUX)
-class SegmentationTest {
+class SegmentationTest extends OnTwoNodes {
 
     /** With any length but the default, a loopback node behaves as on a network. */
     private static final int DATAGRAM = 1_376;
 
     private static final int BATCH = 20;
 
-    @TempDir
-    private Path directory;
-
-    private final MovableTime time = new MovableTime();
     private final Random values = new Random(1);
-    private final List<AutoCloseable> open = new ArrayList<>();
-    private TestNode one;
-    private TestNode two;
-    private Wire wire;
 
-    @AfterEach
-    void stop() throws Exception {
-        for (AutoCloseable each : open) {
-            each.close();
-        }
-    }
+    private Wire wire;
 
     @Test
     void theMessagesOfATurnTakeOneSend() throws Exception {
@@ -164,8 +147,7 @@ class SegmentationTest {
     private TestNode node(String name, int port, int datagramBytes, int termBytes) throws Exception {
         TransportConfig.Lengths lengths = new TransportConfig.Lengths(termBytes, datagramBytes, 1 << 20);
         TestNode node = new TestNode(
-                new TransportConfig(
-                        "test", directory, lengths, 1_000, 24 << 20, 64 << 20, 30_000, 60_000, false, 1_024),
+                TestNode.config("test", directory, lengths, 64 << 20, 30_000, false),
                 TestNode.identity(name, port),
                 Optional.of(new Keyring(List.of(new ClusterKey(new byte[ClusterKey.BYTES])))),
                 time);

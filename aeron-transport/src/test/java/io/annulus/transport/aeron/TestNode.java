@@ -7,6 +7,7 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Sender;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportConfig;
+import io.annulus.transport.TransportConfig.Lengths;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.seal.Keyring;
 import java.io.IOException;
@@ -22,6 +23,8 @@ import java.util.function.BooleanSupplier;
 
 /** A loop with a messenger that keeps what it receives. */
 final class TestNode implements AutoCloseable {
+
+    static final Lengths LENGTHS = new Lengths(1 << 20, 1_408, 20 << 20);
 
     /** What a handler was given. */
     record Received(Sender from, Message message) {}
@@ -101,17 +104,13 @@ final class TestNode implements AutoCloseable {
     }
 
     static TransportConfig config(String cluster, Path directory, boolean allowUnsealed) {
+        return config(cluster, directory, LENGTHS, 64 << 20, 5_000, allowUnsealed);
+    }
+
+    static TransportConfig config(
+            String cluster, Path directory, Lengths lengths, int totalBytes, int queueMillis, boolean allowUnsealed) {
         return new TransportConfig(
-                cluster,
-                directory,
-                new TransportConfig.Lengths(1 << 20, 1_408, 20 << 20),
-                1_000,
-                24 << 20,
-                64 << 20,
-                5_000,
-                60_000,
-                allowUnsealed,
-                1_024);
+                cluster, directory, lengths, 1_000, 24 << 20, totalBytes, queueMillis, 60_000, allowUnsealed, 1_024);
     }
 
     static NodeIdentity identity(String node, int port) {

@@ -79,17 +79,7 @@ public final class BlockingStore implements AutoCloseable {
      */
     public static BlockingStore open(Path directory, long memtableBytes, long blockCacheBytes, TableOptions options) {
         DiskStorageConfig defaults = DiskStorageConfig.in(directory.toAbsolutePath());
-        DiskStorageConfig config = new DiskStorageConfig(
-                defaults.directory(),
-                memtableBytes,
-                defaults.flushSeconds(),
-                defaults.queues(),
-                defaults.readThreads(),
-                blockCacheBytes,
-                defaults.reserveBytes(),
-                defaults.separateBytes(),
-                defaults.compaction());
-        return new BlockingStore(config, options);
+        return new BlockingStore(defaults.withSpace(memtableBytes, blockCacheBytes, defaults.reserveBytes()), options);
     }
 
     /** Writes a value, and waits until the engine has acknowledged it. */
