@@ -35,6 +35,14 @@ public interface DirectoryCheck {
         return false;
     }
 
+    /** Whether the other nodes were restored without this one, which owns no data. Its hints would undo the restore. */
+    default boolean hasMissedRestore() {
+        return false;
+    }
+
+    /** Ends {@link #hasMissedRestore}. */
+    default void noteNoHints() {}
+
     /**
      * Records that the node is about to acknowledge a write.
      *

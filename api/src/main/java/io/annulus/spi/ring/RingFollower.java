@@ -1,6 +1,9 @@
 package io.annulus.spi.ring;
 
+import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.cluster.Membership;
 import io.annulus.api.ring.Ring;
+import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
 /** A membership service that needs the ring: its voters confirm the time, and its members are sought at their addresses. Owned by the event loop. */
@@ -8,4 +11,15 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface RingFollower {
 
     void follow(Ring ring);
+
+    /** Replaces the addresses that may be those of another cluster, of which this one is a clone. */
+    void distrust(Set<Endpoint> addresses);
+
+    /** Whether an address is distrusted and the seeds have not led to it. Nothing may be sent there. */
+    boolean isBarred(Endpoint address);
+
+    /** {@link #isBarred} for any membership service. */
+    static boolean bars(Membership membership, Endpoint address) {
+        return membership instanceof RingFollower follower && follower.isBarred(address);
+    }
 }

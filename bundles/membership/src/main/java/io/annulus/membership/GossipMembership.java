@@ -1,5 +1,6 @@
 package io.annulus.membership;
 
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
@@ -53,6 +54,7 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
     /** Present while the node is withdrawn. The protocol is then paused. */
     private Optional<Farewell> farewell = Optional.empty();
 
+    private Set<Endpoint> distrusted = Set.of();
     private long nextRoundNanos;
     private boolean changed;
     private long publishedVersion;
@@ -87,7 +89,7 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
                 0,
                 0);
         Reports reports = new Reports();
-        timePoll = new TimePoll(runtime, messenger, identity.node(), this::member);
+        timePoll = new TimePoll(runtime, messenger, identity.node(), this::member, this::isBarred);
         seeds = new SeedList(messenger.local(), settings.founders(), runtime.names());
         protocol = new GossipProtocol(config, runtime, messenger, first, seeds, reports);
         publish();
@@ -162,8 +164,21 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
             seeds.alsoSeek(() -> ring.members().stream()
                     .filter(owner -> member(owner.node()).isEmpty())
                     .map(RingMember::endpoint)
+                    .filter(address -> !isBarred(address))
                     .toList());
         }
+    }
+
+    @Override
+    public void distrust(Set<Endpoint> addresses) {
+        distrusted = addresses;
+    }
+
+    @Override
+    public boolean isBarred(Endpoint address) {
+        return distrusted.contains(address)
+                && !address.equals(self().endpoint())
+                && protocol.peers().at(address).isEmpty();
     }
 
     @Override

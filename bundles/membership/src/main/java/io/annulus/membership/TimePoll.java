@@ -1,6 +1,7 @@
 package io.annulus.membership;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
@@ -25,6 +26,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 
 /**
  * Has the node's time confirmed by a {@link TimeVote}. It asks the voters only while it has no confirmed time, or while its own clock or one that
@@ -51,6 +53,7 @@ final class TimePoll {
     private final Messenger messenger;
     private final NodeId self;
     private final Function<NodeId, Optional<MemberView>> members;
+    private final Predicate<Endpoint> isBarred;
     private final ConfirmedTime time;
 
     /** The voters, and the few other nodes that were sampled within {@link #VALID_MILLIS}. */
@@ -68,11 +71,17 @@ final class TimePoll {
     private long wallAtStartMillis;
     private Cancellable timer = () -> {};
 
-    TimePoll(NodeRuntime runtime, Messenger messenger, NodeId self, Function<NodeId, Optional<MemberView>> members) {
+    TimePoll(
+            NodeRuntime runtime,
+            Messenger messenger,
+            NodeId self,
+            Function<NodeId, Optional<MemberView>> members,
+            Predicate<Endpoint> isBarred) {
         this.runtime = runtime;
         this.messenger = messenger;
         this.self = self;
         this.members = members;
+        this.isBarred = isBarred;
         this.time = runtime.clock().confirmed();
         this.firstId = runtime.random().nextLong();
     }
@@ -162,6 +171,7 @@ final class TimePoll {
                 .map(voter -> members.apply(voter.node())
                         .map(view -> view.member().endpoint())
                         .orElse(voter.endpoint()))
+                .filter(isBarred.negate())
                 .forEach(endpoint -> messenger.send(endpoint, request));
     }
 

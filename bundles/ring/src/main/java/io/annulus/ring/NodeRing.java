@@ -7,6 +7,7 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.ring.vote.Decided;
 import io.annulus.ring.vote.Election;
@@ -32,10 +33,11 @@ public final class NodeRing {
     public NodeRing(
             NodeSettings settings,
             NodeRuntime runtime,
-            Messenger messenger,
+            Messenger transport,
             Membership membership,
             StorageEngine storage,
             RingConfig config) {
+        Messenger messenger = new GuardedMessenger(transport, membership);
         copyNote = new CopyNote(storage, runtime);
         formation = new RingFormation(settings, runtime, messenger, membership, storage, config);
         elector = new Elector(messenger, storage.system(), new RingInUse());
@@ -109,8 +111,9 @@ public final class NodeRing {
         }
 
         @Override
-        public boolean beginVote() {
-            return formation.directoryCheck().beginVote();
+        public boolean beginVote(Sender proposer) {
+            return !formation.directoryCheck().mayBeLeftOut(proposer.storeId(), epoch())
+                    && formation.directoryCheck().beginVote();
         }
 
         @Override

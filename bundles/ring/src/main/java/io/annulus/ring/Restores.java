@@ -1,6 +1,8 @@
 package io.annulus.ring;
 
 import io.annulus.ring.witness.Fork;
+import io.annulus.spi.ring.AgreedValues;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 
@@ -8,13 +10,14 @@ import java.util.TreeMap;
  * The restores of all nodes in the history of a ring. Each forks the history, and epochs order only the rings of one branch. Pure.
  *
  * <p>Agreed values: {@code restored/ID}, with the two epochs of its {@link Fork}. The id is the wall time in milliseconds, raised above
- * the earlier ids.
+ * the earlier ids. Beyond {@value #MOST_KEPT} restores, the two oldest become one.
  *
  * @param forks by id
  */
 record Restores(NavigableMap<Long, Fork> forks) {
 
     private static final String PREFIX = "restored/";
+    private static final int MOST_KEPT = 8;
 
     static Restores of(RingValue ring) {
         NavigableMap<Long, Fork> forks = new TreeMap<>();
@@ -28,15 +31,31 @@ record Restores(NavigableMap<Long, Fork> forks) {
     /** A restored ring at a later epoch, with the record of its restore. */
     static RingValue resumed(RingValue ring, long epoch, long nowMillis) {
         long id = Math.max(nowMillis, of(ring).lastId() + 1);
-        return ring.at(epoch, ring.level()).with(ring.agreed().with(PREFIX + id, ring.epoch() + " " + epoch));
+        AgreedValues values = ring.agreed().with(PREFIX + id, ring.epoch() + " " + epoch);
+        NavigableMap<Long, Fork> earlier = of(ring).forks;
+        if (earlier.size() >= MOST_KEPT) {
+            Map.Entry<Long, Fork> first = earlier.firstEntry();
+            Map.Entry<Long, Fork> second = earlier.higherEntry(first.getKey());
+            values = values.without(PREFIX + first.getKey())
+                    .with(
+                            PREFIX + second.getKey(),
+                            first.getValue().restoredEpoch() + " "
+                                    + second.getValue().resumedEpoch());
+        }
+        return ring.at(epoch, ring.level()).with(values);
     }
 
     /** Whether a ring is of a branch that these restores have left. */
     boolean discard(RingValue ring) {
         Restores known = of(ring);
-        return !forks.keySet().containsAll(known.forks.keySet())
+        return !follow(known)
                 || forks.tailMap(known.lastId(), false).values().stream()
                         .anyMatch(fork -> fork.restoredEpoch() < ring.epoch());
+    }
+
+    /** Whether these restores include the last of the others, and so all before it. */
+    boolean follow(Restores others) {
+        return others.forks.isEmpty() || forks.containsKey(others.lastId());
     }
 
     /** 0 if there is none. */

@@ -7,6 +7,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Sender;
 import io.annulus.ring.witness.DirectoryGuard;
+import java.util.List;
 import java.util.Optional;
 
 /**
@@ -38,8 +39,6 @@ final class RingFence {
     /** The last node whose later ring was ignored because the restore of this node is not recorded yet. */
     private Optional<NodeId> doubted = Optional.empty();
 
-    private boolean isDiscarded;
-
     RingFence(DirectoryGuard directory, Membership membership) {
         this.directory = directory;
         this.membership = membership;
@@ -66,10 +65,7 @@ final class RingFence {
      * it was restored too, or its marks show that it was not.
      */
     private Action whilePending(Sender from, RingValue received, RingValue own) {
-        boolean wasOwner = own.layout()
-                .member(from.node())
-                .filter(member -> member.weight() > 0)
-                .isPresent();
+        boolean wasOwner = owns(own, from.node());
         boolean isLater = received.epoch() > own.epoch();
         if (wasOwner && owns(received, from.storeId())) {
             return isLater ? Action.ADOPT : byRestores(from, received, own);
@@ -82,9 +78,12 @@ final class RingFence {
 
     private Action byRestores(Sender from, RingValue received, RingValue own) {
         Restores restores = Restores.of(received);
-        long ownId = Restores.of(own).lastId();
-        if (restores.lastId() <= ownId) {
-            return restores.lastId() == ownId ? Action.ADOPT : Action.CORRECT;
+        if (restores.lastId() == Restores.of(own).lastId()) {
+            return Action.ADOPT;
+        }
+        Action byOrder = byOrder(from, received, own);
+        if (byOrder != Action.ADOPT) {
+            return byOrder;
         }
         if (mayBeClone(from, received, own)) {
             return Action.IGNORE;
@@ -95,8 +94,41 @@ final class RingFence {
         if (!restores.discard(own) || staysOwner && received.epoch() > own.epoch()) {
             return Action.ADOPT;
         }
-        isDiscarded = true;
+        directory.discard();
         return Action.IGNORE;
+    }
+
+    /**
+     * Which of two rings has the later restore. If neither descends from the other, the nodes that own data in both took part in both restores, so
+     * they hold the later one. The ids, which come from clocks, decide only if there are no such nodes or they disagree.
+     */
+    private Action byOrder(Sender from, RingValue received, RingValue own) {
+        Restores theirs = Restores.of(received);
+        Restores ours = Restores.of(own);
+        Action byId = theirs.lastId() > ours.lastId() ? Action.ADOPT : Action.CORRECT;
+        if (theirs.follow(ours) || ours.follow(theirs)) {
+            return byId;
+        }
+        List<NodeId> common = own.layout().members().stream()
+                .map(RingMember::node)
+                .filter(node -> owns(own, node) && owns(received, node))
+                .toList();
+        boolean holdOurs = common.contains(membership.self().node());
+        if (common.contains(from.node())) {
+            return holdOurs || isUsedByAny(common, own) ? byId : Action.ADOPT;
+        }
+        if (common.isEmpty()) {
+            return byId;
+        }
+        return holdOurs ? Action.CORRECT : Action.IGNORE;
+    }
+
+    private boolean isUsedByAny(List<NodeId> nodes, RingValue ring) {
+        long hash = RingCodec.hash(ring);
+        return nodes.stream()
+                .flatMap(node -> membership.member(node).stream())
+                .anyMatch(view ->
+                        view.status() != MemberStatus.DOWN && view.member().ringHash() == hash);
     }
 
     /** Snapshots may be restored on other machines while the cluster runs on. Only the addresses tell such a clone from the cluster. */
@@ -118,14 +150,18 @@ final class RingFence {
         doubted = Optional.empty();
     }
 
-    /** Whether a restore has discarded this node's ring. */
-    boolean isDiscarded() {
-        return isDiscarded;
+    /** A node that owns nothing may follow a restore in which it had no part, but without its hints. */
+    void beforeStoring(RingValue next, RingValue used) {
+        if (!directory.isRestorePending()
+                && Restores.of(next).lastId() != Restores.of(used).lastId()
+                && !owns(next, membership.self().node())) {
+            directory.noteMissedRestore();
+        }
     }
 
     /** Why this node must serve nothing. */
     Optional<String> refusal(RingValue used) {
-        if (isDiscarded) {
+        if (directory.isDiscarded()) {
             return Optional.of(DISCARDED);
         }
         if (excluding.isPresent() || excludesThisNode(used)) {
@@ -147,6 +183,10 @@ final class RingFence {
 
     private static boolean owns(RingValue ring, long storeId) {
         return ring.layout().members().stream().anyMatch(member -> member.storeId() == storeId && member.weight() > 0);
+    }
+
+    private static boolean owns(RingValue ring, NodeId node) {
+        return ring.layout().member(node).filter(member -> member.weight() > 0).isPresent();
     }
 
     private static boolean isAt(RingValue ring, NodeId node, Endpoint endpoint) {

@@ -134,7 +134,7 @@ final class RingFormation implements RingService {
      */
     public void start() {
         Optional<EvenRing> stored = store.read(NAME).map(RingCodec::decode).map(EvenRing::new);
-        directory.start();
+        directory.start(stored.isPresent());
         stored.ifPresentOrElse(this::use, () -> membership.announceRing(0, FoundersCheck.LOOKED));
         cancellables.add(messenger.listen(Set.of(Verb.RING_REQUEST, Verb.RING_REPLY), this::onMessage));
         cancellables.add(membership.listen(view -> onMember()));
@@ -299,7 +299,7 @@ final class RingFormation implements RingService {
 
     /** Sends a node the ring in use, unless a restore has discarded it. */
     void tell(Endpoint node) {
-        ring.filter(known -> !fence.isDiscarded())
+        ring.filter(known -> !directory.isDiscarded())
                 .ifPresent(known -> messenger.send(node, new RingReply(RingCodec.encodeForTransfer(known.value()))));
     }
 
@@ -349,6 +349,7 @@ final class RingFormation implements RingService {
             return;
         }
         latest = Optional.of(value);
+        ring.ifPresent(used -> fence.beforeStoring(value, used.value()));
         EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));
         byte[] bytes = RingCodec.encode(value);
         persistingEpoch = value.epoch();

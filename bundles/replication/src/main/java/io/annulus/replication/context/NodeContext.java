@@ -22,6 +22,7 @@ import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.load.RequestAges;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.region.OtherRegions;
+import io.annulus.spi.ring.RingFollower;
 import io.annulus.spi.time.ConfirmedTime;
 import io.annulus.support.peer.Calls;
 import io.annulus.support.peer.Majority;
@@ -52,6 +53,15 @@ public final class NodeContext implements Peers {
             Verb.FENCE_REPLY,
             Verb.BALLOT_REPLY,
             Verb.PAGE_REPLY);
+
+    /** Requests that change another node's data. The ring may have refused this node since their operation began. */
+    private static final Set<Verb> CHANGES = EnumSet.of(
+            Verb.WRITE_REQUEST,
+            Verb.WRITE_BATCH,
+            Verb.COORDINATE_REQUEST,
+            Verb.BALLOT_REQUEST,
+            Verb.FENCE_REQUEST,
+            Verb.FORGET_REQUEST);
 
     private final NodeRuntime runtime;
     private final Messenger messenger;
@@ -229,8 +239,16 @@ public final class NodeContext implements Peers {
 
     /** Sends a message. Returns false if it was certainly not sent. */
     public boolean send(Endpoint to, Message message) {
+        if (RingFollower.bars(membership(), to) || CHANGES.contains(message.verb()) && ring().epoch() == 0) {
+            return false;
+        }
         answersSent += ANSWERS.contains(message.verb()) ? 1 : 0;
         return messenger.send(to, message);
+    }
+
+    @Override
+    public boolean send(RingMember to, Message message) {
+        return send(endpointOf(to), message);
     }
 
     /**

@@ -50,6 +50,7 @@ public final class HeldHints implements HintTransport {
 
     /** Publishes the status. */
     public void refresh() {
+        delivery.refresh();
         HintStatus now = store.status();
         status = now.records() == 0 ? HintStatus.NONE : now;
         if (HintStore.isEmpty(now)) {

@@ -151,12 +151,14 @@ final class HintDelivery implements HintTransport {
     public boolean isDue(NodeId owner) {
         return node.ring().epoch() != 0
                 && (node.membership().statusOf(owner) == MemberStatus.UP
-                        || memberOf(owner).isEmpty());
+                        || memberOf(owner).isEmpty()
+                        || local.directory().hasMissedRestore());
     }
 
     @Override
     public void deliver(NodeId owner, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
-        if (Generation.hasEnded(node.ring().agreed(), keyspace)) {
+        if (Generation.hasEnded(node.ring().agreed(), keyspace)
+                || local.directory().hasMissedRestore()) {
             receiver.accept(true);
             return;
         }
@@ -176,6 +178,13 @@ final class HintDelivery implements HintTransport {
         } else {
             horizon.confirmed(announced -> announced.ifPresentOrElse(
                     millis -> judge(owner, keyspace, key, record, millis, receiver), () -> receiver.accept(false)));
+        }
+    }
+
+    /** After a missed restore, hints are dropped until none is left. Newer ones among them are optional, because this node is no stand-in. */
+    void refresh() {
+        if (local.directory().hasMissedRestore() && HintStore.isEmpty(hints.status())) {
+            local.directory().noteNoHints();
         }
     }
 
@@ -330,6 +339,10 @@ final class HintDelivery implements HintTransport {
 
     private void send(
             NodeId to, Endpoint endpoint, String keyspace, byte[] key, byte[] record, Consumer<Boolean> receiver) {
+        if (local.directory().hasMissedRestore()) {
+            receiver.accept(false);
+            return;
+        }
         new RecordDelivery(node, to, status -> receiver.accept(status.isDone() || isRetired(status, keyspace, record)))
                 .start(
                         endpoint,

@@ -31,8 +31,7 @@ public final class RecordDelivery extends Underway {
     public void start(Endpoint endpoint, LongFunction<WriteRequest> request) {
         node.begin(this);
         id = node.requests().register(replica, answer -> onReply(endpoint, ((WriteReply) answer).status()));
-        // The ring may have refused this node since the delivery began.
-        if (node.ring().epoch() != 0 && node.send(endpoint, request.apply(id))) {
+        if (node.send(endpoint, request.apply(id))) {
             node.begin(this, TIMEOUT_MILLIS, this::abandon);
         } else {
             end(ReplicaStatus.FAILED);

@@ -26,6 +26,7 @@ import io.annulus.replication.fence.BarredException;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.journal.Journal;
+import io.annulus.spi.identity.DirectoryCheck;
 import io.annulus.spi.version.RecordFormat;
 import java.util.Arrays;
 import java.util.Optional;
@@ -232,9 +233,8 @@ public final class LocalReplica {
         return rings.directoryCheck().isChecking();
     }
 
-    /** See {@link io.annulus.spi.identity.DirectoryCheck#mayBeLeftOut}. */
-    public boolean mayBeLeftOut(long storeId, long ringEpoch) {
-        return rings.directoryCheck().mayBeLeftOut(storeId, ringEpoch);
+    public DirectoryCheck directory() {
+        return rings.directoryCheck();
     }
 
     /** Runs a task once the data directory has been checked. Returns false instead if too many tasks wait for that. */

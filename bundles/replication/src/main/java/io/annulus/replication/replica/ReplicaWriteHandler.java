@@ -83,10 +83,7 @@ final class ReplicaWriteHandler {
         Token token = Token.of(request.key());
         long epoch = node.ring().epoch();
         node.ring().learnFrom(from.endpoint(), request.ringEpoch());
-        Optional<ReplicaStatus> refusal =
-                request.ringEpoch() != epoch && local.mayBeLeftOut(from.storeId(), request.ringEpoch())
-                        ? Optional.of(ReplicaStatus.WRONG_EPOCH)
-                        : refusal(keyspace, request, token, epoch);
+        Optional<ReplicaStatus> refusal = refusal(from, keyspace, request, token, epoch);
         if (refusal.isPresent()) {
             reply(from, request, refusal.get(), Durability.MEMORY, false);
             return;
@@ -160,7 +157,10 @@ final class ReplicaWriteHandler {
     }
 
     private Optional<ReplicaStatus> refusal(
-            Optional<KeyspaceState> keyspace, WriteRequest request, Token token, long epoch) {
+            Sender from, Optional<KeyspaceState> keyspace, WriteRequest request, Token token, long epoch) {
+        if (local.directory().mayBeLeftOut(from.storeId(), request.ringEpoch())) {
+            return Optional.of(ReplicaStatus.WRONG_EPOCH);
+        }
         if (keyspace.isEmpty()) {
             return Optional.of(ReplicaStatus.UNKNOWN_KEYSPACE);
         }

@@ -1,6 +1,7 @@
 package io.annulus.ring.vote;
 
 import io.annulus.api.cluster.Endpoint;
+import io.annulus.api.runtime.Sender;
 
 /** What an elector needs of the ring that its node uses; called on the event loop. */
 public interface Decided {
@@ -17,8 +18,8 @@ public interface Decided {
     /** Asks a node for its ring: it proposes on top of one that this node has missed. */
     void ask(Endpoint node);
 
-    /** Whether the node may vote now; not while its data directory may be an older state that has forgotten its promises. */
-    default boolean beginVote() {
+    /** Whether the node may vote now; not while its data directory may be an older state that has forgotten its promises, nor for a node that a restore may have left out. */
+    default boolean beginVote(Sender proposer) {
         return true;
     }
 }

@@ -66,7 +66,7 @@ public final class Elector {
             decided.tell(from.endpoint());
         } else if (request.epoch() > next) {
             decided.ask(from.endpoint());
-        } else if (mayVote(request) && decided.beginVote()) {
+        } else if (mayVote(request) && decided.beginVote(from)) {
             vote(from, request);
         }
     }

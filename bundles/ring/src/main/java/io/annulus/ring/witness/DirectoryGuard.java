@@ -5,30 +5,31 @@ import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
 import io.annulus.api.message.WitnessReply;
 import io.annulus.api.message.WitnessRequest;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.ring.witness.DirectoryFlags.Flag;
 import io.annulus.spi.identity.DirectoryCheck;
 import io.annulus.spi.identity.Lineage;
 import io.annulus.spi.identity.Lineage.Provenance;
 import io.annulus.spi.identity.Marks;
+import io.annulus.spi.ring.RingFollower;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Decides under which store id this node runs and whether that id counts, from its lineage, its ring and its witnesses. */
 public final class DirectoryGuard implements DirectoryCheck {
 
     private static final long TICK_NANOS = 250_000_000L;
     private static final int MAX_HELD = 4_096;
-
-    /** The system value of {@link #isRestorePending}: the byte 1, or else empty. */
-    private static final String RESTORE_PENDING = "restore-pending";
 
     private final NodeRuntime runtime;
     private final Messenger messenger;
@@ -39,7 +40,8 @@ public final class DirectoryGuard implements DirectoryCheck {
     private final List<Cancellable> subscriptions = new ArrayList<>();
     private DurableValue<Lineage> lineage;
     private DurableValue<Marks> marks;
-    private DurableValue<Boolean> restorePending;
+    private DirectoryFlags flags;
+    private boolean hadRing;
     private WitnessHandler handler;
     private Witnesses witnesses;
     private Optional<RingFacts> ring = Optional.empty();
@@ -65,21 +67,17 @@ public final class DirectoryGuard implements DirectoryCheck {
     /**
      * Reads what is stored and begins to listen.
      *
+     * @param hasRing whether the directory holds a ring
      * @throws io.annulus.api.storage.CorruptDataException when the marks are damaged or of a newer release
      */
-    public void start() {
+    public void start(boolean hasRing) {
+        hadRing = hasRing;
         lineage = new DurableValue<>(storage.lineage(), storage::replaceLineage, this::stepSoon);
         marks = new DurableValue<>(
                 Marks.read(storage.system()),
                 (value, done) -> storage.system().write(Marks.NAME, value.encode(), done),
                 this::stepSoon);
-        restorePending = new DurableValue<>(
-                storage.system()
-                        .read(RESTORE_PENDING)
-                        .filter(bytes -> bytes.length > 0)
-                        .isPresent(),
-                (value, done) -> storage.system().write(RESTORE_PENDING, value ? new byte[] {1} : new byte[0], done),
-                this::stepSoon);
+        flags = new DirectoryFlags(storage.system(), this::stepSoon);
         handler = new WitnessHandler(messenger, marks);
         witnesses = newWitnesses();
         subscriptions.add(messenger.listen(Set.of(Verb.WITNESS_REQUEST, Verb.WITNESS_REPLY), this::onMessage));
@@ -107,6 +105,11 @@ public final class DirectoryGuard implements DirectoryCheck {
         if (isMoved() && !next.hasMarks() && !next.isAlone()) {
             retire("This data directory is a copy, and other nodes cannot verify a copy below feature level 2.");
         }
+        if (next.namedIds().stream().anyMatch(next::isOwner)) {
+            // From now on, a hint may be one that a write relies on.
+            flags.set(Flag.RESTORE_MISSED, false);
+        }
+        announceDistrust();
         Lineage now = lineage.current();
         long admitted = now.admittedId();
         if (next.names(storeId())) {
@@ -131,21 +134,23 @@ public final class DirectoryGuard implements DirectoryCheck {
         boolean canReclaim = lineage.current().admittedId() != Lineage.NEVER
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
+        if (!hadRing || provenance != Provenance.SETTLED) {
+            suspectClone();
+        }
         if (provenance == Provenance.DECLARED_LATEST || provenance == Provenance.COPIED) {
-            restorePending.set(lineage.current().restoredWithAll() && first.hasMarks());
+            flags.set(Flag.RESTORE_PENDING, lineage.current().restoredWithAll() && first.hasMarks());
         }
         if (provenance == Provenance.DECLARED_LATEST) {
-            long erasedMark = marks.current().highestIssued();
-            marks.set(
-                    lineage.current().restoredWithAll()
-                            ? Marks.restored(storage.identity().origin())
-                            : marks.current().resetting());
+            flags.set(Flag.RING_DISCARDED, false);
+            if (lineage.current().restoredWithAll()) {
+                witnesses.eraseMarks(storage.identity().origin());
+            } else {
+                marks.set(marks.current().resetting());
+            }
             if (canReclaim) {
                 runAs(first.namedIds().get(0), provenance);
             }
-            if (lineage.current().restoredWithAll()) {
-                witnesses.issueAbove(erasedMark);
-            }
+
         } else if (provenance == Provenance.COPIED && canReclaim && first.isAlone()) {
             // MOVED, because the ring may have grown since the copy was made.
             runAs(first.namedIds().get(0), Provenance.MOVED);
@@ -154,14 +159,66 @@ public final class DirectoryGuard implements DirectoryCheck {
         }
     }
 
+    /** A copied or new directory at an address that its ring does not name may belong to a clone. Only its seeds say where its cluster is. */
+    private void suspectClone() {
+        if (!ring.orElseThrow().places(membership.self().node(), messenger.local()) && !areAddressesConfirmed()) {
+            flags.set(Flag.ADDRESSES_UNCONFIRMED, true);
+            announceDistrust();
+        }
+    }
+
+    /** Whether gossip knows every other member at its address in the ring. */
+    private boolean areAddressesConfirmed() {
+        return ring.orElseThrow().members().stream()
+                .filter(member -> !member.node().equals(membership.self().node()))
+                .allMatch(member -> membership
+                        .member(member.node())
+                        .filter(view -> view.member().endpoint().equals(member.endpoint()))
+                        .isPresent());
+    }
+
+    private void announceDistrust() {
+        if (membership instanceof RingFollower follower) {
+            follower.distrust(
+                    flags.has(Flag.ADDRESSES_UNCONFIRMED)
+                            ? ring.orElseThrow().members().stream()
+                                    .map(RingMember::endpoint)
+                                    .collect(Collectors.toSet())
+                            : Set.of());
+        }
+    }
+
     /** Whether the directory was restored with all nodes, and its ring does not record that yet. It outlasts restarts. */
     public boolean isRestorePending() {
-        return restorePending.current();
+        return flags.has(Flag.RESTORE_PENDING);
     }
 
     /** The ring has recorded the restore, or a witness has disproved it. */
     public void endRestore() {
-        restorePending.set(false);
+        flags.set(Flag.RESTORE_PENDING, false);
+    }
+
+    /** Whether a restore has discarded this node's ring. It lasts until the directory is restored, or declared the latest. */
+    public boolean isDiscarded() {
+        return flags.has(Flag.RING_DISCARDED);
+    }
+
+    public void discard() {
+        flags.set(Flag.RING_DISCARDED, true);
+    }
+
+    public void noteMissedRestore() {
+        flags.set(Flag.RESTORE_MISSED, true);
+    }
+
+    @Override
+    public boolean hasMissedRestore() {
+        return flags.has(Flag.RESTORE_MISSED);
+    }
+
+    @Override
+    public void noteNoHints() {
+        flags.set(Flag.RESTORE_MISSED, false);
     }
 
     /** The id under which this node runs. */
@@ -183,7 +240,7 @@ public final class DirectoryGuard implements DirectoryCheck {
                 storeId(),
                 staleness,
                 missing,
-                marks.failure().or(lineage::failure).or(restorePending::failure));
+                marks.failure().or(lineage::failure).or(flags::failure));
     }
 
     /**
@@ -213,9 +270,9 @@ public final class DirectoryGuard implements DirectoryCheck {
 
     @Override
     public boolean mayBeLeftOut(long storeId, long ringEpoch) {
-        return ring.filter(facts -> facts.mayBeDiscarded(ringEpoch) || isRestorePending() && ringEpoch > facts.epoch())
-                .filter(facts -> facts.members().stream().noneMatch(member -> member.storeId() == storeId))
-                .isPresent();
+        return ring.isPresent()
+                && (isRestorePending() || ring.get().mayBeDiscarded(ringEpoch))
+                && !ring.get().isOwner(storeId);
     }
 
     @Override
@@ -245,6 +302,7 @@ public final class DirectoryGuard implements DirectoryCheck {
 
     private void retire(String reason) {
         staleness = reason;
+        suspectClone();
         endRestore();
         runAs(runtime.random().nextLong(), Provenance.SETTLED);
     }
@@ -285,13 +343,17 @@ public final class DirectoryGuard implements DirectoryCheck {
             return;
         }
         RingFacts facts = ring.get();
+        if (flags.has(Flag.ADDRESSES_UNCONFIRMED) && areAddressesConfirmed()) {
+            flags.set(Flag.ADDRESSES_UNCONFIRMED, false);
+            announceDistrust();
+        }
         boolean isVouchedFor = isMoved()
                 && !facts.isAlone()
                 && witnesses.notVouching(facts.epoch()).isEmpty();
         if (isVouchedFor
                 || lineage.current().provenance() == Provenance.DECLARED_LATEST
                         && marks.isSynced()
-                        && restorePending.isSynced()) {
+                        && flags.isSynced()) {
             settle();
         }
         // A crash before the lineage is settled would erase the new marks again.
@@ -326,7 +388,7 @@ public final class DirectoryGuard implements DirectoryCheck {
         timer = Optional.empty();
         lineage.write();
         marks.write();
-        restorePending.write();
+        flags.write();
         witnesses.askAgain();
         step();
     }

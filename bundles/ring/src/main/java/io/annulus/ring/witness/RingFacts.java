@@ -1,6 +1,7 @@
 package io.annulus.ring.witness;
 
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
@@ -73,11 +74,22 @@ public record RingFacts(
         return otherEpoch - ownEpoch >= RECOVERY_EPOCHS / 2;
     }
 
-    /** Whether a restore has skipped an epoch, or it is so far ahead that it may follow an earlier restore of the same snapshots. */
+    /** Whether an epoch is from before the last restore, or so far ahead that it may follow an earlier restore of the same snapshots. */
     boolean mayBeDiscarded(long otherEpoch) {
-        return !forks.isEmpty() && otherEpoch > epoch + USUAL_LAG
-                || forks.stream()
-                        .anyMatch(fork -> fork.restoredEpoch() < otherEpoch && otherEpoch < fork.resumedEpoch());
+        return !forks.isEmpty()
+                && (otherEpoch > epoch + USUAL_LAG
+                        || otherEpoch < forks.get(forks.size() - 1).resumedEpoch());
+    }
+
+    /** Whether a directory owns data, or will after the running job. */
+    boolean isOwner(long storeId) {
+        return members.stream().anyMatch(member -> member.storeId() == storeId && member.weight() > 0);
+    }
+
+    boolean places(NodeId node, Endpoint address) {
+        return members.stream()
+                .anyMatch(member ->
+                        member.node().equals(node) && member.endpoint().equals(address));
     }
 
     boolean isAlone() {

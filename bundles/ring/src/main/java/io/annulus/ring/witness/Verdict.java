@@ -44,7 +44,7 @@ public record Verdict(long storeId, String staleness, Optional<String> waiting, 
         return "This data directory was moved or copied, and the node waits for " + names
                 + " to confirm that they know no later state of it. Until then it accepts writes, but does not"
                 + " count toward read quorums and cannot vote. Start those nodes on their data directories;"
-                + " nothing else is needed. If one is permanently lost and you are sure that this is the latest"
+                + " if this node has a new address, its seeds must lead to them. If one is permanently lost and you are sure that this is the latest"
                 + " state, stop this node, create the empty file 'latest' in its data directory, and start it.";
     }
 }

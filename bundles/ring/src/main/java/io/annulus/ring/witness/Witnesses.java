@@ -40,7 +40,6 @@ final class Witnesses {
     private boolean written;
     private long roundNanos;
     private long epoch;
-    private long leastMark;
 
     Witnesses(
             NodeRuntime runtime,
@@ -75,9 +74,13 @@ final class Witnesses {
         all = chosen;
     }
 
-    /** A restore has erased the marks up to this one. A witness that is later restored alone still holds them, so new ones must be higher. */
-    void issueAbove(long erasedMark) {
-        leastMark = erasedMark + SNAPSHOT_ROUNDS;
+    /**
+     * Erases the marks after a restore of all nodes. A witness that is later restored alone still holds them, so new ones must be higher. That bound
+     * is stored as a mark issued to this node itself.
+     */
+    void eraseMarks(long restoreId) {
+        long bound = marks.current().highestIssued() + SNAPSHOT_ROUNDS;
+        marks.set(Marks.restored(restoreId).withIssued(membership.self().node(), bound));
     }
 
     void onMember(MemberView view) {
@@ -186,7 +189,9 @@ final class Witnesses {
     }
 
     private long markOfNow() {
-        return Math.max(leastMark, runtime.clock().confirmed().estimateMillis());
+        return Math.max(
+                marks.current().issuedTo(membership.self().node()),
+                runtime.clock().confirmed().estimateMillis());
     }
 
     /** Sends the marks that have become durable. */

@@ -11,6 +11,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
+import io.annulus.spi.ring.RingFollower;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
@@ -59,6 +60,7 @@ public interface Peers {
 
     /** Sends a message to the current address of a member. Returns false if it was certainly not sent. */
     default boolean send(RingMember to, Message message) {
-        return messenger().send(endpointOf(to), message);
+        Endpoint address = endpointOf(to);
+        return !RingFollower.bars(membership(), address) && messenger().send(address, message);
     }
 }

@@ -16,15 +16,20 @@ record LeftOutNodes(Stage stage, NodeWork nodes, Weather weather) {
 
     /** @param rings those in the snapshots */
     Optional<SimulatedAnnulus> choose(Region region, List<Ring> rings) {
-        // A restore at other addresses may be a clone, and only the clocks order two restores of the same snapshots.
+        // A restore at other addresses may be a clone. Only the clocks order two restores that have no owner in common.
         if (region.absent.isPresent() || stage.struck.contains(Fault.ADDRESS_CHANGED)) {
             return Optional.empty();
         }
         boolean hasWrongClocks = stage.plan.has(Ingredient.CLOCK_FAULTS) || stage.plan.has(Ingredient.WRONG_BOOT);
         return stage.oneOf(region.serving()
                 .filter(node -> !hasWrongClocks
+                        || rings.stream().allMatch(ring -> shareAnOwner(ring, Region.ringOf(node)))
                         || Region.ringOf(node).agreed().under("restored/").isEmpty())
                 .filter(node -> rings.stream().allMatch(ring -> isOutsideAndAhead(node, ring))));
+    }
+
+    private static boolean shareAnOwner(Ring one, Ring other) {
+        return one.voters().stream().anyMatch(other.members()::contains);
     }
 
     /** A snapshot may hold a vote for the next ring, which then outlasts the restore. */

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.message.Verb;
@@ -15,6 +16,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import java.time.Duration;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -234,6 +236,137 @@ class LateJoinerTest {
         assertRestored();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aNonOwnerWithAnUnchangedRingDropsItsOldHints(boolean meetsThemBeforeTheVote) {
+        SimulatedRing ring = unitRing(1, 3).mode(KeyspaceMode.LAST_WRITE_WINS).start();
+        ring.addSpares(1);
+        ring.put(1, "key", "restored", WriteOptions.acks(3));
+        ring.backUp();
+        ring.stop(3);
+        ring.seconds(10);
+        ring.put(4, "key", "discarded", WriteOptions.acks(2));
+        ring.seconds(3);
+        assertTrue(ring.annulus(4).status().hints().records() > 0);
+        if (meetsThemBeforeTheVote) {
+            ring.drop(Verb.RING_VOTE_REQUEST);
+        } else {
+            ring.stop(4);
+        }
+        restore(ring);
+        ring.deliverAll();
+        ring.restart(4);
+        ring.seconds(30);
+
+        assertEquals(List.of("restored"), ring.read(4, bytes("key"), ReadOptions.all()));
+        assertEquals(0, ring.annulus(4).status().hints().records());
+        assertArrayEquals(
+                new byte[0],
+                ring.node(4).storage().system().read("restore-missed").orElseThrow());
+    }
+
+    @Test
+    void aNonOwnerCannotWinTheFirstVote() {
+        nodes.addSpares(1);
+        long epoch = nodes.ring(1).epoch();
+        nodes.world
+                .network()
+                .deliverOnly((from, message) ->
+                        message.verb() != Verb.RING_VOTE_REQUEST || from.node().equals(nodes.id(4)));
+        restore();
+        nodes.await(nodes.topology(4).add(nodes.joining(4)));
+        nodes.topology(4).commit(true);
+        nodes.seconds(15);
+        assertEquals(epoch, nodes.ring(4).epoch());
+
+        nodes.deliverAll();
+        assertRestored();
+        assertEquals(3, nodes.ring(1).members().size());
+    }
+
+    @Test
+    void theLaterRestoreWinsAlthoughItsClocksShowAnEarlierTime() {
+        nodes.seconds(60);
+        restore();
+        nodes.grow();
+        String first = nodes.ring(1).agreed().under("restored/").keySet().toString();
+        nodes.stop(1, 2, 3, 4);
+        nodes.all().forEach(i -> nodes.node(i).skewWall(Duration.ofSeconds(-60)));
+        restore();
+        assertTrue(nodes.ring(1).agreed().under("restored/").keySet().toString().compareTo(first) < 0);
+        nodes.node(4).restart();
+
+        assertRefused(4);
+    }
+
+    @Test
+    void theRefusalOutlastsARestartUntilTheRestoreIsUndone() {
+        nodes.grow();
+        List<Runnable> old = keptSnapshots();
+        nodes.backUp();
+        List<Runnable> undo = keptSnapshots();
+        old.forEach(Runnable::run);
+        restore();
+        Cancellable cut = nodes.isolate(4);
+        nodes.node(4).crash();
+        nodes.node(4).restart();
+        assertRefused(4);
+        assertArrayEquals(
+                new byte[] {1},
+                nodes.node(4).storage().system().read("ring-discarded").orElseThrow());
+
+        cut.cancel();
+        nodes.node(4).store().backUp();
+        undo.forEach(Runnable::run);
+        nodes.restoreAll();
+        assertRestored();
+        assertEquals(Standing.OWNER, nodes.standing(4));
+    }
+
+    /** Nothing tells its ring from one of the discarded history. An owner's snapshot is rebuilt anyway, and any other holds no replica. */
+    @Test
+    void aSnapshotAheadOfTheRestoredRingIsTakenAloneOnlyOnAnOwner() {
+        nodes.addSpares(1);
+        commit(nodes.reweighing(1, 2));
+        IntStream.of(3, 4).forEach(i -> nodes.node(i).store().backUp());
+        Cancellable cut = nodes.world.network().partition(nodes.machines(List.of(1, 2)), nodes.machines(List.of(3, 4)));
+        nodes.restoreAll();
+        nodes.seconds(10);
+        cut.cancel();
+        nodes.awaitSteady();
+        for (int i = 3; i <= 4; i++) {
+            nodes.stop(i);
+            nodes.node(i).restore();
+            nodes.node(i).restart();
+        }
+        nodes.seconds(10);
+        assertEquals(Standing.AMNESIAC, nodes.standing(3));
+        assertEquals(Standing.CONFLICT, nodes.standing(4));
+
+        nodes.loseDisk(4);
+        nodes.awaitSteady();
+        KEYS.forEach(key -> assertEquals("value", nodes.get(4, key)));
+    }
+
+    @Test
+    void theRingKeepsEightRestoresAndStillRefusesAnEarlierJoiner() {
+        restoreWithoutJoiner();
+        for (int more = 0; more < 9; more++) {
+            IntStream.of(1, 2, 3).forEach(i -> nodes.node(i).store().backUp());
+            restore();
+        }
+        nodes.node(4).restart();
+
+        assertEquals(8, nodes.ring(1).agreed().under("restored/").size());
+        assertRefused(4);
+    }
+
+    private List<Runnable> keptSnapshots() {
+        return IntStream.of(1, 2, 3)
+                .mapToObj(i -> nodes.node(i).store().keepBackup())
+                .toList();
+    }
+
     private void outrunJoiner() {
         long epoch = restoreWithoutJoiner();
         nodes.grow();
@@ -261,6 +394,10 @@ class LateJoinerTest {
     }
 
     private void restore() {
+        restore(nodes);
+    }
+
+    private static void restore(SimulatedRing nodes) {
         for (int i = 1; i <= 3; i++) {
             if (nodes.node(i).isRunning()) {
                 nodes.node(i).stop();
