@@ -19,6 +19,8 @@ public final class ChildProcess implements AutoCloseable {
 
     private static final Duration STOP_LIMIT = Duration.ofMinutes(1);
     private static final Duration START_LIMIT = Duration.ofMinutes(5);
+    private static final int SCANNED_BYTES = 65_536;
+    private static final int QUOTED_CHARACTERS = 4_000;
 
     private final Process process;
     private final Path log;
@@ -173,7 +175,14 @@ public final class ChildProcess implements AutoCloseable {
         kill();
     }
 
-    private IOException failure(String what) {
-        return new IOException("Process " + process.pid() + " " + what + ". See " + log + ".");
+    /** Quotes the log, without stack frames, because a test's temporary directory is gone when its failure is read. */
+    private IOException failure(String what) throws IOException {
+        String end = outputFrom(Math.max(0, Files.size(log) - SCANNED_BYTES))
+                .replaceAll("(?m)^\tat .*\n", "")
+                .strip();
+        return new IOException("Process " + process.pid() + " " + what + ". See " + log
+                + (end.isEmpty()
+                        ? "."
+                        : ", which ends:\n" + end.substring(Math.max(0, end.length() - QUOTED_CHARACTERS))));
     }
 }

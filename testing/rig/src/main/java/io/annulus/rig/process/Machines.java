@@ -5,9 +5,11 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 
 /**
@@ -18,18 +20,21 @@ public final class Machines implements AutoCloseable {
     private static final List<String> UNSHARE = List.of("unshare", "--map-root-user", "--mount", "--net");
     private static final int MAX_PATHS = 250;
 
+    private final LocalCluster cluster;
     private final Namespace shared;
     private final List<Namespace> opened = new ArrayList<>();
     private final Map<LocalNode, List<String>> prefixes = new HashMap<>();
+    private final Set<LocalNode> withPath = new HashSet<>();
     private int paths;
 
-    private Machines(Namespace shared) {
+    private Machines(LocalCluster cluster, Namespace shared) {
+        this.cluster = cluster;
         this.shared = shared;
         opened.add(shared);
     }
 
     public static Machines of(LocalCluster cluster) throws IOException, InterruptedException {
-        return new Machines(Namespace.open(UNSHARE, cluster.directory()));
+        return new Machines(cluster, Namespace.open(UNSHARE, cluster.directory()));
     }
 
     /** Why this machine cannot provide disks, if so. The directory takes a log. */
@@ -57,6 +62,7 @@ public final class Machines implements AutoCloseable {
 
     /** Moves the node's data directory to an empty disk. The size includes the node's {@code reserve.bytes}. */
     public OwnDisk disk(LocalNode node, long bytes) throws IOException, InterruptedException {
+        requireStopped(node, "disk");
         Path mountPoint = shared.directory().resolve(node.name() + "-disk");
         OwnDisk disk = new OwnDisk(shared, mountPoint, bytes);
         admit(node).in(mountPoint.resolve("data"));
@@ -68,14 +74,32 @@ public final class Machines implements AutoCloseable {
      * through its standard input or a Unix domain socket. The cluster needs {@link LocalCluster#withClusterKey}.
      */
     public OwnPath path(LocalNode node) throws IOException, InterruptedException {
+        requireStopped(node, "path");
         if (paths == MAX_PATHS) {
             throw new IllegalStateException("All " + MAX_PATHS + " paths are taken. Reuse a node that has one.");
         }
         Namespace host = newNetwork();
         OwnPath path = new OwnPath(shared, newNetwork(), host, ++paths);
-        admit(node).at(path.host());
+        admit(node).at(path.host()).under(this::requireAllPaths);
+        withPath.add(node);
         prefixes.put(node, host.enter("--net"));
         return path;
+    }
+
+    static void requireStopped(LocalNode node, String what) {
+        if (node.isRunning()) {
+            throw new IllegalStateException(node.name() + " is running. Give it its " + what + " before it starts.");
+        }
+    }
+
+    private ProcessBuilder requireAllPaths(ProcessBuilder unchanged) {
+        for (LocalNode node : cluster.nodes()) {
+            if (!withPath.contains(node)) {
+                throw new IllegalStateException(
+                        node.name() + " has no path, so nodes with one cannot reach it. Call path() for every node.");
+            }
+        }
+        return unchanged;
     }
 
     private Namespace newNetwork() throws IOException, InterruptedException {

@@ -26,8 +26,9 @@ public final class OwnClock {
         return library().isPresent() ? Optional.empty() : Optional.of("Clocks need the Debian package libfaketime.");
     }
 
-    /** Gives a node its own clock from its next start on. At first it agrees with the host's. */
+    /** Gives a stopped node its own clock. At first it agrees with the host's. */
     public static OwnClock of(LocalCluster cluster, LocalNode node) throws IOException {
+        Machines.requireStopped(node, "clock");
         Optional<Path> library = library();
         if (library.isEmpty()) {
             throw new IOException(obstacle().orElseThrow());

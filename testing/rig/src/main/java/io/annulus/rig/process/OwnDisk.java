@@ -16,6 +16,11 @@ public final class OwnDisk {
 
     /** Changes the size, even while the node runs. Fails if the files would not fit. */
     public void resize(long bytes) throws IOException, InterruptedException {
+        long usedBytes = root().toFile().getTotalSpace() - freeBytes();
+        if (bytes < usedBytes) {
+            throw new IllegalArgumentException(
+                    "The files take " + usedBytes + " bytes, so the disk cannot shrink to " + bytes + ".");
+        }
         namespace.run("mount --options-mode ignore -o remount,size=$1 \"$2\"", positive(bytes), mountPoint);
     }
 

@@ -39,6 +39,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
+import java.util.NoSuchElementException;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -108,6 +109,10 @@ public class SimulatedRing extends WorldDriver {
     }
 
     public SimulatedAnnulus at(int i) {
+        if (i < 1 || i > nodes.size()) {
+            throw new IllegalArgumentException(
+                    "There is no node " + i + ". Use 1 to " + nodes.size() + ", or call add() first.");
+        }
         return nodes.get(i - 1);
     }
 
@@ -120,19 +125,19 @@ public class SimulatedRing extends WorldDriver {
     }
 
     public Annulus annulus(int i) {
-        return at(i).annulus().orElseThrow();
+        return at(i).annulus().orElseThrow(() -> lacks(i, "store"));
     }
 
     public Keyspace keyspace(int i) {
-        return at(i).keyspace(keyspaceName()).orElseThrow();
+        return at(i).keyspace(keyspaceName()).orElseThrow(() -> lacks(i, "keyspace " + keyspaceName()));
     }
 
     public Topology topology(int i) {
-        return at(i).topology().orElseThrow();
+        return at(i).topology().orElseThrow(() -> lacks(i, "topology service"));
     }
 
     public Repairs repairs(int i) {
-        return at(i).repairs().orElseThrow();
+        return at(i).repairs().orElseThrow(() -> lacks(i, "repair service"));
     }
 
     public <T> T repairs(int i, BiConsumer<Repairs, Completion<T>> request) {
@@ -140,7 +145,14 @@ public class SimulatedRing extends WorldDriver {
     }
 
     public Ring ring(int i) {
-        return annulus(i).ring().ring().orElseThrow();
+        return annulus(i).ring().ring().orElseThrow(() -> lacks(i, "ring"));
+    }
+
+    private NoSuchElementException lacks(int i, String what) {
+        return new NoSuchElementException(
+                node(i).isRunning()
+                        ? "Node " + i + " has no " + what + ". If it has just started, call awaitSteady() first."
+                        : "Node " + i + " is not running. Start it, or use another node.");
     }
 
     public Standing standing(int i) {
@@ -209,7 +221,11 @@ public class SimulatedRing extends WorldDriver {
 
     /** The value that a quorum read must find. */
     public String get(int i, String key) {
-        return new String(get(i, key, ReadOptions.quorum()).value().orElseThrow(), StandardCharsets.UTF_8);
+        byte[] value = get(i, key, ReadOptions.quorum())
+                .value()
+                .orElseThrow(() -> new NoSuchElementException(
+                        "Node " + i + " found no value of '" + key + "'. Use read() for a key that may be absent."));
+        return new String(value, StandardCharsets.UTF_8);
     }
 
     public ReadResult get(int i, String key, ReadOptions options) {
