@@ -1,6 +1,6 @@
 package io.annulus.itests.soak;
 
-import io.annulus.itests.soak.check.Growth;
+import io.annulus.itests.soak.check.Findings;
 import io.annulus.itests.soak.cluster.Cluster;
 import io.annulus.itests.soak.cluster.Monitor;
 import io.annulus.itests.soak.event.Schedule;
@@ -10,35 +10,80 @@ import io.annulus.itests.soak.report.RunRecord;
 import io.annulus.rig.process.Directories;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Comparator;
+import java.util.List;
+import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Runs a plan and writes its page, even if the run breaks off. */
 final class Soak {
     private Soak() {}
 
-    static RunRecord run(Plan plan) throws IOException, InterruptedException {
+    static RunRecord run(Plan plan) throws IOException {
         RunRecord run = new RunRecord();
         String title = "Soak of " + plan.length().toMinutes() + " min, seed " + plan.seed() + ", "
                 + plan.callsPerSecond() + " calls a second";
         run.say(title + ", in " + plan.directory());
+        Interruption interruption = new Interruption(run);
+        try {
+            play(plan, run);
+            interruption.beginReport();
+            run.checkGrowth();
+            String verdict = title + ": " + verdict(run);
+            Files.writeString(plan.page(), Page.of(verdict, run));
+            if (run.findings().isEmpty()) {
+                keepOnlyPageAndLogs(plan);
+            }
+            run.say(verdict + ". See " + plan.page());
+            return run;
+        } finally {
+            interruption.allowExit();
+        }
+    }
+
+    private static void play(Plan plan, RunRecord run) {
         try (Cluster cluster = new Cluster(plan, run)) {
+            run.say("the nodes start");
             cluster.start();
+            run.say("the load begins");
             drive(plan, cluster, run);
-        } catch (IOException | RuntimeException e) {
-            e.printStackTrace();
-            run.find("broken off", "cluster", e.toString());
+        } catch (IOException | InterruptedException | RuntimeException e) {
+            if (!run.isInterrupted()) {
+                e.printStackTrace();
+                run.find("broken off", "cluster", e.toString());
+            }
         }
-        Growth.of(run.samples()).stream()
-                .filter(Growth::keepsGrowing)
-                .forEach(growth -> run.find("growth", growth.node(), growth.toString()));
-        String verdict = title + (run.findings().isEmpty() ? ": passed" : ": FAILED")
-                + ", with the machine stalled for " + stalledPercent(run) + " % of the time";
-        Files.writeString(plan.page(), Page.of(verdict, run));
-        if (run.findings().isEmpty()) {
-            Directories.deleteTree(plan.directory().resolve(Cluster.DATA));
+    }
+
+    static String verdict(RunRecord run) {
+        List<String> kinds =
+                run.findings().stream().map(Findings.Row::kind).distinct().toList();
+        List<String> missed = Schedule.missedBy(run);
+        StringJoiner outcome = new StringJoiner(" and ").setEmptyValue("passed");
+        if (!kinds.isEmpty()) {
+            outcome.add("FAILED (" + String.join(", ", kinds) + ")");
         }
-        run.say(verdict + ". See " + plan.page());
-        return run;
+        if (run.isInterrupted()) {
+            outcome.add("interrupted");
+        }
+        return outcome + ", with the machine stalled for " + stalledPercent(run) + " % of the time"
+                + (missed.isEmpty() ? "" : ". Events not reached: " + String.join(", ", missed));
+    }
+
+    private static void keepOnlyPageAndLogs(Plan plan) throws IOException {
+        Directories.deleteTree(plan.directory().resolve(Cluster.DATA));
+        try (Stream<Path> tree = Files.walk(plan.directory())) {
+            for (Path path : tree.sorted(Comparator.reverseOrder()).toList()) {
+                boolean isKept = Files.isDirectory(path)
+                        ? path.toFile().list().length > 0
+                        : path.equals(plan.page()) || path.toString().matches(".*\\.log(\\.[0-9]+)?");
+                if (!isKept) {
+                    Files.delete(path);
+                }
+            }
+        }
     }
 
     private static long stalledPercent(RunRecord run) {

@@ -1,6 +1,5 @@
 package io.annulus.itests.soak;
 
-import io.annulus.rig.process.ChildProgram;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,7 +16,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "itests/soak",
         description = "Runs real nodes under a checked load and ordinary events, and writes an HTML page.",
-        footer = "Exit status: 0 passed, 1 failed, 2 invalid arguments.")
+        footer = "Exit status: 0 passed, 1 failed, 2 invalid arguments, 130 or 143 interrupted.")
 public final class SoakMain implements Callable<Integer> {
     private static final int MAX_MINUTES = 1_200;
     private static final int CALLS_PER_SECOND = 60;
@@ -40,12 +39,12 @@ public final class SoakMain implements Callable<Integer> {
     private SoakMain() {}
 
     public static void main(String[] arguments) {
-        Runtime.getRuntime().addShutdownHook(new Thread(ChildProgram::killDescendants));
+
         System.exit(new CommandLine(new SoakMain()).execute(arguments));
     }
 
     @Override
-    public Integer call() throws IOException, InterruptedException {
+    public Integer call() throws IOException {
         if (minutes < 1 || minutes > MAX_MINUTES) {
             System.err.println("MINUTES is " + minutes + ". Use 1 to " + MAX_MINUTES + ".");
             return CommandLine.ExitCode.USAGE;

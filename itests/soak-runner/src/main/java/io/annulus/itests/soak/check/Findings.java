@@ -14,7 +14,7 @@ public final class Findings {
     public record Row(String kind, String node, String text, long firstMillis, long lastMillis, long count) {
         @Override
         public String toString() {
-            return kind + " on " + node + " at " + firstMillis / 1000 + " s (" + count + "x): " + text;
+            return kind + " on " + node + " at " + Elapsed.time(firstMillis) + " (" + count + "x): " + text;
         }
     }
 

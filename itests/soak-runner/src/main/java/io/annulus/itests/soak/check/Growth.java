@@ -63,7 +63,7 @@ public record Growth(Resource resource, List<Sample> lows, double noise) {
     @Override
     public String toString() {
         String values = lows.stream()
-                .map(low -> String.format(Locale.ROOT, "%.1f at %d s", low.of(resource), low.millis() / 1000))
+                .map(low -> String.format(Locale.ROOT, "%.1f at %s", low.of(resource), Elapsed.time(low.millis())))
                 .collect(Collectors.joining(", "));
         return String.format(
                 Locale.ROOT,

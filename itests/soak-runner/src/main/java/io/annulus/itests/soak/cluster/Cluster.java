@@ -45,6 +45,9 @@ public final class Cluster implements AutoCloseable {
     private static final List<String> HEAP =
             List.of("-Xms256m", "-Xmx256m", "-XX:+AlwaysPreTouch", "-XX:+ExitOnOutOfMemoryError");
 
+    /** Ctrl-C must not stop a node before the driver knows of it, and no node may outlive the driver's thread. */
+    private static final List<String> DETACHED = List.of("setsid", "setpriv", "--pdeathsig", "KILL");
+
     private static final long CALM_MILLIS = 60_000;
     private static final Duration STALLED_LIMIT = Duration.ofMinutes(10);
 
@@ -154,7 +157,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     private Node embedded(LocalNode node) throws IOException {
-        node.property(Agent.SOCKET, sockets.resolve(node.name()));
+        node.property(Agent.SOCKET, sockets.resolve(node.name()))
+                .property("org.slf4j.simpleLogger.showDateTime", true)
+                .property("org.slf4j.simpleLogger.dateTimeFormat", "yyyy-MM-dd'T'HH:mm:ss.SSSXXX");
         return enlist(node.name(), node, node::spawn);
     }
 
@@ -169,6 +174,8 @@ public final class Cluster implements AutoCloseable {
 
     private Node enlist(String name, LocalNode process, Node.Launcher launcher) throws IOException {
         process.in(data.resolve(name).resolve("store"))
+                .under(builder -> builder.command(Stream.concat(DETACHED.stream(), builder.command().stream())
+                        .toList()))
                 .set("annulus.node/name", name)
                 .set(
                         "annulus.transport/directory",

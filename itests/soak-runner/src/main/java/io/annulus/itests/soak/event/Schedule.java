@@ -29,6 +29,20 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
             new Client(),
             new Burst());
 
+    /** The kinds of event that a run did not reach. */
+    public static List<String> missedBy(RunRecord run) {
+        return DECK.stream()
+                .map(Schedule::nameOf)
+                .distinct()
+                .filter(name ->
+                        run.marks().stream().noneMatch(mark -> mark.kind().equals(name)))
+                .toList();
+    }
+
+    private static String nameOf(Event event) {
+        return event.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+    }
+
     /** Starts no event after the given time. */
     public void play(Duration length, long seed) throws IOException, InterruptedException {
         Random random = new Random(seed);
@@ -47,7 +61,7 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
                     .orElseThrow();
             deck.remove(event);
             Set<String> spared = run.millis() - start < length.toMillis() / 3 ? Set.of(Cluster.FIRST) : Cluster.LASTING;
-            String name = event.getClass().getSimpleName().toLowerCase(Locale.ROOT);
+            String name = nameOf(event);
             play(
                     event,
                     new Scene(
@@ -67,7 +81,7 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
     private void play(Event event, Scene scene) throws IOException, InterruptedException {
         long start = run.millis();
         run.say(scene.event() + " begins");
-        String detail = "failed";
+        String detail = "broken off";
         try {
             detail = event.run(scene);
         } finally {

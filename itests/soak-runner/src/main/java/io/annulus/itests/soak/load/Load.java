@@ -25,6 +25,7 @@ public final class Load implements AutoCloseable {
     private static final int SHARED_KEYS = 4;
     private static final int CALLS_PER_STEP = 2;
     private static final long MAX_LATE_NANOS = TimeUnit.SECONDS.toNanos(5);
+    private static final long MAX_PARK_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final List<String> CHECKS = List.of(
             "causal keys",
             "last-write-wins keys",
@@ -113,7 +114,7 @@ public final class Load implements AutoCloseable {
         while (!stopped) {
             long late = System.nanoTime() - due;
             if (late < 0) {
-                LockSupport.parkNanos(-late);
+                LockSupport.parkNanos(Math.min(-late, MAX_PARK_NANOS));
                 continue;
             }
             if (late > MAX_LATE_NANOS) {

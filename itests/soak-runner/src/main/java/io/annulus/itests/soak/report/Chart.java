@@ -1,5 +1,6 @@
 package io.annulus.itests.soak.report;
 
+import io.annulus.itests.soak.check.Elapsed;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -70,7 +71,7 @@ final class Chart {
             long millis = endMillis * tick / TICKS;
             svg.append(format(
                     "<text x='%.1f' y='%d' text-anchor='middle'>%s</text>",
-                    x(millis), TOP + HEIGHT + 15, Page.time(millis)));
+                    x(millis), TOP + HEIGHT + 15, Elapsed.time(millis)));
         }
         return svg.toString();
     }

@@ -1,13 +1,15 @@
 package io.annulus.itests.soak.report;
 
+import static io.annulus.itests.soak.check.Elapsed.time;
+
 import io.annulus.itests.soak.check.Findings;
 import io.annulus.itests.soak.check.Growth;
 import io.annulus.itests.soak.check.Resource;
 import io.annulus.itests.soak.check.Sample;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Function;
@@ -36,8 +38,8 @@ public final class Page {
     public static String of(String heading, RunRecord run) {
         StringBuilder page = new StringBuilder(HEAD + "<h1>" + escape(heading) + "</h1>");
         page.append(findings("Findings", "Kind", run.findings()));
-        page.append(
-                "<h2>Calls</h2><p>Times are minutes and seconds since the start. Grey bands are events, and red bars are stalls of the machine.</p>");
+        page.append("<h2>Calls</h2><p>Times are minutes and seconds since " + run.start()
+                + ". Grey bands are events, and red bars are stalls of the machine.</p>");
         page.append(calls("p50 latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::p50Millis));
         page.append(calls("p99 latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::p99Millis));
         page.append(calls("Maximum latency (ms)", Chart.Scale.LOGARITHMIC, run, RunRecord.Interval::maxMillis));
@@ -46,13 +48,15 @@ public final class Page {
         Stream.of(Resource.values()).forEach(resource -> page.append(usage(resource, run)));
         page.append(table(
                 "Growth",
-                List.of("Node", "Keeps growing", "Lowest values of the last three quarters"),
+                List.of("Node", "Over the limit", "Lowest values of the last three quarters"),
                 Growth.of(run.samples()),
                 growth -> List.of(growth.node(), growth.keepsGrowing() ? "YES" : "no", growth)));
         page.append(table(
                 "Events",
                 List.of("From", "Until", "Event", "Detail"),
-                run.marks(),
+                run.marks().stream()
+                        .sorted(Comparator.comparingLong(RunRecord.Mark::fromMillis))
+                        .toList(),
                 mark -> List.of(time(mark.fromMillis()), time(mark.untilMillis()), mark.kind(), mark.detail())));
         page.append(findings("Explained errors and problems", "Event", run.explained()));
         page.append(table(
@@ -60,6 +64,9 @@ public final class Page {
                 List.of("What", "Count"),
                 run.totals().entrySet(),
                 total -> List.of(total.getKey(), total.getValue())));
+        page.append(
+                "<p>A strict call had overlapping quorums, and a weak one succeeded without. A refused call was not applied, and an"
+                        + " unknown one may have been. The load skips steps when it is over 5 s late.</p>");
         return page.append("</html>\n").toString();
     }
 
@@ -115,10 +122,6 @@ public final class Page {
         return cells.stream()
                 .map(cell -> "<" + tag + ">" + escape(cell.toString()) + "</" + tag + ">")
                 .collect(Collectors.joining("", "<tr>", "</tr>\n"));
-    }
-
-    static String time(long millis) {
-        return String.format(Locale.ROOT, "%d:%02d", millis / 60_000, millis / 1000 % 60);
     }
 
     static String escape(String text) {

@@ -1,7 +1,12 @@
 package io.annulus.itests.soak.report;
 
+import io.annulus.itests.soak.check.Elapsed;
 import io.annulus.itests.soak.check.Findings;
+import io.annulus.itests.soak.check.Growth;
 import io.annulus.itests.soak.check.Sample;
+import java.time.OffsetDateTime;
+import java.time.ZoneOffset;
+import java.time.temporal.ChronoUnit;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -25,6 +30,7 @@ public final class RunRecord {
     record Interval(
             String keyspace, long millis, double perSecond, double p50Millis, double p99Millis, double maxMillis) {}
 
+    private final OffsetDateTime start = OffsetDateTime.now(ZoneOffset.UTC).truncatedTo(ChronoUnit.SECONDS);
     private final long startNanos = System.nanoTime();
     private final Findings findings = new Findings(row -> say("FINDING " + row));
     private final Findings explained = new Findings(row -> say("explained by " + row));
@@ -34,21 +40,48 @@ public final class RunRecord {
     private final Map<String, Recorder> latencies = new ConcurrentSkipListMap<>();
     private final Map<String, Long> totals = new ConcurrentSkipListMap<>();
 
+    private volatile boolean interrupted;
+
+    /** The wall-clock time, for reading the nodes' logs. */
+    OffsetDateTime start() {
+        return start;
+    }
+
+    /** Ignores errors from now on, because the nodes are about to be killed. */
+    public void interrupt() {
+        interrupted = true;
+    }
+
+    public boolean isInterrupted() {
+        return interrupted;
+    }
+
     public long millis() {
         return TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - startNanos);
     }
 
     public void say(String text) {
-        System.out.printf(Locale.ROOT, "%7.1f s  %s%n", millis() / 1e3, text);
+        System.out.printf(Locale.ROOT, "%7s  %s%n", Elapsed.time(millis()), text);
     }
 
-    /** Fails the run. */
+    /** Fails the run, unless it was interrupted. */
     public void find(String kind, String node, String text) {
-        findings.add(millis(), kind, node, text);
+        if (!interrupted) {
+            findings.add(millis(), kind, node, text);
+        }
+    }
+
+    /** Fails the run, even an interrupted one, for each resource that keeps growing. */
+    public void checkGrowth() {
+        Growth.of(samples()).stream()
+                .filter(Growth::keepsGrowing)
+                .forEach(growth -> findings.add(millis(), "growth", growth.node(), growth.toString()));
     }
 
     public void explain(String event, String node, String text) {
-        explained.add(millis(), event, node, text);
+        if (!interrupted) {
+            explained.add(millis(), event, node, text);
+        }
     }
 
     /** Marks the time from the given one until now. */

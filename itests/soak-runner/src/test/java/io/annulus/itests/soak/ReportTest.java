@@ -1,0 +1,49 @@
+package io.annulus.itests.soak;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.itests.soak.check.Findings;
+import io.annulus.itests.soak.report.Page;
+import io.annulus.itests.soak.report.RunRecord;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ReportTest {
+    private final RunRecord run = new RunRecord();
+
+    @Test
+    void findingsUseTheTimesOfTheCharts() {
+        assertEquals(
+                "growth on node0 at 3:55 (1x): text",
+                new Findings.Row("growth", "node0", "text", 235_500, 235_500, 1).toString());
+    }
+
+    @Test
+    void theVerdictNamesTheEventsThatDidNotOccur() {
+        List.of("restart", "kill", "join", "repair", "client", "burst").forEach(event -> run.mark(event, "", 0));
+
+        assertEquals(
+                "passed, with the machine stalled for 0 % of the time. Events not reached: decommission, backup",
+                Soak.verdict(run));
+    }
+
+    @Test
+    void anInterruptionKeepsOnlyEarlierFindings() {
+        run.find("lost value", "node0", "");
+        run.interrupt();
+        run.find("unexplained error", "node0", "");
+
+        assertTrue(Soak.verdict(run).startsWith("FAILED (lost value) and interrupted,"));
+    }
+
+    @Test
+    void eventsAreListedByTheirStart() {
+        run.mark(RunRecord.STALL, "", 2);
+        run.mark("repair", "", 1);
+
+        String page = Page.of("", run);
+
+        assertTrue(page.indexOf("<td>repair") < page.indexOf("<td>stall"));
+    }
+}
