@@ -1,5 +1,6 @@
 package io.annulus.repair;
 
+import static io.annulus.repair.Movers.held;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -13,7 +14,6 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** Owners that compare what they have. */
@@ -114,11 +114,5 @@ class AuditTest {
             }
         }
         movers.world.runFor(Duration.ofSeconds(1));
-    }
-
-    private static Set<Integer> held(SimulatedNode node, String key) {
-        byte[] bytes = Movers.bytes(key);
-        byte[] record = node.disk().synced(Movers.KEYSPACE, Token.of(bytes), bytes);
-        return record.length == 0 ? Set.of() : new TreeSet<>(SetVersioning.numbers(record));
     }
 }

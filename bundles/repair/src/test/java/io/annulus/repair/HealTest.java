@@ -1,11 +1,12 @@
 package io.annulus.repair;
 
+import static io.annulus.repair.Movers.held;
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.message.CopyReply;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedNode;
@@ -17,7 +18,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
-import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /** A node that cannot read some of its records any more. */
@@ -39,7 +39,7 @@ class HealTest {
         movers.world.runFor(A_WHILE);
 
         assertEquals(List.of(), quarantined());
-        assertEquals(Set.of(1, 2, 3), held("lost"));
+        assertEquals(Set.of(1, 2, 3), held(damaged, "lost"));
         assertEquals(1, movers.repairs.get(damaged).status().healed());
     }
 
@@ -52,7 +52,7 @@ class HealTest {
         movers.put(damaged, "lost", 7);
         movers.world.runFor(A_WHILE);
 
-        assertEquals(Set.of(1, 7), held("lost"));
+        assertEquals(Set.of(1, 7), held(damaged, "lost"));
     }
 
     /** Either of them alone may have missed what the other one and this node have acknowledged. */
@@ -73,7 +73,7 @@ class HealTest {
         assertEquals(1, whileDown);
         assertTrue(problem.contains("n3 is down"), problem);
         assertEquals(List.of(), quarantined());
-        assertEquals(Set.of(1, 2), held("lost"));
+        assertEquals(Set.of(1, 2), held(damaged, "lost"));
     }
 
     /** The others may have forgotten its delete, which was in the damaged part. */
@@ -133,9 +133,7 @@ class HealTest {
         byte[] key = Movers.bytes("hint");
         damaged.run(() -> damaged.storage()
                 .openTable(new TableSpec("_own", movers.versioning))
-                .append(Token.of(key), key, SetVersioning.record(1), Completion.of(done -> {}, failure -> {
-                    throw new IllegalStateException(failure);
-                })));
+                .append(Token.of(key), key, SetVersioning.record(1), succeeding()));
         movers.world.runFor(A_WHILE);
 
         damaged.disk().corrupt(Token.of(key), key);
@@ -148,12 +146,6 @@ class HealTest {
         byte[] bytes = Movers.bytes(key);
         damaged.disk().drop(Movers.KEYSPACE, Token.of(bytes), bytes);
         damaged.disk().corrupt(Token.of(bytes), bytes);
-    }
-
-    private Set<Integer> held(String key) {
-        byte[] bytes = Movers.bytes(key);
-        byte[] record = damaged.disk().synced(Movers.KEYSPACE, Token.of(bytes), bytes);
-        return record.length == 0 ? Set.of() : new TreeSet<>(SetVersioning.numbers(record));
     }
 
     private List<QuarantinedRange> quarantined() {

@@ -1,5 +1,7 @@
 package io.annulus.repair;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
+
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.MemberStatus;
@@ -10,7 +12,6 @@ import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import io.annulus.simulator.fake.Layout;
@@ -25,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeSet;
-import java.util.stream.IntStream;
 
 /** Three old owners, {@code n1} to {@code n3}, and a new one, {@code n4}, that is to copy the whole circle in four ranges. */
 final class Movers {
@@ -121,9 +121,7 @@ final class Movers {
     void put(SimulatedNode node, byte[] key, byte[] record) {
         node.run(() -> node.storage()
                 .openTable(served.get(node).get(0).table(versioning))
-                .append(Token.of(key), key, record, Completion.of(durability -> {}, failure -> {
-                    throw new IllegalStateException(failure);
-                })));
+                .append(Token.of(key), key, record, succeeding()));
     }
 
     void put(SimulatedNode node, String key, Integer... numbers) {
@@ -132,7 +130,16 @@ final class Movers {
 
     /** What the new owner has of a key. */
     TreeSet<Integer> copied(byte[] key) {
-        byte[] record = newOwner().disk().synced(KEYSPACE, Token.of(key), key);
+        return held(newOwner(), key);
+    }
+
+    /** The numbers that a node has synced under a key. */
+    static TreeSet<Integer> held(SimulatedNode node, String key) {
+        return held(node, bytes(key));
+    }
+
+    private static TreeSet<Integer> held(SimulatedNode node, byte[] key) {
+        byte[] record = node.disk().synced(KEYSPACE, Token.of(key), key);
         return record.length == 0 ? new TreeSet<>() : SetVersioning.numbers(record);
     }
 
@@ -142,15 +149,6 @@ final class Movers {
 
     static byte[] bytes(String text) {
         return text.getBytes(StandardCharsets.UTF_8);
-    }
-
-    /** Keys whose tokens lie in one of the four arcs. */
-    static List<byte[]> keysOfArc(int arc, int count) {
-        return IntStream.iterate(0, number -> number + 1)
-                .mapToObj(number -> bytes("key" + number))
-                .filter(key -> Token.of(key).arc(2) == arc)
-                .limit(count)
-                .toList();
     }
 
     /** Lets a movement begin, or changes it, on all nodes at once. */

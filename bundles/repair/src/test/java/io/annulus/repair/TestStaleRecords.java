@@ -1,5 +1,8 @@
 package io.annulus.repair;
 
+import static io.annulus.simulator.fake.Proxies.forward;
+import static io.annulus.simulator.fake.Proxies.proxy;
+
 import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -10,8 +13,6 @@ import io.annulus.api.version.Versioned;
 import io.annulus.spi.repair.StaleCheck;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.version.RecordFormat;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.util.List;
 
 /** Either no record is old or all are, as {@link Movers#isAllOld} says, and no owner clears any. */
@@ -20,19 +21,12 @@ record TestStaleRecords(Movers movers, EventLoop loop) implements StaleRecords {
     @Override
     public StaleCheck check() {
         // With all records old or none, the check calls only methods of Versioning, and asks for ages.
-        RecordFormat format = (RecordFormat) Proxy.newProxyInstance(
-                RecordFormat.class.getClassLoader(),
-                new Class<?>[] {RecordFormat.class},
-                (proxy, method, arguments) -> {
-                    if (method.getName().equals("earliestMillis")) {
-                        return HybridClock.millisOf(((Versioned) arguments[1]).timestamp());
-                    }
-                    try {
-                        return method.invoke(movers.versioning, arguments);
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        RecordFormat format = proxy(RecordFormat.class, (proxy, method, arguments) -> {
+            if (method.getName().equals("earliestMillis")) {
+                return HybridClock.millisOf(((Versioned) arguments[1]).timestamp());
+            }
+            return forward(movers.versioning, method, arguments);
+        });
         return new StaleCheck(format, 0, movers.isAllOld ? 0 : StaleCheck.NO_HORIZON);
     }
 

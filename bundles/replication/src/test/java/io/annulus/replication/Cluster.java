@@ -1,5 +1,7 @@
 package io.annulus.replication;
 
+import static io.annulus.simulator.fake.Proxies.forward;
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -25,9 +27,7 @@ import io.annulus.simulator.fake.TestRing;
 import io.annulus.simulator.fake.TestRings;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.versioning.RecordVersioning;
-import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
-import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -58,8 +58,7 @@ final class Cluster {
     /** The timestamps that last-write-wins writes were given. */
     private final Map<Dot, Long> registers = new TreeMap<>();
 
-    private final RecordFormat versioning = (RecordFormat) Proxy.newProxyInstance(
-            RecordFormat.class.getClassLoader(), new Class<?>[] {RecordFormat.class}, this::observe);
+    private final RecordFormat versioning = proxy(RecordFormat.class, this::observe);
     /** The ring that each node has on its disk. */
     private final Map<NodeId, TestRing> rings = new TreeMap<>();
 
@@ -152,11 +151,7 @@ final class Cluster {
         if (method.getName().equals("register") && arguments[0] instanceof Stamp stamp) {
             registers.put(stamp.dot(), stamp.timestamp());
         }
-        try {
-            return method.invoke(FORMAT, arguments);
-        } catch (InvocationTargetException e) {
-            throw e.getCause();
-        }
+        return forward(FORMAT, method, arguments);
     }
 
     /** The timestamp of a last-write-wins write. */

@@ -6,6 +6,7 @@ import static io.annulus.replication.ConsensusFixture.BASE;
 import static io.annulus.replication.ConsensusFixture.accepted;
 import static io.annulus.replication.ConsensusFixture.claim;
 import static io.annulus.replication.ConsensusFixture.promise;
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -349,7 +350,7 @@ class ConsensusAcceptorTest {
     }
 
     private void restartAs(CopyMark mark) {
-        node.on(() -> mark.store(node.self.storage().system(), LoneNode.succeeding()));
+        node.on(() -> mark.store(node.self.storage().system(), succeeding()));
         node.restartAfter(0);
     }
 

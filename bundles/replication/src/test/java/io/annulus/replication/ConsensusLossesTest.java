@@ -1,5 +1,6 @@
 package io.annulus.replication;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -99,10 +100,10 @@ class ConsensusLossesTest {
         SystemStore system = node.self.storage().system();
         assertEquals(Optional.empty(), CopyMark.of(system, Provenance.COPIED, 0, 5));
         CopyMark restore = CopyMark.of(system, Provenance.DECLARED_LATEST, 2, 5).orElseThrow();
-        node.on(() -> restore.store(system, LoneNode.succeeding()));
+        node.on(() -> restore.store(system, succeeding()));
         assertEquals(Optional.of(new CopyMark(true, 2, 5)), CopyMark.of(system, Provenance.SETTLED, 3, 6));
         assertEquals(Optional.of(new CopyMark(true, 3, 6)), CopyMark.of(system, Provenance.MOVED, 3, 6));
-        node.on(() -> CopyMark.erase(system, LoneNode.succeeding()));
+        node.on(() -> CopyMark.erase(system, succeeding()));
         assertEquals(Optional.of(new CopyMark(false, 3, 6)), CopyMark.of(system, Provenance.MOVED, 3, 6));
     }
 

@@ -1,5 +1,6 @@
 package io.annulus.replication;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,7 +10,6 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.versioning.RecordVersioning;
@@ -152,11 +152,8 @@ class CutOffTest {
         long timestamp = cutOff.node.clock().millis() << 16;
         byte[] record =
                 new RecordVersioning().delta(new byte[0], new Stamp(new Dot(77, 1), timestamp, 0), Optional.of(key));
-        cutOff.node.run(() -> cutOff.path()
-                .hints
-                .keep(owner(key).node.settings().node(), "ks", key, record, Completion.of(done -> {}, failure -> {
-                    throw new AssertionError(failure);
-                })));
+        cutOff.node.run(
+                () -> cutOff.path().hints.keep(owner(key).node.settings().node(), "ks", key, record, succeeding()));
         cluster.runMillis(10);
     }
 

@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.bytes;
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -15,7 +16,6 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.message.ForgetRequest;
 import io.annulus.api.message.HintOffer;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.versioning.RecordVersioning;
@@ -102,7 +102,7 @@ class ForgetTest {
                 .find("ks")
                 .orElseThrow()
                 .table()
-                .append(Token.of(KEY), KEY, more, ended()));
+                .append(Token.of(KEY), KEY, more, succeeding()));
         cluster.runMillis(3 * KEEP_MILLIS);
 
         assertEquals(3, holders());
@@ -117,7 +117,7 @@ class ForgetTest {
         byte[] record = new RecordVersioning().witness(List.of(new Dot(77, 1)), 1);
         holder.node.run(() -> holder.path()
                 .hints
-                .keep(cluster.owner(KEY, 2).node.settings().node(), "ks", bytes("other"), record, ended()));
+                .keep(cluster.owner(KEY, 2).node.settings().node(), "ks", bytes("other"), record, succeeding()));
         cluster.runMillis(3 * KEEP_MILLIS);
         int meanwhile = holders();
         cluster.world.network().deliverOnly((from, message) -> true);
@@ -154,7 +154,7 @@ class ForgetTest {
                 .find("ks")
                 .orElseThrow()
                 .table()
-                .append(Token.of(KEY), KEY, old, ended()));
+                .append(Token.of(KEY), KEY, old, succeeding()));
         four.await(former.keyspace().put(KEY, bytes("a"), WriteOptions.acks(3)));
         four.runMillis(2 * KEEP_MILLIS);
 
@@ -192,12 +192,6 @@ class ForgetTest {
         cluster.await(first.keyspace().put(KEY, bytes("a"), WriteOptions.acks(3)));
         ReadResult seen = cluster.await(first.keyspace().get(KEY));
         cluster.await(first.keyspace().delete(KEY, WriteOptions.acks(3).withContext(seen.context())));
-    }
-
-    private static <T> Completion<T> ended() {
-        return Completion.of(done -> {}, failure -> {
-            throw new AssertionError(failure);
-        });
     }
 
     private int holders() {

@@ -2,6 +2,7 @@ package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.bytes;
 import static io.annulus.replication.Cluster.text;
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -29,7 +30,6 @@ import io.annulus.api.message.ReadRequest;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
@@ -56,9 +56,7 @@ final class GetTest {
             host.node.run(() -> host.node
                     .storage()
                     .openTable(new TableSpec("ks", new RecordVersioning()))
-                    .append(Token.of(KEY), KEY, record, Completion.of(durability -> {}, cause -> {
-                        throw new AssertionError(cause);
-                    })));
+                    .append(Token.of(KEY), KEY, record, succeeding()));
         }
         cluster.runMillis(50);
     }

@@ -1,13 +1,13 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.bytes;
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.simulator.fake.TestRing;
@@ -107,9 +107,7 @@ final class HintRoutingTest {
                                 new Dot(99, 1), cluster.host(host).node.clock().next(), 0),
                         Optional.of(bytes("a")));
         Host keeper = cluster.host(host);
-        keeper.node.run(() -> keeper.path().hints.keep(node(2), "ks", KEY, record, Completion.of(done -> {}, cause -> {
-            throw new AssertionError(cause);
-        })));
+        keeper.node.run(() -> keeper.path().hints.keep(node(2), "ks", KEY, record, succeeding()));
         cluster.runMillis(10);
     }
 

@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.FORMAT;
+import static io.annulus.simulator.fake.Proxies.proxy;
 
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
@@ -12,7 +13,6 @@ import io.annulus.api.message.Message;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.simulator.DiskSettings;
@@ -24,7 +24,6 @@ import io.annulus.simulator.fake.TestRing;
 import io.annulus.simulator.fake.TestRings;
 import io.annulus.spi.health.ProblemBoard;
 import io.annulus.spi.identity.DirectoryCheck;
-import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -85,26 +84,16 @@ final class LoneNode {
             }
         };
         ProblemBoard problems = new ProblemBoard();
-        NodeRuntime runtime = (NodeRuntime) Proxy.newProxyInstance(
-                getClass().getClassLoader(),
-                new Class<?>[] {NodeRuntime.class},
-                (proxy, method, arguments) -> switch (method.getName()) {
-                    case "clock" -> clock;
-                    case "problems" -> problems;
-                    default -> method.invoke(self, arguments);
-                });
+        NodeRuntime runtime = proxy(NodeRuntime.class, (proxy, method, arguments) -> switch (method.getName()) {
+            case "clock" -> clock;
+            case "problems" -> problems;
+            default -> method.invoke(self, arguments);
+        });
         replication = new Replication(new Environment(
                 runtime, peers, membership, rings, self.storage(), FORMAT, new TestDots(1, clock::next), config));
         replication.start();
         replication.openKeyspace(settings);
         path = replication.path();
-    }
-
-    /** A completion whose failure fails the test. */
-    static <T> Completion<T> succeeding() {
-        return Completion.of(done -> {}, failure -> {
-            throw new AssertionError(failure);
-        });
     }
 
     NodeId id(int node) {

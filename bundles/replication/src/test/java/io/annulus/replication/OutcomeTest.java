@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.bytes;
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -21,7 +22,6 @@ import io.annulus.api.message.FenceRequest;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.api.ring.RingState.Standing;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.Stamp;
 import io.annulus.spi.version.RecordFormat;
@@ -254,10 +254,7 @@ final class OutcomeTest {
                 versioning.named(new byte[0], fenced, Optional.of(bytes("a"))),
                 versioning.delta(new byte[0], new Stamp(new Dot(99, 1), now, 0), Optional.of(bytes("b"))));
         NodeId owner = second.node.settings().node();
-        stranger.node.run(
-                () -> stranger.path().hints.keep(owner, "ks", KEY, record, Completion.of(done -> {}, cause -> {
-                    throw new AssertionError(cause);
-                })));
+        stranger.node.run(() -> stranger.path().hints.keep(owner, "ks", KEY, record, succeeding()));
         cluster.runMillis(10_000);
 
         assertEquals(0, stranger.path().hints.count());
@@ -274,10 +271,7 @@ final class OutcomeTest {
         byte[] record = new RecordVersioning()
                 .named(new byte[0], new Stamp(dot, stranger.node.clock().next(), 0), Optional.of(bytes("a")));
         NodeId owner = second.node.settings().node();
-        stranger.node.run(
-                () -> stranger.path().hints.keep(owner, "ks", KEY, record, Completion.of(done -> {}, cause -> {
-                    throw new AssertionError(cause);
-                })));
+        stranger.node.run(() -> stranger.path().hints.keep(owner, "ks", KEY, record, succeeding()));
         cluster.runMillis(60_000);
         assertEquals(1, second.path().intake.barred());
         assertEquals(1, stranger.path().hints.count(), "whoever wanted it fenced may still be at it");

@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import static io.annulus.replication.Cluster.FORMAT;
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -185,7 +186,7 @@ class PurgeRoundTest extends PurgeFixture {
 
     @Test
     void ownHintsCountToo() {
-        node.on(() -> node.path.hints.keep(node.id(1), "ks", KEY, tombstone(START), LoneNode.succeeding()));
+        node.on(() -> node.path.hints.keep(node.id(1), "ks", KEY, tombstone(START), succeeding()));
         node.run(21_000);
         assertTrue(holds(KEY));
         assertProblem("[" + node.id(0) + "] may still");

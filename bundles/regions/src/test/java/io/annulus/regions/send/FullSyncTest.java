@@ -1,12 +1,12 @@
 package io.annulus.regions.send;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.regions.TestGateways;
 import io.annulus.regions.TestRegion;
@@ -88,11 +88,7 @@ class FullSyncTest {
     private void write(int keys, int missingEvery) {
         for (int i = 0; i < keys; i++) {
             Entry entry = east.entry("k" + i);
-            east.node.run(() -> east.host
-                    .table()
-                    .append(entry.token(), entry.key(), entry.record(), Completion.of(any -> {}, cause -> {
-                        throw new AssertionError(cause);
-                    })));
+            east.node.run(() -> east.host.table().append(entry.token(), entry.key(), entry.record(), succeeding()));
             if (i % missingEvery == 0) {
                 missing.add(entry);
                 east.world.runFor(Duration.ofMillis(1));

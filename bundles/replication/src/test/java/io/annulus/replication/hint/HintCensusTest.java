@@ -93,12 +93,6 @@ final class HintCensusTest extends HintFixture {
         assertEquals(1, store.count());
     }
 
-    private void restart() {
-        node.crash();
-        node.restart();
-        start();
-    }
-
     private void saveCounts(byte[] value) {
         run(2_000);
         node.run(() ->

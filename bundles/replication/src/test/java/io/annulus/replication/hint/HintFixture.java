@@ -46,6 +46,12 @@ abstract class HintFixture {
         });
     }
 
+    void restart() {
+        node.crash();
+        node.restart();
+        start();
+    }
+
     void keep(NodeId owner, String key, String record) {
         boolean[] kept = new boolean[1];
         node.run(() -> store.keep(

@@ -1,5 +1,6 @@
 package io.annulus.replication.hint;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -104,9 +105,7 @@ final class HintTest extends HintFixture {
         keep(OWNER, "a", "1");
         keep(OWNER, "b", "1");
         run(100);
-        node.crash();
-        node.restart();
-        start();
+        restart();
         run(2_000);
         assertEquals(2, store.count());
         keep(OWNER, "c", "1");
@@ -118,9 +117,7 @@ final class HintTest extends HintFixture {
         start();
         keep(OWNER, "a", "1");
         run(100);
-        node.crash();
-        node.restart();
-        start();
+        restart();
         node.run(() -> replayer.expect(List.of(OWNER, OTHER)));
         owners.up.add(OWNER);
         owners.up.add(OTHER);
@@ -224,9 +221,7 @@ final class HintTest extends HintFixture {
         start();
         keep(OWNER, "a", "1");
         run(4_000);
-        node.crash();
-        node.restart();
-        start();
+        restart();
         run(4_000);
         assertFalse(store.hasGivenUp(OWNER));
         run(1_100);
@@ -237,9 +232,7 @@ final class HintTest extends HintFixture {
     void ageIsNotKnownUntilWhatAnEarlierLifeKeptIsDelivered() {
         start();
         keep(OWNER, "a", "1");
-        node.crash();
-        node.restart();
-        start();
+        restart();
         assertEquals(Long.MAX_VALUE, store.status().oldestMillis());
         run(3_000);
         assertEquals(Long.MAX_VALUE, store.status().oldestMillis());
@@ -285,9 +278,7 @@ final class HintTest extends HintFixture {
     void hintWithAnUnreadableKeyIsDroppedAndCounted() {
         start();
         byte[] bad = bytes("zz");
-        node.run(() -> table.append(HintKey.first(OWNER), bad, bytes("1"), Completion.of(done -> {}, cause -> {
-            throw new AssertionError(cause);
-        })));
+        node.run(() -> table.append(HintKey.first(OWNER), bad, bytes("1"), succeeding()));
         keep(OWNER, "a", "1");
         owners.up.add(OWNER);
         run(5_000);

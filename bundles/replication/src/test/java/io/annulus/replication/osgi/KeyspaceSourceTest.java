@@ -1,9 +1,9 @@
 package io.annulus.replication.osgi;
 
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -77,16 +77,15 @@ class KeyspaceSourceTest {
         URL text = Files.writeString(Files.createTempFile(directory, "annulus", ".json"), json)
                 .toUri()
                 .toURL();
-        return (Bundle) Proxy.newProxyInstance(
-                Bundle.class.getClassLoader(), new Class<?>[] {Bundle.class}, (proxy, method, arguments) -> {
-                    String path = "OSGI-INF/configurator/annulus.json";
-                    return switch (method.getName()) {
-                        case "getEntryPaths" -> Collections.enumeration(List.of("OSGI-INF/configurator/README", path));
-                        case "getEntry" -> arguments[0].equals(path) ? text : null;
-                        case "getSymbolicName" -> "shop";
-                        case "getVersion" -> new Version(1, 2, 0);
-                        default -> throw new UnsupportedOperationException(method.getName());
-                    };
-                });
+        return proxy(Bundle.class, (proxy, method, arguments) -> {
+            String path = "OSGI-INF/configurator/annulus.json";
+            return switch (method.getName()) {
+                case "getEntryPaths" -> Collections.enumeration(List.of("OSGI-INF/configurator/README", path));
+                case "getEntry" -> arguments[0].equals(path) ? text : null;
+                case "getSymbolicName" -> "shop";
+                case "getVersion" -> new Version(1, 2, 0);
+                default -> throw new UnsupportedOperationException(method.getName());
+            };
+        });
     }
 }

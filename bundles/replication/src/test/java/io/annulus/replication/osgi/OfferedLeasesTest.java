@@ -1,5 +1,6 @@
 package io.annulus.replication.osgi;
 
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.Candidacy;
@@ -9,7 +10,6 @@ import io.annulus.api.Singleton;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.spi.health.Callbacks;
-import java.lang.reflect.Proxy;
 import java.util.Hashtable;
 import java.util.List;
 import java.util.Map;
@@ -96,12 +96,10 @@ class OfferedLeasesTest {
 
     /** Other methods return null. */
     private static <T> T fake(Class<T> type, Map<String, Function<Object[], Object>> methods) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> switch (method.getName()) {
-                    case "hashCode" -> System.identityHashCode(self);
-                    case "equals" -> self == arguments[0];
-                    default ->
-                        methods.getOrDefault(method.getName(), any -> null).apply(arguments);
-                }));
+        return proxy(type, (self, method, arguments) -> switch (method.getName()) {
+            case "hashCode" -> System.identityHashCode(self);
+            case "equals" -> self == arguments[0];
+            default -> methods.getOrDefault(method.getName(), any -> null).apply(arguments);
+        });
     }
 }

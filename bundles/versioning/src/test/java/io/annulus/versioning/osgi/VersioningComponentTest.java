@@ -1,11 +1,10 @@
 package io.annulus.versioning.osgi;
 
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.version.Versioning;
 import io.annulus.spi.version.RecordFormat;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -17,9 +16,9 @@ class VersioningComponentTest {
     void serviceIsOfferedUnderBothInterfacesUntilTheComponentCloses() {
         List<String> offered = new ArrayList<>();
         VersioningComponent component = new VersioningComponent();
-        component.activate(fake(BundleContext.class, (context, register, arguments) -> {
+        component.activate(proxy(BundleContext.class, (context, register, arguments) -> {
             offered.addAll(List.of((String[]) arguments[0]));
-            return fake(ServiceRegistration.class, (registration, unregister, none) -> {
+            return proxy(ServiceRegistration.class, (registration, unregister, none) -> {
                 offered.clear();
                 return null;
             });
@@ -27,9 +26,5 @@ class VersioningComponentTest {
         assertEquals(List.of(Versioning.class.getName(), RecordFormat.class.getName()), offered);
         component.close();
         assertEquals(List.of(), offered);
-    }
-
-    static <T> T fake(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }
