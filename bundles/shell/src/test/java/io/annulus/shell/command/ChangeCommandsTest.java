@@ -9,17 +9,10 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.osgi.NodeAction;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class ChangeCommandsTest {
-
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+class ChangeCommandsTest extends CommandFixture {
 
     @Test
     void aPlannedChangeIsShownWithWhatItDoes() throws Exception {
@@ -255,9 +248,5 @@ class ChangeCommandsTest {
         command.reads = reads;
         command.writes = writes;
         return command;
-    }
-
-    private String printed() {
-        return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 }

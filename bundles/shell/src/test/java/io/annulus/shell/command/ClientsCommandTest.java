@@ -2,17 +2,12 @@ package io.annulus.shell.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.time.LocalDateTime;
 import java.time.ZoneId;
 import org.junit.jupiter.api.Test;
 
-class ClientsCommandTest {
+class ClientsCommandTest extends CommandFixture {
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final ClientsCommand clients = new ClientsCommand();
 
     @Test
@@ -26,7 +21,7 @@ class ClientsCommandTest {
         assertEquals(
                 "87\tcom.acme.reports 1.2.0\tdefault\t2026-05-04 03:02:01\t12.5\t3\t4\t0.01"
                         + " ms\t2 OutcomeUnknownException\t7\t50 in flight, 200 per second\n",
-                bytes.toString(StandardCharsets.UTF_8));
+                printed());
     }
 
     @Test
@@ -39,10 +34,10 @@ class ClientsCommandTest {
                         + "\"readBytes\":1024,\"operations\":[{\"operation\":\"get\",\"succeeded\":4,\"failed\":0,\"p50Micros\":1,"
                         + "\"p99Micros\":7},{\"operation\":\"put\",\"succeeded\":0,\"failed\":2,\"p50Micros\":0,\"p99Micros\":0}],"
                         + "\"failures\":{\"OutcomeUnknownException\":2},\"limits\":{\"operations\":50,\"perSecond\":200}}]\n",
-                bytes.toString(StandardCharsets.UTF_8));
+                printed());
     }
 
     private void run() throws Exception {
-        clients.run(node.node(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        clients.run(node.node(), out);
     }
 }

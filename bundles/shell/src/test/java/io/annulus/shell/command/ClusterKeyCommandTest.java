@@ -4,14 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.shell.CommandException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class ClusterKeyCommandTest {
-
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
+class ClusterKeyCommandTest extends CommandFixture {
 
     @Test
     void leadsFromNoKeyToAnotherOne() throws Exception {
@@ -39,11 +34,11 @@ class ClusterKeyCommandTest {
     }
 
     private String run(boolean renew, boolean forgetOld) throws Exception {
-        ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+        bytes.reset();
         ClusterKeyCommand command = new ClusterKeyCommand();
         command.renew = renew;
         command.forgetOld = forgetOld;
-        command.run(node.node(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        return bytes.toString(StandardCharsets.UTF_8);
+        command.run(node.node(), out);
+        return printed();
     }
 }

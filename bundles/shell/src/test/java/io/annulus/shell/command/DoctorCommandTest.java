@@ -5,16 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.shell.CommandException;
 import io.annulus.spi.health.LoopFault;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class DoctorCommandTest {
+class DoctorCommandTest extends CommandFixture {
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final DoctorCommand doctor = new DoctorCommand();
 
     @Test
@@ -49,9 +44,7 @@ class DoctorCommandTest {
     }
 
     private String examine() {
-        assertThrows(
-                CommandException.class,
-                () -> doctor.run(node.node(), new PrintStream(bytes, true, StandardCharsets.UTF_8)));
-        return bytes.toString(StandardCharsets.UTF_8);
+        assertThrows(CommandException.class, () -> doctor.run(node.node(), out));
+        return printed();
     }
 }

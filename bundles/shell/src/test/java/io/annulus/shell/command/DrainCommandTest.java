@@ -7,15 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.DrainStatus;
 import io.annulus.api.DrainStatus.Phase;
 import io.annulus.shell.CommandException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class DrainCommandTest {
+class DrainCommandTest extends CommandFixture {
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final DrainCommand drain = new DrainCommand();
 
     @Test
@@ -34,7 +29,7 @@ class DrainCommandTest {
         assertEquals(
                 "The drain is incomplete: 5 records stay",
                 assertThrows(CommandException.class, this::run).getMessage());
-        assertTrue(bytes.toString(StandardCharsets.UTF_8).contains("Node n1 is drained"));
+        assertTrue(printed().contains("Node n1 is drained"));
     }
 
     @Test
@@ -51,7 +46,7 @@ class DrainCommandTest {
     }
 
     private String run() throws Exception {
-        drain.run(node.node(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        return bytes.toString(StandardCharsets.UTF_8);
+        drain.run(node.node(), out);
+        return printed();
     }
 }

@@ -1,5 +1,7 @@
 package io.annulus.shell.command;
 
+import static io.annulus.simulator.fake.Proxies.proxy;
+
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -21,7 +23,6 @@ import io.annulus.api.storage.TableFigures;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.spi.health.LoopFault;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -103,14 +104,13 @@ final class FakeStorage implements StorageEngine, Snapshots, EventLoop {
     public Integrity integrity() {
         QuarantinedRange range =
                 new QuarantinedRange("users", new Token(0, 1), new Token(0, 2), "000007.sst", "a bit is flipped");
-        return (Integrity) Proxy.newProxyInstance(
-                Integrity.class.getClassLoader(), new Class<?>[] {Integrity.class}, (self, method, arguments) -> {
-                    return switch (method.getName()) {
-                        case "quarantined" -> List.of(range);
-                        case "verify", "verifyAnew" -> verifying((long) arguments[0]);
-                        default -> throw new UnsupportedOperationException(method.getName());
-                    };
-                });
+        return proxy(Integrity.class, (self, method, arguments) -> {
+            return switch (method.getName()) {
+                case "quarantined" -> List.of(range);
+                case "verify", "verifyAnew" -> verifying((long) arguments[0]);
+                default -> throw new UnsupportedOperationException(method.getName());
+            };
+        });
     }
 
     @Override

@@ -8,19 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob.State;
 import io.annulus.shell.CommandException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-class JobCommandsTest {
+class JobCommandsTest extends CommandFixture {
 
     private static final RingChange CHANGE = new RingChange.Join(FakeNode.THIRD);
-
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
 
     @Test
     void planIsShownAndDropped() throws Exception {
@@ -209,9 +202,5 @@ class JobCommandsTest {
         JobCommand command = new JobCommand();
         command.id = List.of(id);
         return command;
-    }
-
-    private String printed() {
-        return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 }

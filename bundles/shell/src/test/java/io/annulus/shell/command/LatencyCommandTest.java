@@ -2,15 +2,10 @@ package io.annulus.shell.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class LatencyCommandTest {
+class LatencyCommandTest extends CommandFixture {
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final LatencyCommand latency = new LatencyCommand();
 
     @Test
@@ -20,7 +15,7 @@ class LatencyCommandTest {
         assertEquals("""
                 default\tget\t4\t0.00 ms\t0.01 ms\t0.01 ms\t0.01 ms\t
                 default\tput\t0\t\t\t\t\t2 OutcomeUnknownException
-                """, bytes.toString(StandardCharsets.UTF_8));
+                """, printed());
     }
 
     @Test
@@ -35,10 +30,10 @@ class LatencyCommandTest {
                         + "\"p95Micros\":0,\"p99Micros\":0,\"p999Micros\":0,\"longestMicros\":0},\"failed\":{\"count\":2,\"totalMicros\":0,"
                         + "\"p50Micros\":0,\"p95Micros\":0,\"p99Micros\":0,\"p999Micros\":0,\"longestMicros\":0},"
                         + "\"failures\":{\"OutcomeUnknownException\":2}}]\n",
-                bytes.toString(StandardCharsets.UTF_8));
+                printed());
     }
 
     private void run() throws Exception {
-        latency.run(node.node(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        latency.run(node.node(), out);
     }
 }

@@ -9,20 +9,13 @@ import io.annulus.api.NodeOpinion;
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.shell.CommandException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
-class ListCommandsTest {
-
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+class ListCommandsTest extends CommandFixture {
 
     @Test
     void statusShowsTheNodeAndItsMembers() throws Exception {
@@ -226,9 +219,5 @@ class ListCommandsTest {
                         + "\"timeoutMillis\":5000,\"maxValueBytes\":1048576,\"maxSiblings\":64,\"durability\":\"synced\","
                         + "\"compression\":\"lz4\",\"filterBits\":10,\"tuning\":-2,\"source\":\"annulus.keyspace-default.cfg\"}]\n",
                 printed());
-    }
-
-    private String printed() {
-        return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 }

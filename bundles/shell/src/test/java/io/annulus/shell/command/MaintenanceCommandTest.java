@@ -4,15 +4,10 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.shell.CommandException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class MaintenanceCommandTest {
+class MaintenanceCommandTest extends CommandFixture {
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final MaintenanceCommand command = new MaintenanceCommand();
 
     @Test
@@ -63,7 +58,7 @@ class MaintenanceCommandTest {
 
     private String run() throws Exception {
         bytes.reset();
-        command.run(node.node(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
-        return bytes.toString(StandardCharsets.UTF_8);
+        command.run(node.node(), out);
+        return printed();
     }
 }

@@ -2,15 +2,10 @@ package io.annulus.shell.command;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import org.junit.jupiter.api.Test;
 
-class NetCommandTest {
+class NetCommandTest extends CommandFixture {
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     private final NetCommand net = new NetCommand();
 
     @Test
@@ -20,7 +15,7 @@ class NetCommandTest {
         assertEquals("""
                 127.0.0.2:7800\tbulk\t3, 2.0 KiB\t4, 1.0 KiB\t512 bytes\t1\t250 us
                 127.0.0.3:7800\tcontrol\t0, 0 bytes\t1, 100 bytes\t0 bytes\t0\t
-                """, bytes.toString(StandardCharsets.UTF_8));
+                """, printed());
     }
 
     @Test
@@ -28,10 +23,10 @@ class NetCommandTest {
         net.json = true;
         net.counters = true;
         run();
-        assertEquals("{\"transport.sent.bytes\":2048}\n", bytes.toString(StandardCharsets.UTF_8));
+        assertEquals("{\"transport.sent.bytes\":2048}\n", printed());
     }
 
     private void run() throws Exception {
-        net.run(node.node(), new PrintStream(bytes, true, StandardCharsets.UTF_8));
+        net.run(node.node(), out);
     }
 }

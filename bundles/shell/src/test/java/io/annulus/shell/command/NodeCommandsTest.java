@@ -10,19 +10,12 @@ import io.annulus.api.storage.Job;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Described;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Map;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** Commands about one node: what it is, whom it sees, what it stores and how busy it is. */
-class NodeCommandsTest {
-
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+class NodeCommandsTest extends CommandFixture {
 
     @Test
     void infoTellsWhatTheNodeIs() throws Exception {
@@ -137,9 +130,5 @@ class NodeCommandsTest {
     void namesAreCompletedWithWhatTheyAre() {
         assertEquals(Map.of("n1", "up, rack1", "n2", "down for 9 s, rack2", "n3", "up, rack3"), Described.nodes(node));
         assertEquals(Map.of("default", "causal, N 3"), Described.keyspaces(node));
-    }
-
-    private String printed() {
-        return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 }

@@ -12,20 +12,14 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.ring.Token;
 import io.annulus.shell.CommandException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class RepairCommandsTest {
+class RepairCommandsTest extends CommandFixture {
 
     private static final KeyspaceRange RANGE = new KeyspaceRange("users", new Token(1, 0), new Token(2, 0));
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     private final RepairCommand repair = new RepairCommand();
 
     @Test
@@ -183,9 +177,5 @@ class RepairCommandsTest {
         CommandException failure = assertThrows(CommandException.class, () -> scrub.run(node.node(), out));
 
         assertEquals("Some corrupt ranges are not repaired yet. n2 is down", failure.getMessage());
-    }
-
-    private String printed() {
-        return bytes.toString(StandardCharsets.UTF_8);
     }
 }

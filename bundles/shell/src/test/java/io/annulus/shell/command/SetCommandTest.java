@@ -6,20 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.shell.CommandException;
 import io.annulus.shell.setting.Change;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-class SetCommandTest {
+class SetCommandTest extends CommandFixture {
 
     private static final String FILE = "felix.fileinstall.filename";
 
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
     private final Map<String, Map<String, Object>> all = node.settings.all;
 
     @Test
@@ -125,9 +119,5 @@ class SetCommandTest {
         command.key = key;
         command.value = value;
         return command;
-    }
-
-    private String printed() {
-        return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 }

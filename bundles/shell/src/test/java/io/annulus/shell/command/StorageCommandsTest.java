@@ -8,17 +8,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Job;
 import io.annulus.shell.CommandException;
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class StorageCommandsTest {
-
-    private final FakeNode node = new FakeNode(FakeKeyspace.holding());
-    private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    private final PrintStream out = new PrintStream(bytes, true, StandardCharsets.UTF_8);
+class StorageCommandsTest extends CommandFixture {
 
     @Test
     void storageShowsFiguresJobsAndDamage() throws Exception {
@@ -226,9 +219,5 @@ class StorageCommandsTest {
         command.action = action;
         command.name = name;
         return command;
-    }
-
-    private String printed() {
-        return bytes.toString(StandardCharsets.UTF_8).replace(System.lineSeparator(), "\n");
     }
 }

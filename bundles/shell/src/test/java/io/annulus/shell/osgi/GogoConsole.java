@@ -1,5 +1,6 @@
 package io.annulus.shell.osgi;
 
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.annulus.shell.Node;
@@ -7,8 +8,6 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
-import java.lang.reflect.InvocationHandler;
-import java.lang.reflect.Proxy;
 import java.util.Optional;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
@@ -92,9 +91,5 @@ public final class GogoConsole {
         Field field = NodeAction.class.getDeclaredField(name);
         field.setAccessible(true);
         field.set(action, value);
-    }
-
-    private static <T> T proxy(Class<T> type, InvocationHandler handler) {
-        return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 }

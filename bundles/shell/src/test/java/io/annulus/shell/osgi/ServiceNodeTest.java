@@ -15,7 +15,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.admin.Problem;
 import io.annulus.shell.CommandException;
-import java.lang.reflect.Proxy;
+import io.annulus.simulator.fake.Proxies;
 import java.util.List;
 import java.util.Optional;
 import org.apache.karaf.shell.api.console.Session;
@@ -168,9 +168,6 @@ class ServiceNodeTest {
     }
 
     private static <T> T proxy(Class<T> type, Answer answer) {
-        return type.cast(Proxy.newProxyInstance(
-                type.getClassLoader(),
-                new Class<?>[] {type},
-                (self, method, arguments) -> answer.to(method.getName())));
+        return Proxies.proxy(type, (self, method, arguments) -> answer.to(method.getName()));
     }
 }
