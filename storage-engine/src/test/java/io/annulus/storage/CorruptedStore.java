@@ -1,32 +1,24 @@
 package io.annulus.storage;
 
-import io.annulus.api.cluster.NodeId;
+import static io.annulus.simulator.fake.Completions.succeeding;
+import static io.annulus.storage.testkit.TestKeys.key;
+
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.log.CommitLog;
-import io.annulus.storage.sstable.BlockCodec;
+import io.annulus.storage.testkit.DirectoryEngine;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedDirectory;
-import io.annulus.storage.testkit.SimulatedSegments;
 import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
-import net.jpountz.lz4.LZ4Factory;
 
 /** A data directory on a simulated disk, with something in every kind of file, and what must be read from it. */
-final class CorruptedStore implements DirectoryHold, EngineEvents {
+final class CorruptedStore implements EngineEvents {
 
     static final int KEYS = 150;
 
@@ -46,13 +38,9 @@ final class CorruptedStore implements DirectoryHold, EngineEvents {
     /** Numbers of a record that lies in a value file: 4 bytes and 8 a number. */
     private static final int LARGE = 40;
 
-    private final Random random;
     private final StepWorld world;
     private final SimulatedFiles disk;
-    private final Directory root;
-    private final CommitLog log;
-    private Optional<LsmEngine> engine = Optional.empty();
-    private Optional<DataDirectory> directory = Optional.empty();
+    private final DirectoryEngine store;
 
     /** What became of opening a directory and reading all of it. */
     enum Outcome {
@@ -67,40 +55,38 @@ final class CorruptedStore implements DirectoryHold, EngineEvents {
     }
 
     CorruptedStore(SimulatedFiles disk, Random random) {
-        this.random = random;
-        this.world = new StepWorld(random);
+        this.store = new DirectoryEngine(disk, random, CONFIG);
+        this.world = store.world();
         this.disk = disk;
-        this.root = SimulatedDirectory.top(disk);
-        this.log = SimulatedSegments.log(root);
     }
 
     /** Two runs of the data, one of the store's own, records in the log alone, and values; closed cleanly. */
     void fill() throws IOException {
-        open();
+        store.open(this);
         for (int run = 1; run <= 2; run++) {
             for (int i = 0; i < KEYS; i++) {
                 append("data", i, run);
             }
             append("_own", 0, run);
-            append("large", LongStream.range(0, LARGE).map(i -> -i).toArray());
+            append("large", 0, LongStream.range(0, LARGE).map(i -> -i).toArray());
             world.settle();
-            engine.orElseThrow().flush();
+            store.engine().flush();
             world.settle();
         }
         for (int i = 0; i < KEYS; i += 10) {
             append("data", i, 3);
             world.settle();
         }
-        engine.orElseThrow().system().write("ring", new byte[100], Completion.of(done -> {}, CorruptedStore::fail));
+        store.engine().system().write("ring", new byte[100], succeeding());
         world.settle();
-        close();
+        store.close();
     }
 
     /** Opens, reads and verifies everything. */
     Outcome examine() throws IOException {
         long changes = disk.changes();
         try {
-            open();
+            store.open(this);
         } catch (CorruptDataException | StorageOpenException e) {
             if (disk.changes() != changes) {
                 throw new AssertionError("a refused directory was changed", e);
@@ -109,15 +95,15 @@ final class CorruptedStore implements DirectoryHold, EngineEvents {
         }
         Outcome read = readAll();
         Outcome verified = read == Outcome.HARMLESS ? verify() : read;
-        close();
+        store.close();
         return verified;
     }
 
     private Outcome readAll() {
         Outcome outcome = Outcome.HARMLESS;
-        Table data = table("data");
+        Table data = store.table("data");
         for (int i = 0; i < KEYS; i++) {
-            Object answer = answer(data, i);
+            Object answer = world.answer(data, key(i));
             if (answer instanceof CorruptDataException) {
                 outcome = Outcome.UNKNOWN;
                 continue;
@@ -130,20 +116,20 @@ final class CorruptedStore implements DirectoryHold, EngineEvents {
                 throw new AssertionError("key " + i + " is answered with " + answer);
             }
         }
-        Object own = answer(table("_own"), 0);
+        Object own = world.answer(store.table("_own"), key(0));
         if (own.equals(Optional.empty())) {
             throw new AssertionError("the store's own key is absent");
         }
-        if (answer(data, KEYS) instanceof Optional<?> record && record.isPresent()) {
+        if (world.answer(data, key(KEYS)) instanceof Optional<?> record && record.isPresent()) {
             throw new AssertionError("a key that was never written is there");
         }
-        Object large = answer(table("large"), 0);
+        Object large = world.answer(store.table("large"), key(0));
         if (large instanceof Optional<?> record
                 && (record.isEmpty()
                         || SetRecords.numbers((byte[]) record.get()).size() != LARGE)) {
             throw new AssertionError("the large record is " + large);
         }
-        byte[] ring = engine.orElseThrow().system().read("ring").orElse(new byte[0]);
+        byte[] ring = store.engine().system().read("ring").orElse(new byte[0]);
         if (ring.length != 100) {
             throw new AssertionError("the system value has " + ring.length + " bytes");
         }
@@ -152,7 +138,7 @@ final class CorruptedStore implements DirectoryHold, EngineEvents {
     }
 
     private Outcome verify() {
-        Job job = engine.orElseThrow().integrity().verify(1L << 40);
+        Job job = store.engine().integrity().verify(1L << 40);
         while (!job.state().isEnd()) {
             world.settle();
             world.ring();
@@ -160,72 +146,8 @@ final class CorruptedStore implements DirectoryHold, EngineEvents {
         return job.state() == Job.State.FAILED ? Outcome.VERIFIED : Outcome.HARMLESS;
     }
 
-    private void open() throws IOException {
-        BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
-        DataDirectory read = DataDirectory.read(root, log, codec, this, new NodeId("n1"), random::nextLong);
-        directory = Optional.of(read);
-        engine = Optional.of(
-                read.open(new EngineParts(root, log, codec, world, world.threads(), CONFIG, this, () -> 0)));
-    }
-
-    /** What waits is done; a fenced engine ends as it is. */
-    private void close() throws IOException {
-        engine.orElseThrow().refuseWrites();
-        world.settle();
-        engine.orElseThrow().finishLog();
-        world.settle();
-        directory.orElseThrow().close(engine.orElseThrow());
-    }
-
-    private void append(String table, long[] numbers) {
-        table(table)
-                .append(
-                        Token.of(key(0)),
-                        key(0),
-                        SetRecords.of(numbers),
-                        Completion.of(done -> {}, CorruptedStore::fail));
-    }
-
-    private void append(String table, int i, long number) {
-        table(table)
-                .append(
-                        Token.of(key(i)),
-                        key(i),
-                        SetRecords.of(number),
-                        Completion.of(done -> {}, CorruptedStore::fail));
-    }
-
-    private Table table(String name) {
-        return engine.orElseThrow().openTable(new TableSpec(name, new SetRecords()));
-    }
-
-    private Object answer(Table table, int i) {
-        List<Object> answers = new ArrayList<>();
-        table.read(Token.of(key(i)), key(i), Completion.of(answers::add, answers::add));
-        while (answers.isEmpty()) {
-            if (!world.step()) {
-                throw new AssertionError("a read never ended");
-            }
-        }
-        return answers.get(0);
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
-    }
-
-    @Override
-    public boolean recognizes(String given) {
-        return given.equals("key");
-    }
-
-    @Override
-    public String renewKey() {
-        return "key";
+    private void append(String table, int i, long... numbers) {
+        store.table(table).append(Token.of(key(i)), key(i), SetRecords.of(numbers), succeeding());
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.testkit.DiskContents.makeFolders;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -176,14 +177,6 @@ class CorruptionTest {
             disk.overwrite(file.getKey(), file.getValue());
         }
         return new CorruptedStore(disk, random).examine();
-    }
-
-    private static void makeFolders(SimulatedFiles disk, String path) throws IOException {
-        for (int slash = path.indexOf('/'); slash > 0; slash = path.indexOf('/', slash + 1)) {
-            if (!disk.isFolder(path.substring(0, slash))) {
-                disk.makeFolder(path.substring(0, slash));
-            }
-        }
     }
 
     private static String kind(String file) {

@@ -1,6 +1,7 @@
 package io.annulus.storage;
 
-import io.annulus.api.cluster.NodeId;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.StoreIdentity;
@@ -9,14 +10,10 @@ import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.simulator.SimulatedRandom;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.log.CommitLog;
 import io.annulus.storage.merge.EntryKey;
-import io.annulus.storage.sstable.BlockCodec;
+import io.annulus.storage.testkit.DirectoryEngine;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedDirectory;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.SimulatedSegments;
 import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.util.List;
@@ -25,13 +22,12 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
-import net.jpountz.lz4.LZ4Factory;
 
 /**
  * One data directory through lives of the same operations, those of a seed, and what must be in it whenever its power is cut.
  * Losses are drawn from a seed of their own.
  */
-final class CrashedRun implements DirectoryHold, EngineEvents {
+final class CrashedRun implements EngineEvents {
 
     private static final String OWN = "_own";
     private static final String DATA = "data";
@@ -41,31 +37,17 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
     private static final int ROUND = 8;
     private static final int ROUNDS_BETWEEN_FLUSHES = 3;
     private static final int SNAPSHOT_ROUNDS = 5;
-    private static final EngineConfig CONFIG = new EngineConfig(
-            1 << 20,
-            1_000_000,
-            1 << 20,
-            1000,
-            1000,
-            1 << 14,
-            0,
-            SimulatedEngine.SEPARATE_BYTES,
-            SimulatedEngine.DIRECT_BYTES,
-            new CompactionConfig(2, 4 << 10, 0));
+    private static final EngineConfig CONFIG = SimulatedEngine.config(1 << 20, 0, new CompactionConfig(2, 4 << 10, 0));
 
     private final int rounds;
     private final Random random;
     private final StepWorld world;
     private final SimulatedFiles disk;
-    private final Directory root;
-    private final BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
+    private final DirectoryEngine store;
     private final Map<String, TableModel> models = new TreeMap<>(
             Map.of(OWN, new TableModel(), DATA, new TableModel(), WRITTEN, new TableModel(), MEMORY, new TableModel()));
     private final SnapshotModel snapshots;
     private Optional<StoreIdentity> identity = Optional.empty();
-    private Optional<LsmEngine> engine = Optional.empty();
-    private Optional<DataDirectory> directory = Optional.empty();
-    private String key = "";
     private long number;
 
     /** An empty directory, and a short run. */
@@ -92,9 +74,9 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
         this.snapshots = snapshots;
         this.rounds = rounds;
         this.random = random;
-        this.world = new StepWorld(random);
+        this.store = new DirectoryEngine(disk, random, CONFIG);
+        this.world = store.world();
         this.disk = disk;
-        this.root = SimulatedDirectory.top(disk);
     }
 
     /** This run as it would be if the power were cut now, and came back. This one goes on. */
@@ -105,7 +87,6 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
         copy.models.get(WRITTEN).loseUnsynced();
         copy.models.get(MEMORY).loseUnsynced();
         copy.identity = identity;
-        copy.key = key;
         copy.number = number;
         return copy;
     }
@@ -125,10 +106,8 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
 
     /** Opens the directory; false when the power was cut meanwhile. */
     boolean open() throws IOException {
-        CommitLog log = SimulatedSegments.log(root);
         try {
-            directory = Optional.of(DataDirectory.read(root, log, codec, this, new NodeId("n1"), random::nextLong));
-            engine = Optional.of(directory.get().open(parts(log)));
+            store.open(this);
             return true;
         } catch (IOException e) {
             if (disk.isPowered()) {
@@ -149,13 +128,13 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
                 submit();
             }
             if (i % SNAPSHOT_ROUNDS == 1) {
-                snapshots.change(engine.orElseThrow(), models, world);
+                snapshots.change(store.engine(), models, world);
             }
             for (int steps = random.nextInt(40); steps > 0; steps--) {
                 world.step();
             }
             if (i % ROUNDS_BETWEEN_FLUSHES == 0) {
-                engine.orElseThrow().flush();
+                store.engine().flush();
             } else if (i % 2 == 0) {
                 world.ring();
             }
@@ -178,7 +157,7 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
 
     /** All that was acknowledged is there, and nothing that was not sent, nor in another order. */
     void check(String when) {
-        StoreIdentity now = engine.orElseThrow().identity();
+        StoreIdentity now = store.engine().identity();
         if (identity.isPresent() && identity.get().storeId() != now.storeId()) {
             throw new AssertionError("the directory took itself for a copy " + when);
         }
@@ -200,17 +179,13 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
 
     /** Those that must be there are, and each that is there is whole; gives how many are there. */
     int checkSnapshots(String when) throws IOException {
-        snapshots.check(engine.orElseThrow(), disk, when);
+        snapshots.check(store.engine(), disk, when);
         return snapshots.checked();
     }
 
     private void close() throws IOException {
-        engine.orElseThrow().refuseWrites();
-        world.settle();
-        engine.orElseThrow().finishLog();
-        world.settle();
         try {
-            directory.orElseThrow().close(engine.orElseThrow());
+            store.close();
         } catch (IOException e) {
             if (disk.isPowered()) {
                 throw e;
@@ -228,7 +203,7 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
         int shown = models.get(MEMORY).acked();
         Completion<Durability> completion = Completion.of(
                 done -> {
-                    require(done == durability(name), name + " is acknowledged as " + done);
+                    assertEquals(durability(name), done, name);
                     model.acked(upTo);
                     if (done == Durability.SYNCED) {
                         model.durable(upTo);
@@ -246,7 +221,7 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
 
     private Table table(String name) {
         TableOptions options = TableOptions.DEFAULT.with(durability(name));
-        return engine.orElseThrow().openTable(new TableSpec(name, new SetRecords(), options));
+        return store.engine().openTable(new TableSpec(name, new SetRecords(), options));
     }
 
     private static Durability durability(String name) {
@@ -255,28 +230,6 @@ final class CrashedRun implements DirectoryHold, EngineEvents {
             case MEMORY -> Durability.MEMORY;
             default -> Durability.SYNCED;
         };
-    }
-
-    private static void require(boolean holds, String otherwise) {
-        if (!holds) {
-            throw new AssertionError(otherwise);
-        }
-    }
-
-    private EngineParts parts(CommitLog log) {
-        return new EngineParts(root, log, codec, world, world.threads(), CONFIG, this, () -> 0);
-    }
-
-    @Override
-    public boolean recognizes(String given) {
-        return given.equals(key);
-    }
-
-    /** Known again for as long as it is the same directory. */
-    @Override
-    public String renewKey() {
-        key = "key";
-        return key;
     }
 
     @Override

@@ -1,10 +1,12 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
+import static io.annulus.storage.testkit.DiskContents.bytesIn;
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableFigures;
@@ -14,7 +16,6 @@ import io.annulus.storage.testkit.DirectoryEngine;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.BeforeEach;
@@ -43,11 +44,11 @@ class EngineFiguresTest {
         flush();
         fill("data");
         StorageFigures figures = store.engine().figures();
-        assertEquals(bytes("sstables/"), figures.disk().live());
+        assertEquals(bytesIn(store.disk(), "sstables/"), figures.disk().live());
         assertEquals(0, figures.disk().obsolete());
         assertEquals(0, figures.disk().snapshots());
         assertTrue(figures.disk().log() > 0);
-        assertTrue(figures.disk().log() <= bytes("log/"), figures::toString);
+        assertTrue(figures.disk().log() <= bytesIn(store.disk(), "log/"), figures::toString);
         assertEquals(figures.memory().memtables(), table(figures, "data").memtableBytes());
         assertTrue(figures.memory().memtables() > 0);
         assertTrue(figures.memory().indexes() > 0);
@@ -65,7 +66,7 @@ class EngineFiguresTest {
         assertTrue(table.sstables() < RUNS, "nothing was merged");
         assertTrue(table.compactedBytes() > 0, table::toString);
         assertTrue(table.entries() >= KEYS && table.entries() < RUNS * KEYS, table::toString);
-        assertEquals(bytes("sstables/"), table.liveBytes());
+        assertEquals(bytesIn(store.disk(), "sstables/"), table.liveBytes());
         assertTrue(table.flushedBytes() > 0.9 * RUNS * table.liveBytes() / table.sstables(), table::toString);
         assertEquals(0, table.memtableBytes());
         double sorted = (double) (table.flushedBytes() + table.compactedBytes()) / user;
@@ -80,15 +81,15 @@ class EngineFiguresTest {
         Table large = store.engine().openTable(new TableSpec("large", new VersionedRecords()));
         for (int i = 0; i < KEYS; i++) {
             byte[] record = VersionedRecords.of(i, recordBytes);
-            large.append(Token.of(key(i)), key(i), record, Completion.of(done -> {}, EngineFiguresTest::fail));
+            large.append(Token.of(key(i)), key(i), record, succeeding());
         }
         store.world().settle();
-        long logged = bytes("log/");
+        long logged = bytesIn(store.disk(), "log/");
         flush();
 
         StorageFigures figures = store.engine().figures();
 
-        long files = bytes("sstables/") + bytes("values/");
+        long files = bytesIn(store.disk(), "sstables/") + bytesIn(store.disk(), "values/");
         assertEquals(files, figures.disk().live() + figures.disk().obsolete());
         assertEquals(files, table(figures, "large").liveBytes(), files * 0.01);
         assertEquals(files, table(figures, "large").flushedBytes(), files * 0.01);
@@ -100,7 +101,7 @@ class EngineFiguresTest {
         fill("data");
         List<Integer> jobs = new ArrayList<>();
         store.disk().onChange(() -> {
-            if (bytes("sstables/") > 0) {
+            if (bytesIn(store.disk(), "sstables/") > 0) {
                 jobs.add(store.engine().jobs().size());
             }
         });
@@ -125,7 +126,7 @@ class EngineFiguresTest {
     @Test
     void removalsAreTombstones() {
         fill("_own");
-        opened("_own").remove(Token.of(key(1)), key(1), Completion.of(done -> {}, EngineFiguresTest::fail));
+        store.table("_own").remove(Token.of(key(1)), key(1), succeeding());
         store.world().settle();
         flush();
         TableFigures table = table(store.engine().figures(), "_own");
@@ -160,8 +161,8 @@ class EngineFiguresTest {
     void snapshotsHoldWhatTheStoreHasNoMore() {
         fill("data");
         flush();
-        long before = bytes("sstables/");
-        store.engine().snapshots().create("s", Completion.of(done -> {}, EngineFiguresTest::fail));
+        long before = bytesIn(store.disk(), "sstables/");
+        store.engine().snapshots().create("s", succeeding());
         store.world().settle();
         assertTrue(store.engine().figures().disk().snapshots() < before);
         for (int run = 0; run < 3; run++) {
@@ -182,7 +183,7 @@ class EngineFiguresTest {
                 List.of("data", "other"),
                 tables.stream().map(TableFigures::name).toList());
         assertEquals(
-                bytes("sstables/"),
+                bytesIn(store.disk(), "sstables/"),
                 tables.stream().mapToLong(TableFigures::liveBytes).sum());
         assertEquals(0, tables.get(0).userBytes());
     }
@@ -201,8 +202,7 @@ class EngineFiguresTest {
         long bytes = 0;
         for (int i = 0; i < KEYS; i++) {
             byte[] record = SetRecords.of(i);
-            Completion<Object> end = Completion.of(done -> {}, EngineFiguresTest::fail);
-            opened(name).append(Token.of(key(i)), key(i), record, Completion.of(end::onResult, end::onFailure));
+            store.table(name).append(Token.of(key(i)), key(i), record, succeeding());
             bytes += key(i).length + record.length;
         }
         store.world().settle();
@@ -215,22 +215,7 @@ class EngineFiguresTest {
     }
 
     private void read(String name, int i) {
-        List<Object> answers = new ArrayList<>();
-        opened(name).read(Token.of(key(i)), key(i), Completion.of(answers::add, EngineFiguresTest::fail));
-        while (answers.isEmpty()) {
-            assertTrue(store.world().step(), "a read never ended");
-        }
-    }
-
-    private long bytes(String prefix) {
-        return store.disk().contents().entrySet().stream()
-                .filter(file -> file.getKey().startsWith(prefix))
-                .mapToLong(file -> file.getValue().length)
-                .sum();
-    }
-
-    private Table opened(String name) {
-        return store.engine().openTable(new TableSpec(name, new SetRecords()));
+        store.world().read(store.table(name), key(i));
     }
 
     private static TableFigures table(StorageFigures figures, String name) {
@@ -238,13 +223,5 @@ class EngineFiguresTest {
                 .filter(table -> table.name().equals(name))
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -10,7 +10,6 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.testkit.Seed;
@@ -26,6 +25,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** The engine beside a naive model: random operations, interleavings of threads, reopenings and power cuts. */
@@ -87,13 +87,13 @@ class EngineModelTest {
         Map<String, Table> tables = new TreeMap<>();
         // At times a table stays unopened for a life: its records must wait in the log.
         if (random.nextInt(4) > 0) {
-            tables.put(OWN, engine.engine().openTable(new TableSpec(OWN, new SetRecords())));
+            tables.put(OWN, engine.table(OWN, new SetRecords()));
         }
-        tables.put(DATA, engine.engine().openTable(new TableSpec(DATA, new SetRecords())));
+        tables.put(DATA, engine.table(DATA, new SetRecords()));
         for (Durability durability : List.of(Durability.WRITTEN, Durability.MEMORY)) {
             String name = durability.name().toLowerCase(Locale.ROOT);
             TableOptions options = TableOptions.DEFAULT.with(durability);
-            tables.put(name, engine.engine().openTable(new TableSpec(name, new SetRecords(), options)));
+            tables.put(name, engine.table(name, new SetRecords(), options));
         }
         return tables;
     }
@@ -163,7 +163,7 @@ class EngineModelTest {
         int limit = 1 + random.nextInt(20);
         while (true) {
             List<List<Entry>> answers = new ArrayList<>();
-            table.scan(from, new Token(-1, -1), after, limit, Completion.of(answers::add, EngineModelTest::fail));
+            table.scan(from, new Token(-1, -1), after, limit, Completion.of(answers::add, Assertions::fail));
             while (answers.isEmpty()) {
                 assertTrue(world.step(), "a scan never ended");
             }
@@ -176,9 +176,5 @@ class EngineModelTest {
             from = entries.get(limit - 1).token();
             after = Optional.of(entries.get(limit - 1).key());
         }
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
     }
 }

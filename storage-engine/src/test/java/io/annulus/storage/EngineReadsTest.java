@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -10,44 +11,31 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.spi.storage.MemoryReads;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What reads cost: which of them read files, and which are answered at once. */
-class EngineReadsTest {
+class EngineReadsTest extends EngineFixture {
 
     private static final int KEYS = 20;
 
-    private final Random random = Seed.random("EngineReadsTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private final List<Object> outcomes = new ArrayList<>();
-    private SimulatedEngine engine;
     private Table table;
 
     @BeforeEach
     void oneSortedTableOfOneBlock() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
-        table = engine.engine().openTable(new TableSpec("data", new SetRecords()));
+        table = start().table();
         for (int i = 0; i < KEYS; i++) {
             append(i);
         }
-        flush();
+        settleAndFlush();
     }
 
     @Test
@@ -111,7 +99,7 @@ class EngineReadsTest {
         read(1);
         world.settle();
         append(1);
-        flush();
+        settleAndFlush();
         outcomes.clear();
         read(1);
         world.settle();
@@ -142,7 +130,7 @@ class EngineReadsTest {
                 new Token(0, 0), new Token(-1, -1), Optional.empty(), 100, Completion.of(scanned::add, outcomes::add));
         for (int i = 0; i < 20; i++) {
             append(i);
-            flush();
+            settleAndFlush();
         }
         assertEquals(KEYS, scanned.get(0).size());
         assertTrue(engine.engine().status().sstables() < 20);
@@ -158,17 +146,14 @@ class EngineReadsTest {
             for (int i = 0; i < KEYS; i++) {
                 append(i);
             }
-            flush();
+            settleAndFlush();
             assertTrue(engine.engine().status().sstables() < 50, "never merged");
         }
     }
 
     @Test
     void aDamagedBlockFailsAllThatWaitForItAndIsNotCached() throws IOException {
-        String file = disk.contents().keySet().stream()
-                .filter(name -> name.endsWith(".sst"))
-                .findFirst()
-                .orElseThrow();
+        String file = sstables().get(0);
         byte[] intact = disk.contents().get(file).clone();
         byte[] damaged = intact.clone();
         damaged[9] ^= 1;
@@ -189,20 +174,10 @@ class EngineReadsTest {
         table.append(Token.of(key(i)), key(i), SetRecords.of(i), Completion.of(done -> {}, outcomes::add));
     }
 
-    private void flush() {
-        world.settle();
-        engine.engine().flush();
-        world.settle();
-    }
-
     private void read(int i) {
         table.read(
                 Token.of(key(i)),
                 key(i),
                 Completion.of(record -> outcomes.add(SetRecords.numbers(record.orElseThrow())), outcomes::add));
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
     }
 }

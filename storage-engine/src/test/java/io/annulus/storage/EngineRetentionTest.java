@@ -1,5 +1,7 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
@@ -7,37 +9,26 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * Options of a table at work in the engine: records that run out; a tuning and a compression that are changed while it is used.
  */
-class EngineRetentionTest {
+class EngineRetentionTest extends EngineFixture {
 
     private static final int KEYS = 8;
 
-    private final Random random = Seed.random("EngineRetentionTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
-
     @BeforeEach
     void open() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
+        start();
     }
 
     @Test
@@ -86,19 +77,15 @@ class EngineRetentionTest {
     }
 
     private Table open(TableOptions options) {
-        return engine.engine().openTable(new TableSpec("data", new SetRecords(), options));
+        return engine.table("data", new SetRecords(), options);
     }
 
     private void rounds(Table table, int rounds, int from) {
         for (int round = 0; round < rounds; round++) {
             for (int i = from; i < from + KEYS; i++) {
-                table.append(Token.of(key(i)), key(i), SetRecords.of(round), Completion.of(done -> {}, failure -> {
-                    throw new AssertionError(failure);
-                }));
+                table.append(Token.of(key(i)), key(i), SetRecords.of(round), succeeding());
             }
-            world.settle();
-            engine.engine().flush();
-            world.settle();
+            settleAndFlush();
         }
     }
 
@@ -109,15 +96,10 @@ class EngineRetentionTest {
                     Token.of(key(i)),
                     key(i),
                     Completion.of(
-                            record -> record.ifPresent(bytes -> found.add(SetRecords.numbers(bytes))), failure -> {
-                                throw new AssertionError(failure);
-                            }));
+                            record -> record.ifPresent(bytes -> found.add(SetRecords.numbers(bytes))),
+                            Assertions::fail));
         }
         world.settle();
         return found.size();
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,5 +1,7 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.testkit.DiskContents.pathsIn;
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,9 +15,6 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.StorageFullException;
-import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.file.CheckedFile;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.identity.Identity;
@@ -26,7 +25,6 @@ import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedDirectory;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -191,7 +189,7 @@ class EngineSnapshotsTest {
         write(original, 1);
         create("first");
         DirectoryEngine partial = DirectoryEngine.copyOf(original.disk(), "first");
-        String file = fileOf(partial.disk(), "sstables/");
+        String file = pathsIn(partial.disk(), "sstables/").get(0);
         partial.disk().delete(file);
         refused(partial, file);
         DirectoryEngine mixed = DirectoryEngine.copyOf(original.disk(), "first");
@@ -247,9 +245,7 @@ class EngineSnapshotsTest {
             long storeId = engine.engine().identity().storeId();
             engine.engine().snapshots().restore("first", isLatest, recorded());
             engine.world().settle();
-            engine.world().crash();
-            engine.disk().cutPower();
-            engine.disk().powerOn();
+            engine.world().cutPower(engine.disk());
             engine.disk().cutAfter(cut, () -> {});
             try {
                 engine.open();
@@ -300,10 +296,10 @@ class EngineSnapshotsTest {
     @Test
     void aSnapshotHoldsLargeRecordsToo() throws IOException {
         long[] numbers = LongStream.range(0, EngineConfig.SEPARATE_BYTES).toArray();
-        table(original).append(Token.of(key(1)), key(1), SetRecords.of(numbers), recorded());
+        original.table("data").append(Token.of(key(1)), key(1), SetRecords.of(numbers), recorded());
         original.world().settle();
         create("first");
-        fileOf(original.disk(), "snapshots/first/values/");
+        pathsIn(original.disk(), "snapshots/first/values/").get(0);
         assertArrayEquals(
                 SetRecords.of(numbers),
                 read(DirectoryEngine.of(original.disk(), "first"), 1).orElseThrow());
@@ -389,10 +385,10 @@ class EngineSnapshotsTest {
     void aSnapshotCanBeTakenAfterALostSSTableWasRepaired() throws IOException {
         write(original, 1);
         create("first");
-        original.disk().delete(fileOf(original.disk(), "sstables/"));
+        original.disk().delete(pathsIn(original.disk(), "sstables/").get(0));
         original.disk().syncFolder("sstables");
         original.reopen();
-        table(original);
+        original.table("data");
         Token token = Token.of(key(1));
         List<Entry> records = List.of(new Entry(token, key(1), SetRecords.of(1)));
         original.engine().integrity().heal("data", token, token, records, recorded());
@@ -412,13 +408,6 @@ class EngineSnapshotsTest {
         original.disk().setUsableBytes(Long.MAX_VALUE);
         write(original, 2);
         assertTrue(read(original, 2).isPresent());
-    }
-
-    private static String fileOf(SimulatedFiles disk, String prefix) {
-        return disk.contents().keySet().stream()
-                .filter(path -> path.startsWith(prefix))
-                .findFirst()
-                .orElseThrow();
     }
 
     private void create(String name) {
@@ -447,25 +436,10 @@ class EngineSnapshotsTest {
     }
 
     private void append(DirectoryEngine store, int i) {
-        table(store).append(Token.of(key(i)), key(i), SetRecords.of(i), recorded());
+        store.table("data").append(Token.of(key(i)), key(i), SetRecords.of(i), recorded());
     }
 
     private static Optional<byte[]> read(DirectoryEngine store, int i) {
-        List<Optional<byte[]>> answers = new ArrayList<>();
-        table(store).read(Token.of(key(i)), key(i), Completion.of(answers::add, failure -> {
-            throw new AssertionError(failure);
-        }));
-        while (answers.isEmpty()) {
-            assertTrue(store.world().step(), "a read never ended");
-        }
-        return answers.get(0);
-    }
-
-    private static Table table(DirectoryEngine store) {
-        return store.engine().openTable(new TableSpec("data", new SetRecords()));
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
+        return store.world().read(store.table("data"), key(i));
     }
 }

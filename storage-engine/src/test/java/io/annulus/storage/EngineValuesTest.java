@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -12,12 +13,8 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.simulator.SimulatedFiles;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -27,19 +24,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /** Large records: written once, collected when dead, and never a wrong answer. */
-class EngineValuesTest {
+class EngineValuesTest extends EngineFixture {
 
     private static final int BYTES = 4000;
     private static final String FOLDER = "values/";
 
-    private final Random random = Seed.random("EngineValuesTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
     private final Map<Integer, byte[]> model = new TreeMap<>();
     private long stamps;
 
@@ -59,26 +53,26 @@ class EngineValuesTest {
 
     @Test
     void mergesMovePointersAndNoRecords() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         NavigableMap<String, byte[]> before = new TreeMap<>();
         for (int run = 0; run < 12; run++) {
             for (int i = 0; i < 10; i++) {
                 put(table, 10 * run + i);
             }
-            flush(engine);
+            flushCompletely();
             before.forEach((name, bytes) -> assertArrayEquals(bytes, values().get(name), name));
             before = values();
         }
         assertTrue(engine.engine().status().sstables() < 12, "nothing was merged");
         check(table);
         engine.close(world);
-        check(table(open()));
+        check(table(start()));
     }
 
     @Test
     void aRecordIsWrittenOnceAndTheLogHoldsAPointer() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         for (int i = 0; i < 20; i++) {
             put(table, i);
@@ -90,7 +84,7 @@ class EngineValuesTest {
         assertTrue(others < 20 * BYTES / 4, () -> others + " bytes beside the value file");
         NavigableMap<String, byte[]> before = values();
         assertEquals(1, before.size());
-        flush(engine);
+        flushCompletely();
         assertEquals(before.keySet(), values().keySet());
         assertArrayEquals(before.firstEntry().getValue(), values().firstEntry().getValue());
         check(table);
@@ -98,7 +92,7 @@ class EngineValuesTest {
 
     @Test
     void recordsInTheLogAloneAreReplayedFromTheirValueFile() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         for (int i = 0; i < 20; i++) {
             put(table, i);
@@ -113,7 +107,7 @@ class EngineValuesTest {
 
     @Test
     void damageOfAValueInTheLogIsRefused() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         for (int i = 0; i < 3; i++) {
             put(table, i);
@@ -124,13 +118,13 @@ class EngineValuesTest {
 
     @Test
     void deadRecordsAreCollectedAndLiveOnesNeverLost() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         for (int round = 0; round < 200; round++) {
             for (int i = 0; i < 10; i++) {
                 put(table, random.nextInt(40));
             }
-            flush(engine);
+            flushCompletely();
             if (round % 20 == 0) {
                 check(table);
             }
@@ -143,18 +137,18 @@ class EngineValuesTest {
         assertTrue(bytes < most, () -> bytes + " bytes");
         assertTrue(engine.events().isEmpty());
         engine.close(world);
-        check(table(open()));
+        check(table(start()));
     }
 
     @Test
     void aRunOfMuchGarbageIsRewrittenThoughNothingElseIsToBeMerged() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         for (int run = 0; run < 4; run++) {
             for (int i = 0; i < 10; i++) {
                 put(table, i);
             }
-            flush(engine);
+            flushCompletely();
         }
         assertEquals(1, values().size(), () -> values().keySet().toString());
         check(table);
@@ -162,12 +156,12 @@ class EngineValuesTest {
 
     @Test
     void damageOfAValueIsReportedAndOthersAreRead() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         for (int i = 0; i < 20; i++) {
             put(table, i);
         }
-        flush(engine);
+        flushCompletely();
         String file = values().firstKey();
         disk.flip(file, values().get(file).length / 2, 3);
         int damaged = 0;
@@ -186,18 +180,18 @@ class EngineValuesTest {
 
     @Test
     void aMissingFileIsNeverAnAbsence() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         put(table(engine), 1);
-        flush(engine);
+        flushCompletely();
         engine.close(world);
         disk.delete(values().firstKey());
-        assertInstanceOf(CorruptDataException.class, read(table(open()), 1));
+        assertInstanceOf(CorruptDataException.class, read(table(start()), 1));
     }
 
     /** The files go between the reading of one value and of the next. */
     @Test
     void aReaderWhoseValueFilesAreDeletedMeanwhileLooksAgain() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Runnable[] meanwhile = {() -> {}};
         Newest join = new Newest() {
             @Override
@@ -208,9 +202,9 @@ class EngineValuesTest {
                 return super.join(left, right);
             }
         };
-        Table table = engine.engine().openTable(new TableSpec("data", join));
+        Table table = engine.table("data", join);
         put(table, 1);
-        flush(engine);
+        flushCompletely();
         String oldest = values().firstKey();
         put(table, 1);
         engine.engine().flush();
@@ -218,7 +212,7 @@ class EngineValuesTest {
             assertTrue(world.step(), "no second run");
         }
         byte[] newest = record();
-        table.append(Token.of(key(1)), key(1), newest, Completion.of(done -> {}, EngineValuesTest::fail));
+        table.append(Token.of(key(1)), key(1), newest, succeeding());
         world.settleLog();
         meanwhile[0] = () -> {
             assertTrue(values().containsKey(oldest), "it is gone already");
@@ -226,7 +220,7 @@ class EngineValuesTest {
             assertFalse(values().containsKey(oldest), "it is there still");
         };
         List<Optional<byte[]>> found = new ArrayList<>();
-        table.read(Token.of(key(1)), key(1), Completion.of(found::add, EngineValuesTest::fail));
+        table.read(Token.of(key(1)), key(1), Completion.of(found::add, Assertions::fail));
         world.settleReads();
         assertFalse(values().containsKey(oldest), "nothing came between");
         assertArrayEquals(newest, found.get(0).orElseThrow());
@@ -235,21 +229,17 @@ class EngineValuesTest {
 
     @Test
     void smallRecordsMakeNoFile() throws IOException {
-        SimulatedEngine engine = open();
+        start();
         Table table = table(engine);
         byte[] record = new byte[SimulatedEngine.SEPARATE_BYTES - 1];
-        table.append(Token.of(key(1)), key(1), record, Completion.of(done -> {}, EngineValuesTest::fail));
-        flush(engine);
+        table.append(Token.of(key(1)), key(1), record, succeeding());
+        flushCompletely();
         assertTrue(values().isEmpty());
         assertArrayEquals(record, (byte[]) read(table, 1));
     }
 
-    private SimulatedEngine open() throws IOException {
-        return SimulatedEngine.open(disk, world, 1 << 20);
-    }
-
     private static Table table(SimulatedEngine engine) {
-        return engine.engine().openTable(new TableSpec("data", new Newest()));
+        return engine.table("data", new Newest());
     }
 
     private NavigableMap<String, byte[]> values() {
@@ -265,7 +255,7 @@ class EngineValuesTest {
     private void put(Table table, int i) {
         byte[] record = record();
         List<Durability> acks = new ArrayList<>();
-        table.append(Token.of(key(i)), key(i), record, Completion.of(acks::add, EngineValuesTest::fail));
+        table.append(Token.of(key(i)), key(i), record, Completion.of(acks::add, Assertions::fail));
         world.settle();
         assertEquals(List.of(Durability.SYNCED), acks);
         model.put(i, record);
@@ -277,10 +267,8 @@ class EngineValuesTest {
         return ByteBuffer.wrap(noise).putLong(0, ++stamps).array();
     }
 
-    private void flush(SimulatedEngine engine) {
-        world.settle();
-        engine.engine().flush();
-        world.settle();
+    private void flushCompletely() {
+        settleAndFlush();
         assertTrue(engine.engine().isSettled());
     }
 
@@ -290,22 +278,11 @@ class EngineValuesTest {
 
     /** The record, null for none, or the failure. */
     private Object read(Table table, int i) {
-        List<Object> answers = new ArrayList<>();
-        table.read(
-                Token.of(key(i)),
-                key(i),
-                Completion.of((Optional<byte[]> record) -> answers.add(record.orElse(null)), answers::add));
-        while (answers.isEmpty()) {
-            assertTrue(world.step(), "a read never ended");
-        }
-        return answers.get(0);
+        Object answer = world.answer(table, key(i));
+        return answer instanceof Optional<?> record ? record.orElse(null) : answer;
     }
 
     private static byte[] key(int i) {
         return Arrays.copyOf(("key-" + i).getBytes(StandardCharsets.UTF_8), 16);
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
     }
 }

@@ -4,37 +4,29 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Retention;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A record expires among large ones that never do: these are read for it once, and not by each later merge. */
-class ExpiredOnceTest {
+class ExpiredOnceTest extends EngineFixture {
 
     private static final int LARGE_BYTES = 500;
     private static final int LARGE_RECORDS = 100;
     private static final long EXPIRY = 1000;
 
-    private final Random random = Seed.random("ExpiredOnceTest");
-    private final StepWorld world = new StepWorld(random);
     private final UntilExpiry retention = new UntilExpiry();
-    private SimulatedEngine engine;
     private long rank;
 
     @Test
     void laterMergesAskNothing() throws IOException {
-        engine = SimulatedEngine.open(Seed.disk(random), world, 1 << 26);
+        engine = SimulatedEngine.open(disk, world, 1 << 26);
         for (int key = 0; key < LARGE_RECORDS; key++) {
             append(key, LARGE_BYTES, 0);
         }
@@ -58,21 +50,13 @@ class ExpiredOnceTest {
         }
     }
 
-    private void flush() {
-        engine.engine().flush();
-        world.settle();
-    }
-
     private void append(int number, int length, long expiry) {
         TableOptions options = TableOptions.DEFAULT.withTuning(0).with(retention);
-        Table table = engine.engine().openTable(new TableSpec("data", new Expiring(), options));
+        Table table = engine.table("data", new Expiring(), options);
         byte[] key = ByteBuffer.allocate(Integer.BYTES).putInt(number).array();
         byte[] record =
                 ByteBuffer.allocate(length).putLong(++rank).putLong(expiry).array();
-        table.append(Token.of(key), key, record, Completion.of(done -> {}, failure -> {
-            throw new AssertionError(failure);
-        }));
-        world.settle();
+        world.write(table, key, record);
     }
 
     /** Records that begin with their rank and their expiry. */

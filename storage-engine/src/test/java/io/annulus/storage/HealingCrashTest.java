@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -10,14 +11,12 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
 import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -72,7 +71,7 @@ class HealingCrashTest {
         /** Finds the damage, heals every other key, and merges. */
         void go() {
             for (int i = 0; i < KEYS; i++) {
-                answer(i);
+                world.answer(table, key(i));
             }
             world.settle();
             ranges = engine.engine().integrity().quarantined();
@@ -116,7 +115,7 @@ class HealingCrashTest {
         void check(String when) {
             int unknown = 0;
             for (int i = 0; i < KEYS; i++) {
-                Object answer = answer(i);
+                Object answer = world.answer(table, key(i));
                 boolean isUnknown = answer instanceof CorruptDataException;
                 unknown += isUnknown ? 1 : 0;
                 boolean isGone = answer.equals(Optional.empty()) && !kept.contains(i);
@@ -133,7 +132,7 @@ class HealingCrashTest {
 
         private void open() throws IOException {
             engine = SimulatedEngine.open(disk, world, 1 << 20);
-            table = engine.engine().openTable(new TableSpec(NAME, new SetRecords()));
+            table = engine.table(NAME, new SetRecords());
             world.settle();
         }
 
@@ -145,15 +144,6 @@ class HealingCrashTest {
         private void flush() {
             engine.engine().flush();
             world.settle();
-        }
-
-        private Object answer(int i) {
-            List<Object> answers = new ArrayList<>();
-            table.read(Token.of(key(i)), key(i), Completion.of(answers::add, answers::add));
-            while (answers.isEmpty()) {
-                assertTrue(world.step(), "a read never ended");
-            }
-            return answers.get(0);
         }
     }
 
@@ -179,9 +169,5 @@ class HealingCrashTest {
             assertEquals(List.of(), run.engine.engine().integrity().quarantined());
             run.check("healed after a cut at change " + cut);
         }
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
     }
 }

@@ -1,34 +1,29 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableFigures;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.proof.VersionedRecords;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Merges of a table that nobody writes to any more, and what their jobs tell. */
-class IdleTableTest {
+class IdleTableTest extends EngineFixture {
     private static final int KEYS = 16;
     private static final int SMALL_BYTES = 50;
     private static final int LARGE_BYTES = 4000;
@@ -40,17 +35,13 @@ class IdleTableTest {
             .with((token, key, record, millis) ->
                     millis < EXPIRY || key[0] == 0 ? Optional.of(record) : Optional.empty());
 
-    private final Random random = Seed.random("IdleTableTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
     private TableSpec spec = new TableSpec("data", new VersionedRecords(), EXPIRING);
     private long version;
     private int keys = KEYS;
 
     @BeforeEach
     void open() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
+        start();
     }
 
     @Test
@@ -180,21 +171,15 @@ class IdleTableTest {
 
     private void writeRun(int bytes) {
         fill(bytes);
-        engine.engine().flush();
-        world.settle();
+        flush();
     }
 
     private void fill(int bytes) {
         for (byte i = 0; i < keys; i++) {
             byte[] key = {i};
             byte[] record = VersionedRecords.of(++version, bytes);
-            table().append(Token.of(key), key, record, Completion.of(done -> {}, Assertions::fail));
+            table().append(Token.of(key), key, record, succeeding());
         }
-        world.settle();
-    }
-
-    private void age() {
-        world.ring();
         world.settle();
     }
 

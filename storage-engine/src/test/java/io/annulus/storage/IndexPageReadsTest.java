@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,12 +12,8 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -24,25 +21,19 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
-import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** The engine on an SSTable with several index pages. Keys of 3 kB give each entry a block, so a page covers 64 keys. */
-class IndexPageReadsTest {
+class IndexPageReadsTest extends EngineFixture {
 
     private static final String NAME = "data";
     private static final int KEYS = 200;
     private static final int KEYS_PER_PAGE = 64;
 
-    private final Random random = Seed.random("IndexPageReadsTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
     private Table table;
     private String file;
 
@@ -50,10 +41,7 @@ class IndexPageReadsTest {
     void fill() throws IOException {
         open();
         writeAll();
-        file = disk.contents().keySet().stream()
-                .filter(name -> name.endsWith(".sst"))
-                .findFirst()
-                .orElseThrow();
+        file = sstables().get(0);
     }
 
     @Test
@@ -86,9 +74,7 @@ class IndexPageReadsTest {
         List<Entry> copies = lost.stream()
                 .map(i -> new Entry(token(i), key(i), SetRecords.of(i)))
                 .toList();
-        engine.engine()
-                .integrity()
-                .heal(NAME, range.from(), range.to(), copies, Completion.of(done -> {}, Assertions::fail));
+        engine.engine().integrity().heal(NAME, range.from(), range.to(), copies, succeeding());
         world.settle();
         assertEquals(List.of(), engine.engine().integrity().quarantined());
         assertEquals(List.of(), unreadable());
@@ -121,8 +107,8 @@ class IndexPageReadsTest {
 
     @Test
     void aRestartKeepsTheQuarantineOfABlockThatCoversItsWholeTable() throws IOException {
-        table.append(token(KEYS), key(KEYS), SetRecords.of(KEYS), Completion.of(done -> {}, Assertions::fail));
-        flush();
+        table.append(token(KEYS), key(KEYS), SetRecords.of(KEYS), succeeding());
+        settleAndFlush();
         String newest = disk.contents().descendingKeySet().stream()
                 .filter(name -> name.endsWith(".sst"))
                 .findFirst()
@@ -172,21 +158,15 @@ class IndexPageReadsTest {
 
     private void open() throws IOException {
         engine = SimulatedEngine.withShards(disk, world, 1 << 20);
-        table = engine.engine().openTable(new TableSpec(NAME, new SetRecords()));
+        table = engine.table(NAME, new SetRecords());
         world.settle();
     }
 
     private void writeAll() {
         for (int i = 0; i < KEYS; i++) {
-            table.append(token(i), key(i), SetRecords.of(i), Completion.of(done -> {}, Assertions::fail));
+            table.append(token(i), key(i), SetRecords.of(i), succeeding());
         }
-        flush();
-    }
-
-    private void flush() {
-        world.settle();
-        engine.engine().flush();
-        world.settle();
+        settleAndFlush();
     }
 
     private static Token token(int i) {

@@ -10,37 +10,27 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
-import io.annulus.storage.testkit.Seed;
-import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Reads of records in value files, on the loop and from memory. */
-class LargeReadsTest {
+class LargeReadsTest extends EngineFixture {
 
     private static final byte[] KEY = {1, 2, 3};
 
     /** Fits the simulated cache. */
     private static final int BYTES = 3000;
 
-    private final Random random = Seed.random("LargeReadsTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
     private Table table;
 
     /** Whether no record passes any more. */
@@ -64,8 +54,7 @@ class LargeReadsTest {
 
     @BeforeEach
     void open() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
-        table = engine.engine().openTable(new TableSpec("data", new Greatest()));
+        table = start().table("data", new Greatest());
     }
 
     @Test
@@ -126,8 +115,7 @@ class LargeReadsTest {
     private byte[] put(int first) {
         byte[] record = record(first);
         append(record);
-        engine.engine().flush();
-        world.settle();
+        flush();
         return record;
     }
 
@@ -140,14 +128,11 @@ class LargeReadsTest {
     }
 
     private void append(byte[] record) {
-        table.append(Token.of(KEY), KEY, record.clone(), Completion.of(done -> {}, failure -> {
-            throw new AssertionError(failure);
-        }));
-        world.settle();
+        world.write(table, KEY, record.clone());
     }
 
     private byte[] read() {
-        return TableModel.read(table, world, KEY).orElseThrow();
+        return world.read(table, KEY).orElseThrow();
     }
 
     private MemoryRead fromMemory() {

@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -11,19 +12,11 @@ import io.annulus.api.storage.StorageFencedException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -33,17 +26,13 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Large records that find no room or no descriptor beside the log: refused without effect, and taken once there is some. */
-class LargeScarcityTest {
+class LargeScarcityTest extends EngineFixture {
 
-    private final Random random = Seed.random("LargeScarcityTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private final Map<Integer, Object> outcomes = new TreeMap<>();
-    private SimulatedEngine engine;
+    private final Map<Integer, Object> byKey = new TreeMap<>();
 
     @BeforeEach
     void open() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
+        start();
     }
 
     @ParameterizedTest
@@ -111,7 +100,7 @@ class LargeScarcityTest {
         disk.setFullAtSync(false);
         if (pointed) {
             // Nobody knows any more whether the disk gets the value that the log points to.
-            assertInstanceOf(StorageFencedException.class, outcomes.get(3));
+            assertInstanceOf(StorageFencedException.class, byKey.get(3));
         } else {
             requireRefused(3);
             requireSoundAfter(synced, Durability.SYNCED);
@@ -119,7 +108,7 @@ class LargeScarcityTest {
     }
 
     private void requireRefused(int key) {
-        StorageFullException refusal = assertInstanceOf(StorageFullException.class, outcomes.get(key));
+        StorageFullException refusal = assertInstanceOf(StorageFullException.class, byKey.get(key));
         assertTrue(refusal.getMessage().contains("free some disk space"), refusal::getMessage);
     }
 
@@ -129,28 +118,25 @@ class LargeScarcityTest {
         appendLarge(table, 8);
         append(table, 9, 3);
         world.settle();
-        world.ring();
-        world.settle();
-        assertInstanceOf(Durability.class, outcomes.get(8));
-        assertInstanceOf(Durability.class, outcomes.get(9));
+        age();
+        assertInstanceOf(Durability.class, byKey.get(8));
+        assertInstanceOf(Durability.class, byKey.get(9));
         requireAcked(table);
-        engine.engine().flush();
-        world.settle();
+        flush();
         requireAcked(table);
         engine = SimulatedEngine.openAfterPowerCut(disk, world);
         requireAcked(table(durability));
         assertEquals(List.of(), engine.events());
-        outcomes.clear();
+        byKey.clear();
     }
 
     private void requireAcked(Table table) {
-        outcomes.forEach((key, outcome) ->
-                assertEquals(outcome instanceof Durability, read(table, key).isPresent(), "key " + key));
+        byKey.forEach((key, outcome) -> assertEquals(
+                outcome instanceof Durability, world.read(table, key(key)).isPresent(), "key " + key));
     }
 
     private Table table(Durability durability) {
-        return engine.engine()
-                .openTable(new TableSpec("as-" + durability, new SetRecords(), TableOptions.DEFAULT.with(durability)));
+        return engine.table("as-" + durability, new SetRecords(), TableOptions.DEFAULT.with(durability));
     }
 
     private void appendLarge(Table table, int key) {
@@ -163,19 +149,6 @@ class LargeScarcityTest {
                 Token.of(key(key)),
                 key(key),
                 record,
-                Completion.of(done -> outcomes.put(key, done), failure -> outcomes.put(key, failure)));
-    }
-
-    private Optional<?> read(Table table, int key) {
-        List<Object> answers = new ArrayList<>();
-        table.read(Token.of(key(key)), key(key), Completion.of(answers::add, answers::add));
-        while (answers.isEmpty()) {
-            assertTrue(world.step(), "a read never ended");
-        }
-        return assertInstanceOf(Optional.class, answers.get(0));
-    }
-
-    private static byte[] key(int key) {
-        return ("key-" + key).getBytes(StandardCharsets.UTF_8);
+                Completion.of(done -> byKey.put(key, done), failure -> byKey.put(key, failure)));
     }
 }

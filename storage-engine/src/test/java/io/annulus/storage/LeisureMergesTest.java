@@ -1,35 +1,26 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
+import static io.annulus.storage.testkit.DiskContents.bytesIn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableFigures;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.proof.VersionedRecords;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Disk space is given back once memtables are written out before they are full. */
-class LeisureMergesTest {
+class LeisureMergesTest extends EngineFixture {
 
     private static final int KEYS = 16_000;
     private static final int SMALL_BYTES = 150;
     private static final int LARGE_BYTES = 4000;
     private static final int UNDER_WAY = 200;
-
-    private final Random random = Seed.random("LeisureMergesTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
 
     @Test
     void whatWasOverwrittenGoesWhenNobodyWritesMuch() throws IOException {
@@ -65,8 +56,7 @@ class LeisureMergesTest {
         world.settle();
         assertTrue(figures().spaceAmplification() > 1.8, () -> figures().toString());
 
-        world.ring();
-        world.settle();
+        age();
 
         assertTrue(figures().spaceAmplification() < 1.3, () -> figures().toString());
     }
@@ -82,10 +72,7 @@ class LeisureMergesTest {
             fill(version, 600, LARGE_BYTES);
         }
         flush();
-        long values = disk.contents().entrySet().stream()
-                .filter(file -> file.getKey().startsWith("values/"))
-                .mapToLong(file -> file.getValue().length)
-                .sum();
+        long values = bytesIn(disk, "values/");
         assertTrue(values < 600 * LARGE_BYTES * 5L / 4, () -> values + " bytes of values");
     }
 
@@ -98,9 +85,7 @@ class LeisureMergesTest {
         for (int i = 0; i < keys; i++) {
             byte[] key = ByteBuffer.allocate(Integer.BYTES).putInt(i).array();
             byte[] record = VersionedRecords.of(version * KEYS + i, length);
-            table.append(Token.of(key), key, record, Completion.of(done -> {}, failure -> {
-                throw new AssertionError("a write failed", failure);
-            }));
+            table.append(Token.of(key), key, record, succeeding());
             if (i % UNDER_WAY == 0) {
                 world.settle();
             }
@@ -108,13 +93,8 @@ class LeisureMergesTest {
         world.settle();
     }
 
-    private void flush() {
-        engine.engine().flush();
-        world.settle();
-    }
-
     private Table table() {
-        return engine.engine().openTable(new TableSpec("data", new VersionedRecords()));
+        return engine.table("data", new VersionedRecords());
     }
 
     private TableFigures figures() {

@@ -1,12 +1,12 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.testkit.DiskContents.pathsIn;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
@@ -17,8 +17,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
-import java.util.Set;
-import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** File descriptors that end amid a merge. */
@@ -36,7 +34,7 @@ class MergeScarcityTest {
         for (int steps = 0; !isMerged; steps++) {
             SimulatedFiles files = Seed.disk(random);
             SimulatedEngine engine = SimulatedEngine.open(files, world, 1 << 20);
-            Table table = table(engine.engine());
+            Table table = engine.table();
             for (int run = 0; run < RUNS; run++) {
                 fill(table);
                 engine.engine().flush();
@@ -47,11 +45,11 @@ class MergeScarcityTest {
             while (engine.engine().status().sstables() <= RUNS) {
                 assertTrue(world.step(), "no merge is due");
             }
-            Set<String> inputs = tables(files);
+            List<String> inputs = pathsIn(files, "sstables/");
             for (int step = 0; step < steps; step++) {
                 world.step();
             }
-            isMerged = Collections.disjoint(tables(files), inputs);
+            isMerged = Collections.disjoint(pathsIn(files, "sstables/"), inputs);
             files.setOutOfDescriptors(true);
             world.settle();
             files.setOutOfDescriptors(false);
@@ -60,15 +58,12 @@ class MergeScarcityTest {
                 world.settle();
             }
             assertEquals(List.of(), engine.events(), "after " + steps + " steps");
-            assertEquals(engine.engine().status().sstables(), tables(files).size(), "after " + steps + " steps");
+            assertEquals(
+                    engine.engine().status().sstables(),
+                    pathsIn(files, "sstables/").size(),
+                    "after " + steps + " steps");
             world.crash();
         }
-    }
-
-    private static Set<String> tables(SimulatedFiles files) {
-        return files.contents().keySet().stream()
-                .filter(path -> path.startsWith("sstables/"))
-                .collect(Collectors.toSet());
     }
 
     /** More than goes into two tables. */
@@ -82,9 +77,5 @@ class MergeScarcityTest {
                     Completion.of(done -> {}, failure -> {}));
         }
         world.settle();
-    }
-
-    private static Table table(LsmEngine engine) {
-        return engine.openTable(new TableSpec("data", new SetRecords()));
     }
 }

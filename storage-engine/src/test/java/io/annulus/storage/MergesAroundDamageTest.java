@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,19 +10,14 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -29,7 +25,7 @@ import org.junit.jupiter.api.Test;
  * What lies behind a damaged table may be merged with newer ones that share no token with it. What was deleted there stays deleted when the
  * damage is healed by peers that have forgotten the deletes.
  */
-class MergesAroundDamageTest {
+class MergesAroundDamageTest extends EngineFixture {
 
     private static final String NAME = "_data";
     private static final int KEYS = 300;
@@ -44,10 +40,6 @@ class MergesAroundDamageTest {
 
     private static final TableOptions FEW_MERGES = TableOptions.DEFAULT.withTuning(TableOptions.LEAST_TUNING);
 
-    private final Random random = Seed.random("MergesAroundDamageTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
     private Table table;
 
     /** Keys of the lower tokens are written and deleted, those of the upper ones are written later. */
@@ -88,11 +80,11 @@ class MergesAroundDamageTest {
             lower.forEach(key -> append(key, 1));
             flush();
         }
-        lower.forEach(key -> table.remove(Token.of(key), key, Completion.of(done -> {}, MergesAroundDamageTest::fail)));
+        lower.forEach(key -> table.remove(Token.of(key), key, succeeding()));
         byToken.subList(KEYS, KEYS + LARGE_RECORDS)
                 .forEach(key -> append(key, random.longs(16).toArray()));
         flush();
-        return files().get(RUNS);
+        return sstables().get(RUNS);
     }
 
     private void writeAndMergeAround() {
@@ -100,15 +92,15 @@ class MergesAroundDamageTest {
             upper.forEach(key -> append(key, 1));
             flush();
         }
-        int before = files().size();
+        int before = sstables().size();
         open(TableOptions.DEFAULT.withTuning(1));
         world.settle();
-        assertTrue(files().size() < before, "nothing was merged");
+        assertTrue(sstables().size() < before, "nothing was merged");
     }
 
     /** Finds the damage by reading. */
     private QuarantinedRange find() {
-        lower.forEach(this::answer);
+        lower.forEach(key -> settledAnswer(table, key));
         List<QuarantinedRange> found = engine.engine().integrity().quarantined();
         assertEquals(1, found.size(), found::toString);
         return found.get(0);
@@ -127,10 +119,13 @@ class MergesAroundDamageTest {
         for (int merges = 0; merges < 3; merges++) {
             for (byte[] key : lower) {
                 assertEquals(
-                        Optional.empty(), answer(key), () -> new String(key, StandardCharsets.UTF_8) + " came back");
+                        Optional.empty(),
+                        settledAnswer(table, key),
+                        () -> new String(key, StandardCharsets.UTF_8) + " came back");
             }
             for (byte[] key : upper) {
-                assertTrue(assertInstanceOf(Optional.class, answer(key)).isPresent());
+                assertTrue(assertInstanceOf(Optional.class, settledAnswer(table, key))
+                        .isPresent());
             }
             for (int run = 0; run < RUNS; run++) {
                 upper.forEach(key -> append(key, 2));
@@ -140,37 +135,11 @@ class MergesAroundDamageTest {
     }
 
     private void open(TableOptions options) {
-        table = engine.engine().openTable(new TableSpec(NAME, new SetRecords(), options));
+        table = engine.table(NAME, new SetRecords(), options);
         world.settle();
     }
 
     private void append(byte[] key, long... numbers) {
-        table.append(
-                Token.of(key), key, SetRecords.of(numbers), Completion.of(done -> {}, MergesAroundDamageTest::fail));
-        world.settle();
-    }
-
-    private void flush() {
-        engine.engine().flush();
-        world.settle();
-    }
-
-    private Object answer(byte[] key) {
-        List<Object> answers = new ArrayList<>();
-        table.read(Token.of(key), key, Completion.of(answers::add, answers::add));
-        world.settle();
-        return answers.get(0);
-    }
-
-    /** Oldest first. */
-    private List<String> files() {
-        return disk.contents().keySet().stream()
-                .filter(name -> name.endsWith(".sst"))
-                .sorted()
-                .toList();
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
+        world.write(table, key, SetRecords.of(numbers));
     }
 }

@@ -1,42 +1,29 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.proof.VersionedRecords;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** What a table says of the records of earlier lives. */
-class MostRankTest {
+class MostRankTest extends EngineFixture {
 
     private static final int RECORD_BYTES = 40;
 
-    private final Random random = Seed.random("MostRankTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-
     private Table open() throws IOException {
-        SimulatedEngine engine = SimulatedEngine.openAfterPowerCut(disk, world);
-        return engine.engine().openTable(new TableSpec("data", new VersionedRecords()));
+        engine = SimulatedEngine.openAfterPowerCut(disk, world);
+        return engine.table("data", new VersionedRecords());
     }
 
     private void append(Table table, int key, long rank) {
         byte[] bytes = {(byte) key};
-        table.append(
-                Token.of(bytes), bytes, VersionedRecords.of(rank, RECORD_BYTES), Completion.of(done -> {}, failure -> {
-                    throw new AssertionError(failure);
-                }));
-        world.settle();
+        world.write(table, bytes, VersionedRecords.of(rank, RECORD_BYTES));
     }
 
     /** Until they lie in a sorted table it is not known what the log held. */
@@ -64,9 +51,7 @@ class MostRankTest {
         Table second = open();
         world.settle();
         byte[] key = {2};
-        second.remove(Token.of(key), key, Completion.of(done -> {}, failure -> {
-            throw new AssertionError(failure);
-        }));
+        second.remove(Token.of(key), key, succeeding());
         world.settle();
         Table third = open();
         world.settle();

@@ -72,7 +72,7 @@ class NewestSegmentTest {
         engine.world().settle();
         engine.disk().setUsableBytes(Long.MAX_VALUE);
         for (int life = 0; life < 3; life++) {
-            kill();
+            engine.kill();
             engine.open();
         }
         assertEquals(0, segments().size());
@@ -85,9 +85,7 @@ class NewestSegmentTest {
     }
 
     private String deleteFileOfNewest() throws IOException {
-        engine.world().crash();
-        engine.disk().cutPower();
-        engine.disk().powerOn();
+        engine.world().cutPower(engine.disk());
         String newest = segments().get(segments().size() - 1);
         assertTrue(engine.disk().list("").contains(NewestSegment.PREFIX + Long.parseLong(newest)));
         for (String file : engine.disk().list("log/" + newest)) {
@@ -99,12 +97,6 @@ class NewestSegmentTest {
     private void assertRefused(String newest) {
         CorruptDataException error = assertThrows(CorruptDataException.class, engine::open);
         assertTrue(error.getMessage().contains("segment " + Long.parseLong(newest)), error.getMessage());
-    }
-
-    private void kill() {
-        engine.world().crash();
-        engine.disk().kill();
-        engine.disk().powerOn();
     }
 
     private List<String> segments() throws IOException {

@@ -9,26 +9,19 @@ import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.proof.VersionedRecords;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Large records that wait for the log, beside a packing thread that comes to none, some or all of them. */
-class PackedAheadWritesTest {
+class PackedAheadWritesTest extends EngineFixture {
     private static final int WRITES = 5;
 
-    private final Random random = Seed.random("PackedAheadWritesTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
     private final List<Runnable> packing = new ArrayList<>();
     private final List<byte[]> acknowledged = new ArrayList<>();
 
@@ -55,8 +48,7 @@ class PackedAheadWritesTest {
         Table reopened = again.openTable(spec);
         for (byte i = 0; i < WRITES; i++) {
             byte[] key = {i};
-            assertArrayEquals(
-                    acknowledged.get(i), TableModel.read(reopened, world, key).orElseThrow());
+            assertArrayEquals(acknowledged.get(i), world.read(reopened, key).orElseThrow());
         }
     }
 }

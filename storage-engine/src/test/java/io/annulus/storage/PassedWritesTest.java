@@ -80,7 +80,7 @@ class PassedWritesTest {
 
         assertEquals(2, endedWhileBegun);
         assertEquals(0, engine.status().memtableBytes());
-        assertTrue(TableModel.read(table, world, PASSED).isPresent());
+        assertTrue(world.read(table, PASSED).isPresent());
     }
 
     /** What a cut leaves holds the writes up to some one, and all of them once the old segment is synced. */
@@ -214,7 +214,7 @@ class PassedWritesTest {
         LsmEngine next = SimulatedEngine.open(left, nextWorld, 1 << 20).engine();
         Table replayed = next.openTable(new TableSpec("data", new SetRecords()));
         return Stream.of(new byte[] {0}, PASSED, new byte[] {2})
-                .filter(key -> TableModel.read(replayed, nextWorld, key).isPresent())
+                .filter(key -> nextWorld.read(replayed, key).isPresent())
                 .map(key -> (int) key[0])
                 .toList();
     }

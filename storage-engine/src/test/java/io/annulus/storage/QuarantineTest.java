@@ -1,5 +1,7 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -13,50 +15,40 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.sstable.SSTable;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A damaged block stands for its own tokens alone, until these are healed; nothing that it hid comes back. */
-class QuarantineTest {
+class QuarantineTest extends EngineFixture {
 
     private static final String NAME = "_data";
     private static final int KEYS = 900;
     private static final long OLD = 1;
     private static final long NEW = 2;
 
-    private final Random random = Seed.random("QuarantineTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
     private final List<QuarantinedRange> told = new ArrayList<>();
-    private SimulatedEngine engine;
     private Table table;
 
     @Test
     void onlyTheTokensOfTheBlockAreUnknown() throws IOException {
-        open();
         writeAll(OLD);
-        damage(file(0), 100);
+        damage(sstables().get(0), 100);
         Set<Integer> unknown = unknown();
         assertTrue(unknown.size() > 5 && unknown.size() < KEYS / 3, () -> unknown.size() + " unknown");
         List<QuarantinedRange> ranges = engine.engine().integrity().quarantined();
@@ -70,9 +62,8 @@ class QuarantineTest {
 
     @Test
     void scansThatDoNotTouchTheRangeGoOn() throws IOException {
-        open();
         writeAll(OLD);
-        damage(file(0), 5000);
+        damage(sstables().get(0), 5000);
         TokenRange range = range(quarantined());
         Token before = TokenRange.before(range.from());
         Token after = new Token(range.to().high(), range.to().low() + 1);
@@ -85,13 +76,12 @@ class QuarantineTest {
 
     @Test
     void anOlderVersionThatTheDamageMightHideIsNeverGiven() throws IOException {
-        open();
         writeAll(OLD);
         removeAll();
-        damage(file(1), 50);
+        damage(sstables().get(1), 50);
         TokenRange range = range(quarantined());
         for (int i = 0; i < KEYS; i++) {
-            Object answer = answer(i);
+            Object answer = world.answer(table, key(i));
             assertTrue(
                     range.contains(Token.of(key(i)))
                             ? answer instanceof CorruptDataException
@@ -102,9 +92,8 @@ class QuarantineTest {
 
     @Test
     void theQuarantineIsKnownAfterARestartBeforeAnyoneReads() throws IOException {
-        open();
         writeAll(OLD);
-        damage(file(0), 100);
+        damage(sstables().get(0), 100);
         List<QuarantinedRange> before = List.of(quarantined());
         world.settle();
         reopen();
@@ -114,13 +103,12 @@ class QuarantineTest {
 
     @Test
     void whatCanBeReadAgainAfterARestartIsForgotten() throws IOException {
-        open();
         writeAll(OLD);
-        byte[] sound = disk.contents().get(file(0)).clone();
-        damage(file(0), 100);
+        byte[] sound = disk.contents().get(sstables().get(0)).clone();
+        damage(sstables().get(0), 100);
         quarantined();
         world.settle();
-        disk.overwrite(file(0), sound);
+        disk.overwrite(sstables().get(0), sound);
         reopen();
         assertEquals(List.of(), engine.engine().integrity().quarantined());
         assertEquals(Set.of(), unknown());
@@ -128,9 +116,8 @@ class QuarantineTest {
 
     @Test
     void healingLiftsTheQuarantineForGood() throws IOException {
-        open();
         writeAll(OLD);
-        String file = file(0);
+        String file = sstables().get(0);
         damage(file, 100);
         TokenRange range = range(quarantined());
         Set<Integer> unknown = unknown();
@@ -158,10 +145,9 @@ class QuarantineTest {
     /** The damaged block held removals; peers hold nothing of these keys any more. */
     @Test
     void whatADamagedRemovalHidDoesNotComeBackByHealing() throws IOException {
-        open();
         writeAll(OLD);
         removeAll();
-        damage(file(1), 50);
+        damage(sstables().get(1), 50);
         assertEquals(1, heal(range(quarantined()), List.of()));
         checkAbsent();
         reopen();
@@ -178,9 +164,8 @@ class QuarantineTest {
 
     @Test
     void partOfARangeCanBeHealed() throws IOException {
-        open();
         writeAll(OLD);
-        damage(file(0), 100);
+        damage(sstables().get(0), 100);
         TokenRange range = range(quarantined());
         Set<Integer> unknown = unknown();
         Token middle = Token.of(key(unknown.stream()
@@ -200,9 +185,8 @@ class QuarantineTest {
 
     @Test
     void aHealingThatIsRefusedLeavesTheQuarantine() throws IOException {
-        open();
         writeAll(OLD);
-        damage(file(0), 100);
+        damage(sstables().get(0), 100);
         TokenRange range = range(quarantined());
         disk.setFailsSync(true);
         List<Object> ends = new ArrayList<>();
@@ -216,10 +200,9 @@ class QuarantineTest {
 
     @Test
     void remainsAreWhatCanBeRead() throws IOException {
-        open();
         writeAll(OLD);
         writeAll(NEW);
-        damage(file(1), 100);
+        damage(sstables().get(1), 100);
         TokenRange range = range(quarantined());
         List<Object> ends = new ArrayList<>();
         engine.engine()
@@ -234,35 +217,33 @@ class QuarantineTest {
 
     @Test
     void aRunThatIsGoneStandsForItsRangeAndTheOthersAreRead() throws IOException {
-        open();
         writeAll(OLD);
         append(KEYS, NEW);
         flush();
         engine.close(world);
-        byte[] content = disk.contents().get(file(1));
-        disk.overwrite(file(1), new byte[0]);
+        byte[] content = disk.contents().get(sstables().get(1));
+        disk.overwrite(sstables().get(1), new byte[0]);
         engine = SimulatedEngine.open(disk, world, 1 << 20, true);
-        table = engine.engine().openTable(new TableSpec(NAME, new SetRecords()));
+        table = engine.table(NAME, new SetRecords());
         world.settle();
-        assertInstanceOf(CorruptDataException.class, answer(KEYS));
+        assertInstanceOf(CorruptDataException.class, world.answer(table, key(KEYS)));
         assertEquals(1, engine.engine().integrity().quarantined().size());
         for (int i = 0; i < KEYS; i++) {
-            assertTrue(answer(i) instanceof Optional<?> found && found.isPresent(), "key " + i);
+            assertTrue(world.answer(table, key(i)) instanceof Optional<?> found && found.isPresent(), "key " + i);
         }
         engine.close(world);
-        disk.overwrite(file(1), content);
+        disk.overwrite(sstables().get(1), content);
     }
 
     /** Nothing is known of it but what the manifest says. */
     @Test
     void aRunWithoutItsIndexIsMergedAwayOnceItsRangeIsHealed() throws IOException {
-        open();
         writeAll(OLD);
-        String file = file(0);
+        String file = sstables().get(0);
         engine.close(world);
         damage(file, disk.contents().get(file).length - 20);
         engine = SimulatedEngine.open(disk, world, 1 << 20, true);
-        table = engine.engine().openTable(new TableSpec(NAME, new SetRecords()));
+        table = engine.table(NAME, new SetRecords());
         world.settle();
         Set<Integer> unknown = unknown();
         assertEquals(KEYS, unknown.size());
@@ -277,7 +258,7 @@ class QuarantineTest {
     private void checkHealed(Set<Integer> healed) {
         assertEquals(List.of(), engine.engine().integrity().quarantined());
         for (int i = 0; i < KEYS; i++) {
-            Object answer = answer(i);
+            Object answer = world.answer(table, key(i));
             Optional<?> record = assertInstanceOf(Optional.class, answer, "key " + i);
             assertEquals(
                     Set.of(healed.contains(i) ? NEW : OLD),
@@ -290,7 +271,7 @@ class QuarantineTest {
     private void checkAbsent() {
         assertEquals(List.of(), engine.engine().integrity().quarantined());
         for (int i = 0; i < KEYS; i++) {
-            assertEquals(Optional.empty(), answer(i), "key " + i + " came back");
+            assertEquals(Optional.empty(), world.answer(table, key(i)), "key " + i + " came back");
         }
         assertTrue(scanned(TokenRange.LEAST, TokenRange.GREATEST).size() < KEYS / 2, "a scan brought them back");
     }
@@ -312,11 +293,9 @@ class QuarantineTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void aHealThatIsNotSyncedLastsOnceMemoryIsWrittenOut(boolean isWrittenOut) throws IOException {
-        open();
-        table = engine.engine()
-                .openTable(new TableSpec("quick", new SetRecords(), TableOptions.DEFAULT.with(Durability.WRITTEN)));
+        table = engine.table("quick", new SetRecords(), TableOptions.DEFAULT.with(Durability.WRITTEN));
         writeAll(OLD);
-        damage(file(0), 100);
+        damage(sstables().get(0), 100);
         Set<Integer> unknown = unknown();
         TokenRange range = range(engine.engine().integrity().quarantined().get(0));
         List<Object> ends = new ArrayList<>();
@@ -342,7 +321,6 @@ class QuarantineTest {
     /** Its filter had left the damaged table out; now that might hold the key after all. */
     @Test
     void aReadDuringWhichAnotherFindsDamageIsAnswered() throws IOException {
-        open();
         writeAll(OLD);
         List<Integer> inOrder = IntStream.range(0, KEYS)
                 .boxed()
@@ -352,7 +330,7 @@ class QuarantineTest {
             append(inOrder.get(place), NEW);
         }
         flush();
-        damage(file(1), 50);
+        damage(sstables().get(1), 50);
         Map<Integer, Object> answers = new TreeMap<>();
         for (int place = 0; place < 20; place++) {
             int key = inOrder.get(place == 0 ? 1 : place == 1 ? 0 : place);
@@ -368,18 +346,17 @@ class QuarantineTest {
                         answer instanceof CorruptDataException || answer instanceof Optional, answer::toString));
     }
 
-    private void open() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
+    @BeforeEach
+    void open() throws IOException {
+        start();
         told.clear();
         engine.engine().integrity().listen(told::add);
-        table = engine.engine().openTable(new TableSpec(NAME, new SetRecords()));
+        table = engine.table(NAME, new SetRecords());
         world.settle();
     }
 
     private void reopen() throws IOException {
-        world.crash();
-        disk.cutPower();
-        disk.powerOn();
+        world.cutPower(disk);
         open();
         assertTrue(engine.events().isEmpty(), engine.events()::toString);
     }
@@ -392,21 +369,14 @@ class QuarantineTest {
     }
 
     private void append(int i, long number) {
-        table.append(Token.of(key(i)), key(i), SetRecords.of(number), Completion.of(done -> {}, QuarantineTest::fail));
-        world.settle();
+        world.write(table, key(i), SetRecords.of(number));
     }
 
     private void removeAll() {
         for (int i = 0; i < KEYS; i++) {
-            table.remove(Token.of(key(i)), key(i), Completion.of(done -> {}, QuarantineTest::fail));
+            table.remove(Token.of(key(i)), key(i), succeeding());
         }
-        world.settle();
-        flush();
-    }
-
-    private void flush() {
-        engine.engine().flush();
-        world.settle();
+        settleAndFlush();
     }
 
     /** Finds the damage by reading all. */
@@ -424,58 +394,28 @@ class QuarantineTest {
     private Set<Integer> unknown() {
         Set<Integer> unknown = new TreeSet<>();
         for (int i = 0; i < KEYS; i++) {
-            if (answer(i) instanceof CorruptDataException) {
+            if (world.answer(table, key(i)) instanceof CorruptDataException) {
                 unknown.add(i);
             }
         }
         // Those that a filter kept from the block before it was known.
         for (int i = 0; i < KEYS; i++) {
-            if (answer(i) instanceof CorruptDataException) {
+            if (world.answer(table, key(i)) instanceof CorruptDataException) {
                 unknown.add(i);
             }
         }
         return unknown;
     }
 
-    private Object answer(int i) {
-        List<Object> answers = new ArrayList<>();
-        table.read(Token.of(key(i)), key(i), Completion.of(answers::add, answers::add));
-        while (answers.isEmpty()) {
-            assertTrue(world.step(), "a read never ended");
-        }
-        return answers.get(0);
-    }
-
     private Object scan(Token from, Token to) {
-        List<Object> answers = new ArrayList<>();
-        table.scan(from, to, Optional.empty(), 1024, Completion.of(answers::add, answers::add));
-        while (answers.isEmpty()) {
-            assertTrue(world.step(), "a scan never ended");
-        }
-        return answers.get(0);
+        return world.<List<Entry>>answer(done -> table.scan(from, to, Optional.empty(), 1024, done));
     }
 
     private List<?> scanned(Token from, Token to) {
         return assertInstanceOf(List.class, scan(from, to));
     }
 
-    private String file(int number) {
-        return disk.contents().keySet().stream()
-                .filter(name -> name.endsWith(".sst"))
-                .skip(number)
-                .findFirst()
-                .orElseThrow();
-    }
-
     private void damage(String file, int at) throws IOException {
         disk.flip(file, at, random.nextInt(8));
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
     }
 }

@@ -1,6 +1,7 @@
 package io.annulus.storage;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static io.annulus.storage.testkit.DiskContents.bytesIn;
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -10,7 +11,6 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.spi.repair.RangeDrop;
 import io.annulus.storage.manifest.Manifest;
@@ -25,8 +25,6 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -83,7 +81,8 @@ class RangeDropTest {
         restart();
 
         for (int i : keys(RangeDropTest::isLower)) {
-            assertEquals(Set.of(LATE), SetRecords.numbers(read(i).orElseThrow()));
+            assertEquals(
+                    Set.of(LATE), SetRecords.numbers(world.read(table, key(i)).orElseThrow()));
         }
     }
 
@@ -137,9 +136,9 @@ class RangeDropTest {
         int lower = keys(RangeDropTest::isLower).iterator().next();
         List<Entry> records = List.of(new Entry(Token.of(key(lower)), key(lower), SetRecords.of(LATE)));
 
-        this.<Integer>await(done -> engine.engine().integrity().heal(NAME, new Token(0, 0), MIDDLE, records, done));
+        world.<Integer>await(done -> engine.engine().integrity().heal(NAME, new Token(0, 0), MIDDLE, records, done));
 
-        List<Entry> scanned = await(done -> table.scan(new Token(0, 0), MIDDLE, Optional.empty(), KEYS, done));
+        List<Entry> scanned = world.await(done -> table.scan(new Token(0, 0), MIDDLE, Optional.empty(), KEYS, done));
         assertEquals(1, scanned.size());
     }
 
@@ -154,26 +153,24 @@ class RangeDropTest {
         }
         flush();
         for (int i : keys(RangeDropTest::isRemoved)) {
-            this.<Durability>await(done -> table.remove(Token.of(key(i)), key(i), done));
+            world.<Durability>await(done -> table.remove(Token.of(key(i)), key(i), done));
         }
         flush();
     }
 
     private void open() throws IOException {
         engine = SimulatedEngine.open(disk, world, 1 << 20);
-        table = engine.engine().openTable(new TableSpec(NAME, new SetRecords()));
+        table = engine.table(NAME, new SetRecords());
         world.settle();
     }
 
     private void restart() throws IOException {
-        world.crash();
-        disk.cutPower();
-        disk.powerOn();
+        world.cutPower(disk);
         open();
     }
 
     private RangeDrop prepare() {
-        return await(done -> engine.engine().integrity().prepareDrop(NAME, done));
+        return world.await(done -> engine.engine().integrity().prepareDrop(NAME, done));
     }
 
     private void commit(RangeDrop drop) {
@@ -181,7 +178,7 @@ class RangeDropTest {
     }
 
     private void append(int i, long... numbers) {
-        this.<Durability>await(done -> table.append(Token.of(key(i)), key(i), SetRecords.of(numbers), done));
+        world.<Durability>await(done -> table.append(Token.of(key(i)), key(i), SetRecords.of(numbers), done));
     }
 
     private void flush() {
@@ -189,29 +186,12 @@ class RangeDropTest {
         world.settle();
     }
 
-    private Optional<byte[]> read(int i) {
-        return await(done -> table.read(Token.of(key(i)), key(i), done));
-    }
-
     private Set<Integer> readable() {
-        return keys(i -> read(i).isPresent());
-    }
-
-    private <T> T await(Consumer<Completion<T>> call) {
-        CompletableFuture<T> result = new CompletableFuture<>();
-        call.accept(Completion.of(result::complete, result::completeExceptionally));
-        while (!result.isDone()) {
-            assertTrue(world.step(), "a call never ended");
-        }
-        return result.join();
+        return keys(i -> world.read(table, key(i)).isPresent());
     }
 
     private long dataBytes() {
-        return disk.contents().entrySet().stream()
-                .filter(file ->
-                        file.getKey().contains("sstables/") || file.getKey().contains("values/"))
-                .mapToLong(file -> file.getValue().length)
-                .sum();
+        return bytesIn(disk, "sstables/") + bytesIn(disk, "values/");
     }
 
     private static Set<Integer> keys(Predicate<Integer> which) {
@@ -224,9 +204,5 @@ class RangeDropTest {
 
     private static boolean isRemoved(int i) {
         return i % 10 == 0;
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(UTF_8);
     }
 }

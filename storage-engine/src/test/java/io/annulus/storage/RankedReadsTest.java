@@ -1,38 +1,26 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.proof.VersionedRecords;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Optional;
-import java.util.Random;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Which runs a lookup asks where records have ranks, and that none is left out that counts. */
-class RankedReadsTest {
+class RankedReadsTest extends EngineFixture {
 
     private static final byte[] KEY = "key".getBytes(StandardCharsets.UTF_8);
     private static final int SMALL_BYTES = 40;
     private static final int SEPARATE_BYTES = 10 * SimulatedEngine.SEPARATE_BYTES;
 
-    private final Random random = Seed.random("RankedReadsTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
     private Table table;
 
     @BeforeEach
@@ -120,42 +108,29 @@ class RankedReadsTest {
     }
 
     private void open(String name) throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
-        table = engine.engine().openTable(new TableSpec(name, new VersionedRecords()));
+        table = start().table(name, new VersionedRecords());
     }
 
     private void write(long version, int bytes) {
         append(version, bytes);
-        flush();
+        settleAndFlush();
     }
 
     private void append(long version, int bytes) {
-        table.append(Token.of(KEY), KEY, VersionedRecords.of(version, bytes), Completion.of(done -> {}, this::failed));
+        table.append(Token.of(KEY), KEY, VersionedRecords.of(version, bytes), succeeding());
         world.settleLog();
     }
 
     private void remove() {
-        table.remove(Token.of(KEY), KEY, Completion.of(done -> {}, this::failed));
-        flush();
-    }
-
-    private void flush() {
-        world.settle();
-        engine.engine().flush();
-        world.settle();
+        table.remove(Token.of(KEY), KEY, succeeding());
+        settleAndFlush();
     }
 
     private long read() {
-        List<Optional<byte[]>> found = new ArrayList<>();
-        table.read(Token.of(KEY), KEY, Completion.of(found::add, this::failed));
+        byte[] record = world.read(table, KEY).orElseThrow();
         world.settle();
-        byte[] record = found.get(0).orElseThrow();
         long version = ByteBuffer.wrap(record).getLong(4);
         assertArrayEquals(VersionedRecords.of(version, record.length), record);
         return version;
-    }
-
-    private void failed(Throwable cause) {
-        throw new AssertionError("an operation failed", cause);
     }
 }

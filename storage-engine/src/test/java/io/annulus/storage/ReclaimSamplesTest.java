@@ -5,26 +5,20 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.cache.BlockCache;
 import io.annulus.storage.compaction.Reclaim;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
-import io.annulus.storage.sstable.BlockCodec;
 import io.annulus.storage.sstable.BlockStore;
 import io.annulus.storage.sstable.SSTable;
+import io.annulus.storage.sstable.SSTableFixture;
 import io.annulus.storage.sstable.SSTableInfo;
 import io.annulus.storage.sstable.SSTableLayout;
 import io.annulus.storage.sstable.SSTableSpec;
-import io.annulus.storage.sstable.SSTableWriter;
-import io.annulus.storage.testkit.Seed;
+import io.annulus.storage.sstable.Summary;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedDirectory;
-import io.annulus.storage.value.ValueFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Comparator;
@@ -33,13 +27,12 @@ import java.util.Optional;
 import java.util.function.IntFunction;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is estimated to be left out of merges, beside what would be. */
-class ReclaimSamplesTest {
+class ReclaimSamplesTest extends SSTableFixture {
 
     private static final int ENTRIES = 4000;
     private static final long EXPIRY = 100;
@@ -47,10 +40,7 @@ class ReclaimSamplesTest {
     /** Of 256 tokens a share is off by less than this but once in a million times. */
     private static final double LEEWAY = 0.16;
 
-    private final SimulatedFiles disk = Seed.disk(Seed.random("ReclaimSamplesTest"));
-    private final Directory directory = SimulatedDirectory.top(disk);
-    private final BlockCodec codec = new BlockCodec(LZ4Factory.safeInstance());
-    private final BlockStore blocks = new BlockStore(codec, new BlockCache(0), new ValueFiles(directory, codec));
+    private final BlockStore blocks = blocks(new BlockCache(0));
     private long now = EXPIRY - 1;
     private long nextFile = 1;
     private int filterBits = TableOptions.DEFAULT.filterBits();
@@ -114,13 +104,7 @@ class ReclaimSamplesTest {
     private SSTableInfo write(List<StoredEntry> entries) throws IOException {
         SSTableLayout layout = SSTableLayout.of(TableOptions.DEFAULT.withFilterBits(filterBits));
         SSTableSpec spec = new SSTableSpec(nextFile++, 1, "data", layout, ENTRIES, 1, 1);
-        try (OutputFile file = directory.create(SSTableInfo.fileName(spec.number()))) {
-            SSTableWriter writer = new SSTableWriter(spec, file, codec);
-            for (StoredEntry each : entries) {
-                writer.add(each);
-            }
-            return writer.finish();
-        }
+        return write(spec, entries, Summary.UNKNOWN);
     }
 
     /** Of some hundred bytes, so that there are enough blocks. */

@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -9,37 +10,27 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.quarantine.TokenRange;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.Set;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /**
  * The checksum that a record carries is checked wherever the record goes, for memory and buses rot too: its block's checksum
  * was then made of what was rotten already. Writes and flushes are with the tests of faults and errors.
  */
-class RecordChecksTest {
+class RecordChecksTest extends EngineFixture {
 
     private static final String NAME = "_data";
 
-    private final Random random = Seed.random("RecordChecksTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
     private final Rotting records = new Rotting();
-    private SimulatedEngine engine;
     private Table table;
 
     /** Records some of which are found rotten from a moment on. */
@@ -67,27 +58,24 @@ class RecordChecksTest {
     }
 
     @Test
-    void aReadOfASortedTable() throws IOException {
-        open();
+    void aReadOfASortedTable() {
         write(1, 100);
         flush();
         records.rotten = Set.of(100L);
-        assertInstanceOf(CorruptDataException.class, answer(1));
+        assertInstanceOf(CorruptDataException.class, settledAnswer(table, key(1)));
         assertOnly(1);
-        assertInstanceOf(CorruptDataException.class, answer(1));
+        assertInstanceOf(CorruptDataException.class, settledAnswer(table, key(1)));
     }
 
     @Test
-    void aReadOfMemory() throws IOException {
-        open();
+    void aReadOfMemory() {
         write(1, 100);
         records.rotten = Set.of(100L);
-        assertInstanceOf(CorruptDataException.class, answer(1));
+        assertInstanceOf(CorruptDataException.class, settledAnswer(table, key(1)));
     }
 
     @Test
-    void aScan() throws IOException {
-        open();
+    void aScan() {
         write(1, 100);
         flush();
         assertEquals(1, assertInstanceOf(List.class, scan()).size());
@@ -98,8 +86,7 @@ class RecordChecksTest {
 
     /** What a join leaves out is damaged without a word, unless it is looked at by itself. */
     @Test
-    void anInputOfAMerge() throws IOException {
-        open();
+    void anInputOfAMerge() {
         write(1, 100);
         flush();
         records.rotten = Set.of(100L);
@@ -113,8 +100,7 @@ class RecordChecksTest {
     }
 
     @Test
-    void theOutputOfAMerge() throws IOException {
-        open();
+    void theOutputOfAMerge() {
         write(1, 100);
         flush();
         records.joinsWrongly = true;
@@ -124,7 +110,8 @@ class RecordChecksTest {
         }
         assertEquals(8, engine.engine().status().sstables(), "a damaged record was written");
         records.joinsWrongly = false;
-        assertTrue(assertInstanceOf(Optional.class, answer(1)).isPresent());
+        assertTrue(
+                assertInstanceOf(Optional.class, settledAnswer(table, key(1))).isPresent());
     }
 
     private void assertOnly(int key) {
@@ -134,28 +121,14 @@ class RecordChecksTest {
         assertEquals(Token.of(key(key)), ranges.get(0).to());
     }
 
-    private void open() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
-        table = engine.engine().openTable(new TableSpec(NAME, records));
+    @BeforeEach
+    void open() throws IOException {
+        table = start().table(NAME, records);
         world.settle();
     }
 
     private void write(int i, long number) {
-        table.append(
-                Token.of(key(i)), key(i), SetRecords.of(number), Completion.of(done -> {}, RecordChecksTest::fail));
-        world.settle();
-    }
-
-    private void flush() {
-        engine.engine().flush();
-        world.settle();
-    }
-
-    private Object answer(int i) {
-        List<Object> answers = new ArrayList<>();
-        table.read(Token.of(key(i)), key(i), Completion.of(answers::add, answers::add));
-        world.settle();
-        return answers.get(0);
+        world.write(table, key(i), SetRecords.of(number));
     }
 
     private Object scan() {
@@ -164,13 +137,5 @@ class RecordChecksTest {
                 TokenRange.LEAST, TokenRange.GREATEST, Optional.empty(), 10, Completion.of(answers::add, answers::add));
         world.settle();
         return answers.get(0);
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
     }
 }

@@ -3,67 +3,50 @@ package io.annulus.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 
-import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** A newer record rots before the checksum of its block is made, and its rank falls below that of an older, large one. */
-class RottenNewestTest {
+class RottenNewestTest extends EngineFixture {
 
     private static final byte[] KEY = {1};
     private static final int LARGE_BYTES = 4000;
     private static final int SMALL_BYTES = 50;
 
-    private final Random random = Seed.random("RottenNewestTest");
-    private final StepWorld world = new StepWorld(random);
     private final Ranked join = new Ranked();
 
     @Test
     void itDoesNotGiveWayToAnOlderOne() throws IOException {
-        SimulatedEngine engine = SimulatedEngine.open(Seed.disk(random), world, 1 << 26);
-        Table table = engine.engine().openTable(new TableSpec("data", join, TableOptions.DEFAULT.withTuning(-8)));
+        engine = SimulatedEngine.open(disk, world, 1 << 26);
+        Table table = engine.table("data", join, TableOptions.DEFAULT.withTuning(-8));
         append(table, KEY, 5, LARGE_BYTES);
-        flushAmongOthers(engine, table, 1);
+        flushAmongOthers(table, 1);
         append(table, KEY, 9, SMALL_BYTES);
-        flushAmongOthers(engine, table, 2);
+        flushAmongOthers(table, 2);
         assertEquals(2, engine.engine().status().sstables());
 
         join.isRotten = true;
-        List<Object> answers = new ArrayList<>();
-        table.read(Token.of(KEY), KEY, Completion.of(answers::add, answers::add));
-        world.settle();
-        assertInstanceOf(CorruptDataException.class, answers.get(0));
+        assertInstanceOf(CorruptDataException.class, settledAnswer(table, KEY));
     }
 
     /** Many others, so that no merge is worth it. */
-    private void flushAmongOthers(SimulatedEngine engine, Table table, int run) {
+    private void flushAmongOthers(Table table, int run) {
         for (int i = 0; i < 60; i++) {
             append(table, new byte[] {2, (byte) run, (byte) i}, 3, SMALL_BYTES);
         }
-        engine.engine().flush();
-        world.settle();
+        flush();
     }
 
     private void append(Table table, byte[] key, long rank, int length) {
         byte[] record = ByteBuffer.allocate(length).putLong(rank).array();
-        table.append(Token.of(key), key, record, Completion.of(done -> {}, failure -> {
-            throw new AssertionError(failure);
-        }));
-        world.settle();
+        world.write(table, key, record);
     }
 
     /** Records that begin with their rank; rank 9 loses bits when it rots. */

@@ -34,7 +34,7 @@ class SyncMarkTest {
         for (int round = 1; round <= ROUNDS; round++) {
             appendAndFail(engine, round);
             assertFalse(hasMark(engine));
-            kill(engine);
+            engine.kill();
             engine.open();
             assertStays(engine, round);
         }
@@ -45,7 +45,7 @@ class SyncMarkTest {
         DirectoryEngine engine = DirectoryEngine.empty();
         for (int round = 1; round <= ROUNDS; round++) {
             append(engine, round);
-            kill(engine);
+            engine.kill();
             engine.disk().setFailsSync(true);
             assertThrows(IOException.class, engine::open);
             assertFalse(hasMark(engine));
@@ -83,13 +83,7 @@ class SyncMarkTest {
 
     private Optional<byte[]> read(DirectoryEngine engine, int key) {
         byte[] bytes = {(byte) key};
-        return TableModel.read(table(engine), engine.world(), bytes);
-    }
-
-    private static void kill(DirectoryEngine engine) {
-        engine.world().crash();
-        engine.disk().kill();
-        engine.disk().powerOn();
+        return engine.world().read(table(engine), bytes);
     }
 
     private static boolean hasMark(DirectoryEngine engine) throws IOException {

@@ -3,7 +3,6 @@ package io.annulus.storage;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
@@ -118,7 +117,8 @@ final class TableModel {
         Map<EntryKey, Set<Long>> rows = new TreeMap<>();
         for (int i = 0; i < PLACES; i++) {
             EntryKey place = place(i);
-            read(table, world, place).ifPresent(record -> rows.put(place, operations(record)));
+            Optional<byte[]> found = world.await(done -> table.read(place.token(), place.key(), done));
+            found.ifPresent(record -> rows.put(place, operations(record)));
         }
         return rows;
     }
@@ -140,24 +140,6 @@ final class TableModel {
                 assertEquals(Optional.ofNullable(rows.get(place)), read.record().map(TableModel::operations));
             }
         }
-    }
-
-    /** Reads a key through the loop, and runs the world until the read ends. */
-    static Optional<byte[]> read(Table table, StepWorld world, byte[] key) {
-        return read(table, world, new EntryKey(Token.of(key), key));
-    }
-
-    private static Optional<byte[]> read(Table table, StepWorld world, EntryKey place) {
-        List<Optional<byte[]>> answers = new ArrayList<>();
-        table.read(place.token(), place.key(), Completion.of(answers::add, failure -> {
-            throw new AssertionError(failure);
-        }));
-        while (answers.isEmpty()) {
-            if (!world.step()) {
-                throw new AssertionError("a read never ended");
-            }
-        }
-        return answers.get(0);
     }
 
     private String firstDifference(Map<EntryKey, Set<Long>> seen) {

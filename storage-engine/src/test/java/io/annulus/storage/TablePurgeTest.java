@@ -8,35 +8,28 @@ import io.annulus.api.storage.Retention;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.cache.BlockCache;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
-import io.annulus.storage.sstable.BlockCodec;
 import io.annulus.storage.sstable.BlockStore;
 import io.annulus.storage.sstable.SSTable;
+import io.annulus.storage.sstable.SSTableFixture;
 import io.annulus.storage.sstable.SSTableInfo;
 import io.annulus.storage.sstable.SSTableLayout;
 import io.annulus.storage.sstable.SSTableSpec;
-import io.annulus.storage.sstable.SSTableWriter;
 import io.annulus.storage.sstable.Summary;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
-import io.annulus.storage.testkit.SimulatedDirectory;
-import io.annulus.storage.value.ValueFiles;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
-import net.jpountz.lz4.LZ4Factory;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** What a merge may leave out, and each source that forbids it. */
-class TablePurgeTest {
+class TablePurgeTest extends SSTableFixture {
 
     private static final long EXPIRY = 100;
     private static final EntryKey PLACE = place(5);
@@ -44,10 +37,7 @@ class TablePurgeTest {
     private static final StoredEntry REPLACEMENT = new StoredEntry(PLACE, EntryKind.REPLACEMENT, SetRecords.of(1));
     private static final StoredEntry REMOVAL = StoredEntry.removal(PLACE);
 
-    private final SimulatedFiles disk = Seed.disk(Seed.random("TablePurgeTest"));
-    private final Directory directory = SimulatedDirectory.top(disk);
-    private final BlockCodec codec = new BlockCodec(LZ4Factory.safeInstance());
-    private final BlockStore blocks = new BlockStore(codec, new BlockCache(0), new ValueFiles(directory, codec));
+    private final BlockStore blocks = blocks(new BlockCache(0));
 
     private long now = EXPIRY;
     private long nextFile = 1;
@@ -183,13 +173,10 @@ class TablePurgeTest {
     private SSTableInfo write(Summary summary, EntryKey... places) throws IOException {
         SSTableSpec spec =
                 new SSTableSpec(nextFile++, 1, "data", SSTableLayout.of(TableOptions.DEFAULT), places.length, 1, 1);
-        try (OutputFile file = directory.create(SSTableInfo.fileName(spec.number()))) {
-            SSTableWriter writer = new SSTableWriter(spec, file, codec);
-            for (EntryKey place : places) {
-                writer.add(new StoredEntry(place, EntryKind.RECORD, SetRecords.of(2)));
-            }
-            return writer.finish(summary);
-        }
+        List<StoredEntry> entries = Stream.of(places)
+                .map(place -> new StoredEntry(place, EntryKind.RECORD, SetRecords.of(2)))
+                .toList();
+        return write(spec, entries, summary);
     }
 
     private static EntryKey place(long number) {

@@ -5,30 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ring.Token;
 import io.annulus.storage.cache.BlockCache;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.sstable.BlockCodec;
 import io.annulus.storage.sstable.BlockStore;
 import io.annulus.storage.sstable.SSTable;
+import io.annulus.storage.sstable.SSTableFixture;
 import io.annulus.storage.sstable.SSTableInfo;
-import io.annulus.storage.testkit.Seed;
-import io.annulus.storage.testkit.SimulatedDirectory;
-import io.annulus.storage.value.ValueFiles;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Random;
 import java.util.function.IntPredicate;
 import java.util.stream.IntStream;
-import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 
-class TablesByTokenTest {
+class TablesByTokenTest extends SSTableFixture {
 
-    private final Random random = Seed.random("TablesByTokenTest");
-    private final Directory directory = SimulatedDirectory.top(Seed.disk(random));
-    private final BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
-    private final BlockStore blocks = new BlockStore(codec, new BlockCache(0), new ValueFiles(directory, codec));
+    private final BlockStore blocks = blocks(new BlockCache(0));
     private final List<SSTable> tables = new ArrayList<>();
 
     @Test

@@ -1,5 +1,7 @@
 package io.annulus.storage;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
+import static io.annulus.storage.testkit.TestKeys.key;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
@@ -10,35 +12,24 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.Table;
-import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.manifest.Manifest;
-import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
-import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Random;
 import org.junit.jupiter.api.Test;
 
 /** Verification reads all there is, at its pace, and finds what nobody has asked for yet. */
-class VerifierTest {
+class VerifierTest extends EngineFixture {
 
     private static final int KEYS = 300;
     private static final long FAST = 1L << 40;
 
     /** A block and the values that it points to. */
     private static final long LARGEST_STEP = 40_000;
-
-    private final Random random = Seed.random("VerifierTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final StepWorld world = new StepWorld(random);
-    private SimulatedEngine engine;
 
     @Test
     void aSoundDiskPasses() throws IOException {
@@ -60,7 +51,7 @@ class VerifierTest {
         engine.close(world);
         for (int at = 0; at < size; at += 1 + random.nextInt(size / 60)) {
             engine = SimulatedEngine.open(disk, world, 1 << 20, true);
-            table();
+            engine.table();
             world.settle();
             disk.flip(file, at, 3);
             Job job = verified(FAST);
@@ -77,10 +68,9 @@ class VerifierTest {
         open();
         // Passes when it is written, and is another one when it is merged: as rotten memory makes it.
         FlakyRecords flaky = new FlakyRecords();
-        Table table = engine.engine().openTable(new TableSpec("flaky", flaky));
+        Table table = engine.table("flaky", flaky);
         byte[] key = key(1);
-        table.append(Token.of(key), key, SetRecords.of(1), Completion.of(done -> {}, VerifierTest::fail));
-        world.settle();
+        world.write(table, key, SetRecords.of(1));
         flush();
         flaky.isRotten = true;
         Job job = verified(FAST);
@@ -95,7 +85,7 @@ class VerifierTest {
     void smallFilesAndTheLogAreRead() throws IOException {
         open();
         fill(1);
-        engine.engine().system().write("ring", new byte[] {1}, Completion.of(done -> {}, VerifierTest::fail));
+        engine.engine().system().write("ring", new byte[] {1}, succeeding());
         world.settle();
         for (String file : List.of(Manifest.FILE, "system/ring")) {
             byte[] sound = disk.contents().get(file);
@@ -115,7 +105,7 @@ class VerifierTest {
         world.settle();
         // Of a table that is not open in the next life, so that the segment stays.
         world.crash();
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
+        start();
         world.settle();
         String log = path(".segment");
         assertEquals(Job.State.DONE, verified(FAST).state());
@@ -168,8 +158,7 @@ class VerifierTest {
         fill(2);
         Job slow = verify(2000);
         for (int rests = 0; slow.done() < slow.total() / 2; rests++) {
-            world.ring();
-            world.settle();
+            age();
             assertTrue(rests < 1000);
         }
         Job anew = engine.engine().integrity().verifyAnew(1 << 20);
@@ -197,12 +186,9 @@ class VerifierTest {
         }
         first.cancel();
         world.settle();
-        world.ring();
-        world.settle();
+        age();
         assertEquals(Job.State.CANCELLED, first.state());
-        world.crash();
-        disk.cutPower();
-        disk.powerOn();
+        world.cutPower(disk);
         open();
         Job second = verified(FAST);
         assertEquals(Job.State.DONE, second.state());
@@ -270,13 +256,9 @@ class VerifierTest {
     }
 
     private void open() throws IOException {
-        engine = SimulatedEngine.open(disk, world, 1 << 20);
-        table();
+        start();
+        engine.table();
         world.settle();
-    }
-
-    private Table table() {
-        return engine.engine().openTable(new TableSpec("data", new SetRecords()));
     }
 
     private void fill(int files) {
@@ -290,13 +272,7 @@ class VerifierTest {
 
     private void append(int i) {
         long[] numbers = random.longs(20).toArray();
-        table().append(Token.of(key(i)), key(i), SetRecords.of(numbers), Completion.of(done -> {}, VerifierTest::fail));
-        world.settle();
-    }
-
-    private void flush() {
-        engine.engine().flush();
-        world.settle();
+        world.write(engine.table(), key(i), SetRecords.of(numbers));
     }
 
     private Job verify(long bytesPerSecond) {
@@ -309,8 +285,7 @@ class VerifierTest {
         job.onEnd(Completion.of(ended::add, failure -> ended.add(job)));
         world.settle();
         while (!job.state().isEnd()) {
-            world.ring();
-            world.settle();
+            age();
         }
         world.settle();
         assertEquals(List.of(job), ended);
@@ -322,13 +297,5 @@ class VerifierTest {
                 .filter(name -> name.endsWith(suffix) && disk.contents().get(name).length > 0)
                 .findFirst()
                 .orElseThrow();
-    }
-
-    private static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static void fail(Throwable failure) {
-        throw new AssertionError(failure);
     }
 }

@@ -1,5 +1,7 @@
 package io.annulus.storage.disk;
 
+import static io.annulus.storage.testkit.TestKeys.key;
+
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
@@ -13,7 +15,6 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.storage.EngineConfig;
 import io.annulus.storage.testkit.SetRecords;
 import java.lang.reflect.Method;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
@@ -78,8 +79,7 @@ public final class DiskFixture implements EventLoop, AutoCloseable {
     }
 
     Optional<byte[]> read(Table table, int i) {
-        return on(done ->
-                table.read(Token.of(key(i)), key(i), Completion.of(done::complete, done::completeExceptionally)));
+        return call(done -> table.read(Token.of(key(i)), key(i), done));
     }
 
     <T> T on(Consumer<CompletableFuture<T>> task) {
@@ -94,12 +94,12 @@ public final class DiskFixture implements EventLoop, AutoCloseable {
         return await(end);
     }
 
-    static <T> T await(CompletableFuture<T> end) {
-        return end.orTimeout(SECONDS, TimeUnit.SECONDS).join();
+    <T> T call(Consumer<Completion<T>> call) {
+        return on(end -> call.accept(Completion.of(end::complete, end::completeExceptionally)));
     }
 
-    static byte[] key(int i) {
-        return ("key-" + i).getBytes(StandardCharsets.UTF_8);
+    static <T> T await(CompletableFuture<T> end) {
+        return end.orTimeout(SECONDS, TimeUnit.SECONDS).join();
     }
 
     @Override

@@ -20,24 +20,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What machines and operators do to a data directory: clocks set back, links, second openers, interrupts, lying syncs. */
-class DiskHazardTest {
+class DiskHazardTest extends OnRealDisk {
 
     private static final long DAYS = TimeUnit.DAYS.toMillis(2);
-
-    @TempDir
-    private Path directory;
-
-    private final DiskFixture fixture = new DiskFixture();
-
-    @AfterEach
-    void stopLoop() {
-        fixture.close();
-    }
 
     @Test
     void aClockSetBackOrOnKeepsASegmentInOneFile() throws IOException {

@@ -12,22 +12,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Snapshots of a real directory, restored as docs/design/data-directory.md says. */
-class DiskSnapshotTest {
-
-    @TempDir
-    private Path directory;
-
-    private final DiskFixture fixture = new DiskFixture();
-
-    @AfterEach
-    void stopLoop() {
-        fixture.close();
-    }
+class DiskSnapshotTest extends OnRealDisk {
 
     @Test
     void aCopyOfASnapshotIsAnotherStoreWithTheSameData(@TempDir Path other) throws IOException {
@@ -66,8 +55,7 @@ class DiskSnapshotTest {
     }
 
     private Snapshot create(DiskStorage storage, String name) {
-        return fixture.on(
-                done -> storage.snapshots().create(name, Completion.of(done::complete, done::completeExceptionally)));
+        return fixture.call(done -> storage.snapshots().create(name, done));
     }
 
     private static Path first(Path folder) throws IOException {

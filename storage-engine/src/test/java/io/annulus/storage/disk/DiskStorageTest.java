@@ -40,21 +40,9 @@ import net.openhft.chronicle.queue.ExcerptTailer;
 import net.openhft.chronicle.queue.RollCycles;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueue;
 import net.openhft.chronicle.queue.impl.single.SingleChronicleQueueBuilder;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
-class DiskStorageTest {
-
-    @TempDir
-    private Path directory;
-
-    private final DiskFixture fixture = new DiskFixture();
-
-    @AfterEach
-    void stopLoop() {
-        fixture.close();
-    }
+class DiskStorageTest extends OnRealDisk {
 
     @Test
     void aCleanCloseKeepsRecordsValuesAndStoreId() {

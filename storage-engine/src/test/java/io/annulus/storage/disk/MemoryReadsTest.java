@@ -11,8 +11,8 @@ import io.annulus.api.storage.Table;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
 import io.annulus.storage.testkit.SetRecords;
+import io.annulus.storage.testkit.TestKeys;
 import java.io.IOException;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -28,19 +28,14 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Threads that read while records are written, written out and merged under them, and while the storage is closed. */
-class MemoryReadsTest {
+class MemoryReadsTest extends OnRealDisk {
 
     private static final int READERS = 4;
     private static final int KEYS = 400;
     private static final int ROUNDS = 30;
 
-    @TempDir
-    private Path directory;
-
-    private final DiskFixture fixture = new DiskFixture();
     private final ExecutorService threads = Executors.newFixedThreadPool(READERS);
 
     /** Keys up to here have been acknowledged in the round above. */
@@ -50,7 +45,6 @@ class MemoryReadsTest {
     void end() throws InterruptedException {
         threads.shutdownNow();
         assertTrue(threads.awaitTermination(1, TimeUnit.MINUTES));
-        fixture.close();
     }
 
     @Test
@@ -169,7 +163,7 @@ class MemoryReadsTest {
     }
 
     private static MemoryRead fromMemory(Table table, int key) {
-        byte[] bytes = DiskFixture.key(key);
+        byte[] bytes = TestKeys.key(key);
         return ((MemoryReads) table).readFromMemory(Token.of(bytes), bytes);
     }
 }

@@ -9,6 +9,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Table;
 import io.annulus.storage.testkit.SetRecords;
+import io.annulus.storage.testkit.TestKeys;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -78,7 +79,7 @@ class PageCacheReadsTest {
 
             List<Optional<byte[]>> beforeReturn = fixture.on(done -> {
                 List<Optional<byte[]>> results = new ArrayList<>();
-                byte[] key = DiskFixture.key(1);
+                byte[] key = TestKeys.key(1);
                 table.read(Token.of(key), key, Completion.of(results::add, Assertions::fail));
                 done.complete(List.copyOf(results));
             });
@@ -89,7 +90,7 @@ class PageCacheReadsTest {
             // An interrupted loop leaves the file to a read thread.
             int answeredAtOnce = fixture.<Integer>on(done -> {
                 List<Optional<byte[]>> results = new ArrayList<>();
-                byte[] key = DiskFixture.key(1);
+                byte[] key = TestKeys.key(1);
                 Thread.currentThread().interrupt();
                 table.read(Token.of(key), key, Completion.of(results::add, Assertions::fail));
                 Thread.interrupted();

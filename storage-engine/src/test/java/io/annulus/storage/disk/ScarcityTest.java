@@ -26,24 +26,12 @@ import java.util.Optional;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** What real file systems say when they are full, read-only, or not the operator's, and what the operator is told. */
-class ScarcityTest {
+class ScarcityTest extends OnRealDisk {
 
     private static final Path FULL = Path.of("/dev/full");
-
-    @TempDir
-    private Path directory;
-
-    private final DiskFixture fixture = new DiskFixture();
-
-    @AfterEach
-    void stopLoop() {
-        fixture.close();
-    }
 
     @Test
     void aFullDeviceIsALack() throws IOException {

@@ -1,19 +1,18 @@
 package io.annulus.storage.disk;
 
+import static io.annulus.simulator.fake.Proxies.forward;
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.api.storage.Table;
 import io.annulus.storage.file.Directory;
 import java.io.IOException;
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Proxy;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -21,16 +20,13 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.BiPredicate;
-import java.util.function.Consumer;
 import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Foreign entries anywhere in a data directory are ignored, reported and kept; a failed clean-up stops nothing. */
 @Tag("slow")
-class StrayFilesTest {
+class StrayFilesTest extends OnRealDisk {
 
     private static final List<String> FOREIGN_FILES = List.of(
             ".DS_Store",
@@ -53,21 +49,11 @@ class StrayFilesTest {
             "2026010112/file",
             "0000000004.sst/file");
 
-    @TempDir
-    private Path directory;
-
-    private final DiskFixture fixture = new DiskFixture();
-
-    @AfterEach
-    void stopLoop() {
-        fixture.close();
-    }
-
     @Test
     void foreignEntriesSurviveStartsFlushesSnapshotsAndRestores() throws IOException {
         try (DiskStorage storage = fixture.open(directory)) {
             write(storage, 0);
-            this.<Snapshot>await(done -> storage.snapshots().create("monday", done));
+            fixture.<Snapshot>call(done -> storage.snapshots().create("monday", done));
             write(storage, 1);
             assertEquals(List.of(), storage.foreignEntries());
         }
@@ -79,16 +65,16 @@ class StrayFilesTest {
             assertTrue(storage.foreignEntries().containsAll(List.of(".DS_Store", "lost+found", "log/copy.cq4")));
             for (int key = 2; key < 6; key++) {
                 write(storage, key);
-                this.<Snapshot>await(done -> storage.snapshots().create("tuesday", done));
-                this.<String>await(done -> storage.snapshots().delete("tuesday", done));
+                fixture.<Snapshot>call(done -> storage.snapshots().create("tuesday", done));
+                fixture.<String>call(done -> storage.snapshots().delete("tuesday", done));
             }
             assertEquals(StorageStatus.State.OPEN, storage.status().state());
-            this.<String>await(done -> storage.snapshots().restore("monday", false, done));
+            fixture.<String>call(done -> storage.snapshots().restore("monday", false, done));
         }
         try (DiskStorage storage = fixture.open(directory)) {
             assertEquals(List.of(0), keysIn(storage));
             write(storage, 1);
-            this.<String>await(done -> storage.snapshots().delete("monday", done));
+            fixture.<String>call(done -> storage.snapshots().delete("monday", done));
         }
         try (DiskStorage storage = fixture.open(directory)) {
             assertEquals(List.of(), storage.snapshots().list());
@@ -102,7 +88,7 @@ class StrayFilesTest {
     @Test
     void aCorruptSystemValueIsNeverTakenForAbsent() throws IOException {
         try (DiskStorage storage = fixture.open(directory)) {
-            this.<String>await(done -> storage.system().write("mine", new byte[] {1}, done));
+            fixture.<String>call(done -> storage.system().write("mine", new byte[] {1}, done));
         }
         Files.copy(directory.resolve("system/mine"), directory.resolve("system/mine-copy"));
         try (DiskStorage storage = fixture.open(directory)) {
@@ -155,7 +141,7 @@ class StrayFilesTest {
                 new NioDirectory(directory, Syncer.FDATASYNC), (method, folder) -> folder.endsWith("lost+found"));
 
         try (DiskStorage storage = open(files)) {
-            this.<Snapshot>await(done -> storage.snapshots().create("monday", done));
+            fixture.<Snapshot>call(done -> storage.snapshots().create("monday", done));
             assertEquals(
                     List.of("snapshots/lost+found", "system/dangling", "system/lost+found"), storage.foreignEntries());
         }
@@ -167,18 +153,13 @@ class StrayFilesTest {
 
     /** Denies access by method and folder; real permissions would not stop a test that runs as root. */
     private static Directory refusing(Directory real, BiPredicate<String, Path> isDenied) {
-        return (Directory) Proxy.newProxyInstance(
-                Directory.class.getClassLoader(), new Class<?>[] {Directory.class}, (proxy, method, arguments) -> {
-                    if (isDenied.test(method.getName(), Path.of(real.path()))) {
-                        throw new AccessDeniedException(real.path() + (arguments == null ? "" : "/" + arguments[0]));
-                    }
-                    try {
-                        Object result = method.invoke(real, arguments);
-                        return result instanceof Directory sub ? refusing(sub, isDenied) : result;
-                    } catch (InvocationTargetException e) {
-                        throw e.getCause();
-                    }
-                });
+        return proxy(Directory.class, (proxy, method, arguments) -> {
+            if (isDenied.test(method.getName(), Path.of(real.path()))) {
+                throw new AccessDeniedException(real.path() + (arguments == null ? "" : "/" + arguments[0]));
+            }
+            Object result = forward(real, method, arguments);
+            return result instanceof Directory sub ? refusing(sub, isDenied) : result;
+        });
     }
 
     /** Puts every foreign name into every folder. */
@@ -217,9 +198,5 @@ class StrayFilesTest {
         return Stream.of(0, 1, 2, 3, 4, 5)
                 .filter(key -> fixture.read(table, key).isPresent())
                 .toList();
-    }
-
-    private <T> void await(Consumer<Completion<T>> call) {
-        fixture.<T>on(done -> call.accept(Completion.of(done::complete, done::completeExceptionally)));
     }
 }

@@ -3,7 +3,6 @@ package io.annulus.storage.proof;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFiles;
@@ -14,7 +13,6 @@ import io.annulus.storage.testkit.SimulatedEngine;
 import io.annulus.storage.testkit.StepWorld;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -148,13 +146,6 @@ class ModelProofTest {
     }
 
     private List<Entry> page(TableContents.Page page) {
-        List<List<Entry>> answers = new ArrayList<>();
-        page.scan(Completion.of(answers::add, failure -> {
-            throw new AssertionError("a scan failed", failure);
-        }));
-        while (answers.isEmpty()) {
-            assertTrue(world.step(), "a scan never ended");
-        }
-        return answers.get(0);
+        return world.await(page::scan);
     }
 }

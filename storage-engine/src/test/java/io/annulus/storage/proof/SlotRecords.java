@@ -1,9 +1,10 @@
 package io.annulus.storage.proof;
 
+import static io.annulus.storage.testkit.SetRecords.crc;
+
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import java.nio.ByteBuffer;
-import java.util.zip.CRC32C;
 
 /**
  * Records of up to eight slots, each with a number; the join keeps the greater number of each slot. A record is 4 CRC32C of the
@@ -51,11 +52,5 @@ final class SlotRecords implements RecordJoin {
 
     private static byte[] sealed(ByteBuffer record) {
         return record.putInt(0, crc(record.array())).array();
-    }
-
-    private static int crc(byte[] record) {
-        CRC32C crc = new CRC32C();
-        crc.update(record, 4, record.length - 4);
-        return (int) crc.getValue();
     }
 }

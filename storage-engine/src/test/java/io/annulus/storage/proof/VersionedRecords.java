@@ -1,11 +1,12 @@
 package io.annulus.storage.proof;
 
+import static io.annulus.storage.testkit.SetRecords.crc;
+
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.SplittableRandom;
-import java.util.zip.CRC32C;
 
 /**
  * Records of a version and bytes that follow from it, half of them compressible; the join keeps the greater version. A record
@@ -48,11 +49,5 @@ public final class VersionedRecords implements RecordJoin {
     @Override
     public long rank(byte[] record) {
         return record.length < LEAST_BYTES ? NO_RANK : version(record);
-    }
-
-    private static int crc(byte[] record) {
-        CRC32C crc = new CRC32C();
-        crc.update(record, 4, record.length - 4);
-        return (int) crc.getValue();
     }
 }

@@ -10,42 +10,30 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.cache.BlockCache;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.quarantine.TokenRanges;
-import io.annulus.storage.testkit.Seed;
-import io.annulus.storage.testkit.SimulatedDirectory;
-import io.annulus.storage.value.ValueFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.stream.IntStream;
-import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** SSTables whose index has several pages. Three records of 1 kB fill a block, so a page covers 192 keys. */
-class PagedIndexTest {
+class PagedIndexTest extends SSTableFixture {
 
     private static final int KEYS = 1000;
     private static final int KEYS_PER_PAGE = 192;
 
-    private final Random random = Seed.random("PagedIndexTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final Directory directory = SimulatedDirectory.top(disk);
-    private final BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
     private final List<EntryKey> places = places(KEYS);
 
     /** No cache; a cache that is too small to pin a page; one that pins some; and one that pins all. */
@@ -208,18 +196,15 @@ class PagedIndexTest {
     }
 
     private SSTable open(SSTableInfo info, BlockCache cache) throws IOException {
-        return SSTable.open(directory, info, new BlockStore(codec, cache, new ValueFiles(directory, codec)));
+        return SSTable.open(directory, info, blocks(cache));
     }
 
     private SSTableInfo write(List<EntryKey> sorted) throws IOException {
         SSTableSpec spec = new SSTableSpec(1, 3, "table", SSTableLayout.of(TableOptions.DEFAULT), sorted.size(), 1, 9);
-        try (OutputFile file = directory.create(SSTableInfo.fileName(1))) {
-            SSTableWriter writer = new SSTableWriter(spec, file, codec);
-            for (EntryKey place : sorted) {
-                writer.add(new StoredEntry(place, EntryKind.RECORD, record(place)));
-            }
-            return writer.finish();
-        }
+        List<StoredEntry> entries = sorted.stream()
+                .map(place -> new StoredEntry(place, EntryKind.RECORD, record(place)))
+                .toList();
+        return write(spec, entries, Summary.UNKNOWN);
     }
 
     private static List<EntryKey> places(int count) {

@@ -6,18 +6,13 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.cache.BlockCache;
-import io.annulus.storage.file.Directory;
-import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.testkit.Fuzz;
-import io.annulus.storage.testkit.Seed;
-import io.annulus.storage.testkit.SimulatedDirectory;
 import io.annulus.storage.value.ValueFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -25,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
 import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
@@ -33,15 +27,11 @@ import org.junit.jupiter.api.Timeout;
 
 /** Every decoder of sorted tables on bytes that nobody wrote, most of them under checksums that match. */
 @Timeout(3600)
-class SSTableFuzzTest {
+class SSTableFuzzTest extends SSTableFixture {
 
     private static final List<Class<? extends Exception>> NOT_ONE = List.of(RuntimeException.class);
 
-    private final Random random = Seed.random("SSTableFuzzTest");
     private final Fuzz fuzz = new Fuzz(random);
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final Directory directory = SimulatedDirectory.top(disk);
-    private final BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
     private final ValueFiles values = new ValueFiles(directory, codec);
     private final BlockCodec safeCodec = new BlockCodec(LZ4Factory.safeInstance());
 
@@ -211,13 +201,7 @@ class SSTableFuzzTest {
     private SSTableInfo write() throws IOException {
         TreeMap<EntryKey, StoredEntry> entries = model();
         SSTableSpec spec = new SSTableSpec(1, 3, "table", SSTableLayout.of(TableOptions.DEFAULT), entries.size(), 1, 9);
-        try (OutputFile file = directory.create(SSTableInfo.fileName(1))) {
-            SSTableWriter writer = new SSTableWriter(spec, file, codec);
-            for (StoredEntry entry : entries.values()) {
-                writer.add(entry);
-            }
-            return writer.finish();
-        }
+        return write(spec, entries.values(), Summary.UNKNOWN);
     }
 
     private TreeMap<EntryKey, StoredEntry> model() {

@@ -11,18 +11,13 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Compression;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.TableOptions;
-import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.cache.BlockCache;
-import io.annulus.storage.file.Directory;
 import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.proof.VersionedRecords;
-import io.annulus.storage.testkit.Seed;
-import io.annulus.storage.testkit.SimulatedDirectory;
-import io.annulus.storage.value.ValueFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.ByteBuffer;
@@ -30,18 +25,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Random;
 import java.util.TreeMap;
-import net.jpountz.lz4.LZ4Factory;
 import org.junit.jupiter.api.Test;
 
-class SSTableTest {
+class SSTableTest extends SSTableFixture {
 
-    private final Random random = Seed.random("SSTableTest");
-    private final SimulatedFiles disk = Seed.disk(random);
-    private final Directory directory = SimulatedDirectory.top(disk);
-    private final BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
-    private final BlockStore blocks = new BlockStore(codec, new BlockCache(64 << 10), new ValueFiles(directory, codec));
+    private final BlockStore blocks = blocks(new BlockCache(64 << 10));
 
     @Test
     void everyEntryIsFoundAndNoOther() throws IOException {
@@ -341,13 +330,7 @@ class SSTableTest {
     private SSTableInfo write(long number, Map<EntryKey, StoredEntry> entries, SSTableLayout layout)
             throws IOException {
         SSTableSpec spec = new SSTableSpec(number, 3, "table", layout, entries.size(), 1, 9);
-        try (OutputFile file = directory.create(SSTableInfo.fileName(number))) {
-            SSTableWriter writer = new SSTableWriter(spec, file, codec);
-            for (StoredEntry entry : entries.values()) {
-                writer.add(entry);
-            }
-            return writer.finish();
-        }
+        return write(spec, entries.values(), Summary.UNKNOWN);
     }
 
     private TreeMap<EntryKey, StoredEntry> entries(int count, int maxBytes) {

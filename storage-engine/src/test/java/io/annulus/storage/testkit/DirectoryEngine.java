@@ -1,6 +1,8 @@
 package io.annulus.storage.testkit;
 
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.storage.Table;
+import io.annulus.api.storage.TableSpec;
 import io.annulus.simulator.SimulatedFile;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.simulator.SimulatedRandom;
@@ -28,26 +30,32 @@ public final class DirectoryEngine implements DirectoryHold, EngineEvents {
     /** Kept free of the disk. */
     public static final long RESERVE_BYTES = 1000;
 
-    private static final EngineConfig CONFIG = new EngineConfig(
-            1 << 20,
-            1_000_000,
-            1 << 20,
-            1000,
-            1000,
-            1 << 14,
-            RESERVE_BYTES,
-            SimulatedEngine.SEPARATE_BYTES,
-            SimulatedEngine.DIRECT_BYTES,
-            new CompactionConfig(2, 64 << 10, 0));
+    private static final EngineConfig CONFIG =
+            SimulatedEngine.config(1 << 20, RESERVE_BYTES, new CompactionConfig(2, 64 << 10, 0));
 
-    private final SimulatedFiles disk = new SimulatedFiles(new SimulatedRandom(Long.getLong("annulus.seed", 1L)));
-    private final Random random = new Random(2);
-    private final StepWorld world = new StepWorld(random);
+    private static final String KEY = "key";
+
+    private final SimulatedFiles disk;
+    private final Random random;
+    private final StepWorld world;
+    private final EngineConfig config;
     private final List<Throwable> told = new ArrayList<>();
+    private DataDirectory directory;
     private LsmEngine engine;
-    private String key = "";
+    private String key = KEY;
 
-    private DirectoryEngine() {}
+    /** The directory on a given disk, not opened yet. Its files count as the original ones, not as a copy. */
+    public DirectoryEngine(SimulatedFiles disk, Random random, EngineConfig config) {
+        this.disk = disk;
+        this.random = random;
+        this.world = new StepWorld(random);
+        this.config = config;
+    }
+
+    private DirectoryEngine() {
+        this(new SimulatedFiles(new SimulatedRandom(Long.getLong("annulus.seed", 1L))), new Random(2), CONFIG);
+        key = "";
+    }
 
     /** Opens an empty one. */
     public static DirectoryEngine empty() throws IOException {
@@ -73,24 +81,46 @@ public final class DirectoryEngine implements DirectoryHold, EngineEvents {
 
     /** Cuts the power, and opens the directory again. */
     public void reopen() throws IOException {
-        world.crash();
-        disk.cutPower();
-        disk.powerOn();
+        world.cutPower(disk);
         open();
+    }
+
+    /** Ends the process; the disk keeps what was not synced. */
+    public void kill() {
+        world.crash();
+        disk.kill();
+        disk.powerOn();
     }
 
     /** Opens the directory. */
     public void open() throws IOException {
+        open(this);
+    }
+
+    /** The same with another receiver of what an operator is told. */
+    public void open(EngineEvents events) throws IOException {
         Directory root = SimulatedDirectory.top(disk);
         CommitLog log = SimulatedSegments.log(root);
         BlockCodec codec = new BlockCodec(LZ4Factory.fastestInstance());
-        engine = DataDirectory.read(root, log, codec, this, new NodeId("n1"), random::nextLong)
-                .open(new EngineParts(root, log, codec, world, world.threads(), CONFIG, this, world::wallMillis));
+        directory = DataDirectory.read(root, log, codec, this, new NodeId("n1"), random::nextLong);
+        engine = directory.open(
+                new EngineParts(root, log, codec, world, world.threads(), config, events, world::wallMillis));
+    }
+
+    /** What waits is done; a fenced engine ends as it is. */
+    public void close() throws IOException {
+        world.drain(engine);
+        directory.close(engine);
     }
 
     /** The engine. */
     public LsmEngine engine() {
         return engine;
+    }
+
+    /** Opens a table of {@link SetRecords}. */
+    public Table table(String name) {
+        return engine.openTable(new TableSpec(name, new SetRecords()));
     }
 
     /** Where it runs. */
@@ -117,11 +147,7 @@ public final class DirectoryEngine implements DirectoryHold, EngineEvents {
     }
 
     private void write(String path, byte[] content) throws IOException {
-        for (int at = path.indexOf('/'); at > 0; at = path.indexOf('/', at + 1)) {
-            if (!disk.isFolder(path.substring(0, at))) {
-                disk.makeFolder(path.substring(0, at));
-            }
-        }
+        DiskContents.makeFolders(disk, path);
         SimulatedFile file = disk.create(path);
         file.append(ByteBuffer.wrap(content));
         file.sync();
@@ -132,9 +158,10 @@ public final class DirectoryEngine implements DirectoryHold, EngineEvents {
         return given.equals(key);
     }
 
+    /** Known again for as long as it is the same directory. */
     @Override
     public String renewKey() {
-        key = "key of the lock";
+        key = KEY;
         return key;
     }
 

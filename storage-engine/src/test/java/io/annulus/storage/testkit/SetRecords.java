@@ -58,7 +58,8 @@ public final class SetRecords implements RecordJoin {
         }
     }
 
-    private static int crc(byte[] record) {
+    /** The checksum of a record, which its first four bytes hold. */
+    public static int crc(byte[] record) {
         CRC32C crc = new CRC32C();
         crc.update(record, 4, record.length - 4);
         return (int) crc.getValue();

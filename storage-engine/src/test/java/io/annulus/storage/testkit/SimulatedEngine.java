@@ -2,6 +2,10 @@ package io.annulus.storage.testkit;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.storage.StoreIdentity;
+import io.annulus.api.storage.Table;
+import io.annulus.api.storage.TableOptions;
+import io.annulus.api.storage.TableSpec;
+import io.annulus.api.version.RecordJoin;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.CompactionConfig;
 import io.annulus.storage.EngineConfig;
@@ -56,34 +60,24 @@ public final class SimulatedEngine implements EngineEvents {
     /** Opens it. */
     public static SimulatedEngine open(SimulatedFiles disk, StepWorld world, long memtableBytes, boolean clean)
             throws IOException {
-        EngineConfig config = new EngineConfig(
-                memtableBytes,
-                1_000_000,
-                1 << 20,
-                1000,
-                1000,
-                CACHE_BYTES,
-                0,
-                SEPARATE_BYTES,
-                DIRECT_BYTES,
-                COMPACTION);
-        return new SimulatedEngine(disk, world, config, clean);
+        return new SimulatedEngine(disk, world, config(memtableBytes, 0, COMPACTION), clean);
     }
 
     /** Opens it after a crash, or new, with sorted tables that are cut at another size than the usual one, which is small. */
     public static SimulatedEngine withShards(SimulatedFiles disk, StepWorld world, long shardBytes) throws IOException {
-        return new SimulatedEngine(disk, world, config(0, new CompactionConfig(2, shardBytes, 0)), false);
+        return new SimulatedEngine(disk, world, config(1 << 20, 0, new CompactionConfig(2, shardBytes, 0)), false);
     }
 
     /** Opens it after a crash, or new, with so many bytes of the disk kept free. */
     public static SimulatedEngine withReserve(SimulatedFiles disk, StepWorld world, long reserveBytes)
             throws IOException {
-        return new SimulatedEngine(disk, world, config(reserveBytes, COMPACTION), false);
+        return new SimulatedEngine(disk, world, config(1 << 20, reserveBytes, COMPACTION), false);
     }
 
-    private static EngineConfig config(long reserveBytes, CompactionConfig compaction) {
+    /** Limits that are small enough for a test to reach. */
+    public static EngineConfig config(long memtableBytes, long reserveBytes, CompactionConfig compaction) {
         return new EngineConfig(
-                1 << 20,
+                memtableBytes,
                 1_000_000,
                 1 << 20,
                 1000,
@@ -97,15 +91,26 @@ public final class SimulatedEngine implements EngineEvents {
 
     /** Opens it after a power cut, which ends all that runs in the world. */
     public static SimulatedEngine openAfterPowerCut(SimulatedFiles disk, StepWorld world) throws IOException {
-        world.crash();
-        disk.cutPower();
-        disk.powerOn();
+        world.cutPower(disk);
         return open(disk, world, 1 << 20);
     }
 
     /** The engine. */
     public LsmEngine engine() {
         return engine;
+    }
+
+    /** Opens the table "data" of {@link SetRecords}. */
+    public Table table() {
+        return table("data", new SetRecords());
+    }
+
+    public Table table(String name, RecordJoin join) {
+        return table(name, join, TableOptions.DEFAULT);
+    }
+
+    public Table table(String name, RecordJoin join, TableOptions options) {
+        return engine.openTable(new TableSpec(name, join, options));
     }
 
     /** What an operator was told. */
@@ -115,10 +120,7 @@ public final class SimulatedEngine implements EngineEvents {
 
     /** Closes it in order. */
     public void close(StepWorld world) {
-        engine.refuseWrites();
-        world.settle();
-        engine.finishLog();
-        world.settle();
+        world.drain(engine);
         engine.releaseFiles();
     }
 

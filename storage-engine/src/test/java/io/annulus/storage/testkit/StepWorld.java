@@ -1,15 +1,25 @@
 package io.annulus.storage.testkit;
 
+import static io.annulus.simulator.fake.Completions.succeeding;
+
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Pollable;
+import io.annulus.api.storage.Table;
+import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.EngineThreads;
+import io.annulus.storage.LsmEngine;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.Executor;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Assertions;
 
 /** The loop and the threads of an engine as queues of tasks, which one thread takes from in an order drawn from a seed. */
 public final class StepWorld implements EventLoop {
@@ -79,6 +89,44 @@ public final class StepWorld implements EventLoop {
         }
     }
 
+    /** Makes a call, and runs no task after the one that completes it. Returns its result or its failure. */
+    public <T> Object answer(Consumer<Completion<T>> call) {
+        List<Object> answers = new ArrayList<>();
+        call.accept(Completion.of(answers::add, answers::add));
+        return first(answers);
+    }
+
+    /** The optional record of a key, or the failure of the read. */
+    public Object answer(Table table, byte[] key) {
+        return this.<Optional<byte[]>>answer(done -> table.read(Token.of(key), key, done));
+    }
+
+    /** Makes a call that must succeed, and runs no task after the one that completes it. */
+    public <T> T await(Consumer<Completion<T>> call) {
+        List<T> results = new ArrayList<>();
+        call.accept(Completion.of(results::add, Assertions::fail));
+        return first(results);
+    }
+
+    /** A read that must succeed. */
+    public Optional<byte[]> read(Table table, byte[] key) {
+        return await(done -> table.read(Token.of(key), key, done));
+    }
+
+    /** Appends a record, which must not fail, and runs until no task waits. */
+    public void write(Table table, byte[] key, byte[] record) {
+        table.append(Token.of(key), key, record, succeeding());
+        settle();
+    }
+
+    /** Lets an engine finish its writes and its log, so that its files can be closed. */
+    public void drain(LsmEngine engine) {
+        engine.refuseWrites();
+        settle();
+        engine.finishLog();
+        settle();
+    }
+
     /** What the wall clock shows; any thread. */
     public long wallMillis() {
         return wallMillis;
@@ -93,6 +141,13 @@ public final class StepWorld implements EventLoop {
     public void crash() {
         queues.forEach(Deque::clear);
         timers.clear();
+    }
+
+    /** Ends the process by a power cut of its disk, and turns the power on again. */
+    public void cutPower(SimulatedFiles disk) {
+        crash();
+        disk.cutPower();
+        disk.powerOn();
     }
 
     /** Number of timers that run. */
@@ -131,6 +186,15 @@ public final class StepWorld implements EventLoop {
     @Override
     public boolean onLoop() {
         return true;
+    }
+
+    private <T> T first(List<T> answers) {
+        while (answers.isEmpty()) {
+            if (!step()) {
+                throw new AssertionError("a call never ended");
+            }
+        }
+        return answers.get(0);
     }
 
     private Deque<Runnable> queue() {

@@ -1,5 +1,6 @@
 package io.annulus.storage.value;
 
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
@@ -10,7 +11,6 @@ import io.annulus.storage.file.ScarceException;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SimulatedDirectory;
 import java.io.IOException;
-import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.NoSuchFileException;
@@ -70,13 +70,12 @@ class DescriptorsTest {
     }
 
     private Directory failingToOpen(IOException failure, Set<String> methods) {
-        return (Directory) Proxy.newProxyInstance(
-                getClass().getClassLoader(), new Class<?>[] {Directory.class}, (proxy, method, arguments) -> {
-                    if (methods.contains(method.getName())) {
-                        throw failure;
-                    }
-                    return method.invoke(directory, arguments);
-                });
+        return proxy(Directory.class, (proxy, method, arguments) -> {
+            if (methods.contains(method.getName())) {
+                throw failure;
+            }
+            return method.invoke(directory, arguments);
+        });
     }
 
     private int read(int number) throws IOException {
