@@ -1,5 +1,6 @@
 package io.annulus.testkit;
 
+import static io.annulus.testkit.Stages.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -21,7 +22,6 @@ import io.annulus.api.WriteResult;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletionException;
-import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -131,9 +131,5 @@ class ConsistencyOptionsTest {
 
     private static List<String> owners(Receipt receipt) {
         return receipt.replicas().stream().map(ReplicaAnswer::node).toList();
-    }
-
-    private static <T> T await(CompletionStage<T> stage) {
-        return stage.toCompletableFuture().join();
     }
 }

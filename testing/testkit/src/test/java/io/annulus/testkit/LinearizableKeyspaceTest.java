@@ -1,5 +1,7 @@
 package io.annulus.testkit;
 
+import static io.annulus.testkit.Stages.await;
+import static io.annulus.testkit.Stages.failureOf;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -28,7 +30,6 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -77,7 +78,7 @@ class LinearizableKeyspaceTest {
         IntStream.range(0, 30)
                 .mapToObj(i -> cluster.keyspace(NAME, 1 + i % 3).update(KEY, increment))
                 .toList()
-                .forEach(LinearizableKeyspaceTest::await);
+                .forEach(Stages::await);
 
         assertArrayEquals(new byte[] {30}, await(first.get(KEY)).value().orElseThrow());
     }
@@ -244,12 +245,6 @@ class LinearizableKeyspaceTest {
     }
 
     private static AnnulusException failure(CompletionStage<?> stage) {
-        return assertInstanceOf(
-                AnnulusException.class,
-                assertThrows(CompletionException.class, () -> await(stage)).getCause());
-    }
-
-    private static <T> T await(CompletionStage<T> stage) {
-        return stage.toCompletableFuture().join();
+        return assertInstanceOf(AnnulusException.class, failureOf(stage));
     }
 }

@@ -3,9 +3,9 @@ package io.annulus.testkit;
 import static io.annulus.testkit.RegionsFixture.bytes;
 import static io.annulus.testkit.RegionsFixture.join;
 import static io.annulus.testkit.RegionsFixture.texts;
+import static io.annulus.testkit.Stages.failureOf;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Context;
@@ -18,7 +18,6 @@ import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import java.util.List;
 import java.util.Set;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -96,9 +95,7 @@ class SessionWriteIdTest {
     }
 
     private static void assertRefused(CompletionStage<?> operation) {
-        assertInstanceOf(
-                AnnulusException.class,
-                assertThrows(CompletionException.class, () -> join(operation)).getCause());
+        assertInstanceOf(AnnulusException.class, failureOf(operation));
     }
 
     private Keyspace node(int number) {

@@ -1,5 +1,6 @@
 package io.annulus.testkit;
 
+import static io.annulus.testkit.Stages.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
@@ -36,7 +37,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletionStage;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -141,12 +141,12 @@ class TypedMapTest {
     @Test
     void aBatchHasAnOutcomeForEachKeyAndLimits() {
         Keyspace keyspace = cluster.keyspace("latest");
-        List<KeyResult<WriteResult>> results = join(keyspace.putAll(
+        List<KeyResult<WriteResult>> results = await(keyspace.putAll(
                 List.of(Map.entry(KEY, new byte[2 << 20]), Map.entry(new byte[1], KEY)), WriteOptions.defaults()));
 
         assertInstanceOf(LimitExceededException.class, results.get(0).failure().orElseThrow());
         assertTrue(results.get(1).result().isPresent());
-        assertEquals(List.of(), join(keyspace.getAll(List.of(), ReadOptions.defaults())));
+        assertEquals(List.of(), await(keyspace.getAll(List.of(), ReadOptions.defaults())));
         assertThrows(IllegalArgumentException.class, () -> keyspace.getAll(List.of(KEY, KEY), ReadOptions.defaults()));
         assertThrows(
                 IllegalArgumentException.class,
@@ -157,18 +157,18 @@ class TypedMapTest {
     @ValueSource(strings = {"causal", "latest", "agreed"})
     void aConditionalGetReturnsOnlyChanges(String name) {
         Keyspace keyspace = cluster.keyspace(name, 2);
-        assertEquals(Optional.empty(), join(keyspace.getIfChanged(KEY, 0, ReadOptions.defaults())));
+        assertEquals(Optional.empty(), await(keyspace.getIfChanged(KEY, 0, ReadOptions.defaults())));
         map(name, 1).put("k", 1L);
 
         ReadResult first =
-                join(keyspace.getIfChanged(KEY, 0, ReadOptions.defaults())).orElseThrow();
+                await(keyspace.getIfChanged(KEY, 0, ReadOptions.defaults())).orElseThrow();
 
         assertEquals(1L, Codecs.LONG.decode(first.value().orElseThrow()));
-        assertEquals(Optional.empty(), join(keyspace.getIfChanged(KEY, first.tag(), ReadOptions.defaults())));
+        assertEquals(Optional.empty(), await(keyspace.getIfChanged(KEY, first.tag(), ReadOptions.defaults())));
         map(name, 1).remove("k");
         assertEquals(
                 0,
-                join(keyspace.getIfChanged(KEY, first.tag(), ReadOptions.defaults()))
+                await(keyspace.getIfChanged(KEY, first.tag(), ReadOptions.defaults()))
                         .orElseThrow()
                         .tag());
     }
@@ -178,7 +178,7 @@ class TypedMapTest {
         List<Optional<Long>> seen = new ArrayList<>();
         map("brief", 1).put("a", 1L);
         map("brief", 1).with(WriteOptions.defaults().withTtlMillis(600_000)).put("b", 2L);
-        join(cluster.keyspace("brief").counter(KEY).increment(3));
+        await(cluster.keyspace("brief").counter(KEY).increment(3));
         Subscription watch = map("brief", 2).watch("a", seen::add);
 
         cluster.advance(Duration.ofSeconds(61));
@@ -188,14 +188,14 @@ class TypedMapTest {
 
         assertEquals(List.of(Optional.of(1L), Optional.empty()), seen);
         assertEquals(Optional.of(2L), map("brief", 3).get("b"));
-        assertInstanceOf(ReadResult.Found.class, join(cluster.keyspace("brief").get(KEY)));
+        assertInstanceOf(ReadResult.Found.class, await(cluster.keyspace("brief").get(KEY)));
     }
 
     @Test
     void aFollowerContinuesFromItsCursorAndSurvivesItsListener() {
         List<String> keys = new ArrayList<>();
         FeedCursor cursor =
-                join(cluster.keyspace("causal").changes(FeedCursor.now())).next();
+                await(cluster.keyspace("causal").changes(FeedCursor.now())).next();
         map("causal", 1).put("a", 1L);
 
         cluster.keyspace("causal", 3).follow(FeedCursor.parse(cursor.toString()), (key, now) -> {
@@ -238,14 +238,14 @@ class TypedMapTest {
 
         UnavailableException refusal =
                 assertThrows(UnavailableException.class, () -> map("close", 1).put("a", 3L));
-        Receipt receipt = join(cluster.keyspace("close").get(KEY, ReadOptions.versionsBehind(2)))
+        Receipt receipt = await(cluster.keyspace("close").get(KEY, ReadOptions.versionsBehind(2)))
                 .receipt();
 
         assertTrue(refusal.getMessage().contains("maxVersionsBehind = 2"), refusal.getMessage());
         assertEquals(List.of(Guarantee.BOUNDED, 1), List.of(receipt.guarantee(), receipt.required()));
         assertEquals(
                 2,
-                join(cluster.keyspace("close").get(KEY, ReadOptions.versionsBehind(1)))
+                await(cluster.keyspace("close").get(KEY, ReadOptions.versionsBehind(1)))
                         .receipt()
                         .required());
         assertThrows(
@@ -261,27 +261,27 @@ class TypedMapTest {
     void leasesAreListedUntilTheyAreReleased() {
         Leases leases = cluster.keyspace("agreed").leases();
         map("agreed", 1).put("lease/not one", 1L);
-        Lease lease = join(leases.acquire("job", "me", Duration.ofMinutes(1), Duration.ZERO))
+        Lease lease = await(leases.acquire("job", "me", Duration.ofMinutes(1), Duration.ZERO))
                 .orElseThrow();
 
-        long version = join(leases.list()).get(0).version();
+        long version = await(leases.list()).get(0).version();
         assertEquals(
                 List.of(new LeaseHolder("job", "me", lease.token(), Duration.ofMinutes(1), version)),
-                join(leases.list()));
-        assertTrue(join(lease.renew()));
-        assertTrue(join(leases.list()).get(0).version() > version);
+                await(leases.list()));
+        assertTrue(await(lease.renew()));
+        assertTrue(await(leases.list()).get(0).version() > version);
         List<String> keys = new ArrayList<>();
         map("agreed", 1).forEach((key, value) -> keys.add(key));
         assertEquals(List.of("lease/not one"), keys);
-        join(lease.release());
-        assertEquals(List.of(), join(leases.list()));
+        await(lease.release());
+        assertEquals(List.of(), await(leases.list()));
     }
 
     @Test
     void aFeedHasAUsersKeyButNoLease() {
         Keyspace keyspace = cluster.keyspace("agreed");
-        FeedCursor cursor = join(keyspace.changes(FeedCursor.now())).next();
-        join(join(keyspace.leases().acquire("job", "me", Duration.ofMinutes(1), Duration.ZERO))
+        FeedCursor cursor = await(keyspace.changes(FeedCursor.now())).next();
+        await(await(keyspace.leases().acquire("job", "me", Duration.ofMinutes(1), Duration.ZERO))
                 .orElseThrow()
                 .release());
         map("agreed", 1).put("lease/flat", 1L);
@@ -289,7 +289,7 @@ class TypedMapTest {
 
         assertEquals(
                 List.of("lease/flat"),
-                join(keyspace.changes(cursor)).items().stream()
+                await(keyspace.changes(cursor)).items().stream()
                         .map(item -> new String(item.key(), StandardCharsets.UTF_8))
                         .toList());
     }
@@ -322,9 +322,5 @@ class TypedMapTest {
 
     private TypedMap<String, Long> map(String keyspace, int node) {
         return TypedMap.of(cluster.keyspace(keyspace, node), Codecs.STRING, Codecs.LONG, Siblings.error());
-    }
-
-    private static <T> T join(CompletionStage<T> stage) {
-        return stage.toCompletableFuture().join();
     }
 }

@@ -70,8 +70,7 @@ class ConsensusScenariosTest {
             write(1);
             cluster.node(2).crash();
             cluster.node(2).wipe();
-            cluster.node(2).restart();
-            cluster.awaitAllUp();
+            cluster.restart(2);
             ballotsOnlyAmong(2, 3);
             read(3);
         });

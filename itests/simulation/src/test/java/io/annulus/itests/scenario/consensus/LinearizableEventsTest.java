@@ -57,8 +57,7 @@ class LinearizableEventsTest {
         store.await(store.keyspace(1).put(key, VALUE, WriteOptions.defaults().withTtlMillis(600_000)));
         store.node(3).stop();
         store.node(3).skewWall(Duration.ofHours(1));
-        store.node(3).restart();
-        store.awaitAllUp();
+        store.restart(3);
 
         Throwable failure = store.failure(store.keyspace(3).get(key));
 

@@ -14,7 +14,6 @@ import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.rig.sim.SimulatedRing;
-import io.annulus.testkit.wiring.Seams;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -26,19 +25,14 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** Writes wait for the reservation of dots. */
 class DotReservationTest {
 
-    private static final Seams SMALL_BLOCKS = new Seams() {
-        @Override
-        public int dotsReserved() {
-            return 8;
-        }
-    };
+    private static final int SMALL_BLOCK = 8;
 
     @ParameterizedTest
     @EnumSource(KeyspaceMode.class)
     void burstThatOutrunsTheReservationIsNotRefused(KeyspaceMode mode) {
         SimulatedRing cluster = SimulatedRing.of(1)
                 .keyspaces(KeyspaceSettings.of("k", mode, 1))
-                .seams(SMALL_BLOCKS)
+                .dotsReserved(SMALL_BLOCK)
                 .boot();
         cluster.seconds(10);
 
@@ -55,7 +49,7 @@ class DotReservationTest {
 
     @Test
     void writeIsRefusedWithoutEffectIfNothingCanBeReserved() {
-        SimulatedRing cluster = SimulatedRing.of(3).seams(SMALL_BLOCKS).start();
+        SimulatedRing cluster = SimulatedRing.of(3).dotsReserved(SMALL_BLOCK).start();
         cluster.node(1).disk().setFull(true);
         for (int i = 0; i < 8; i++) {
             cluster.await(

@@ -45,8 +45,7 @@ class TruncationTest {
 
         assertEquals(Set.of(cluster.id(3)), cluster.await(cluster.annulus(1).truncate(KEYSPACE)));
         cluster.put(2, "later", "value", WriteOptions.quorum());
-        cluster.node(3).restart();
-        cluster.awaitAllUp();
+        cluster.restart(3);
 
         cluster.until(
                 "n3 to follow",

@@ -135,8 +135,7 @@ class FutureHintsTest {
             store.node(HOLDER).skewWall(Duration.ZERO);
         }
         store.world.network().heal();
-        store.node(HOLDER).restart();
-        store.awaitAllUp();
+        store.restart(HOLDER);
         store.seconds(15);
         assertEquals(0, store.annulus(HOLDER).status().hints().records());
     }

@@ -62,8 +62,7 @@ class HousekeepingTest {
         store.await(store.keyspace(1).delete(key, WriteOptions.overwriting()));
         assertSoon(() -> store.owners(key).stream().noneMatch(owner -> store.holds(owner, key)));
 
-        store.node(ABSENT).restart();
-        store.awaitAllUp();
+        store.restart(ABSENT);
 
         assertSoon(() ->
                 !store.holds(ABSENT, key) && store.annulus(ABSENT).heldHints().records() > 0);
@@ -101,8 +100,7 @@ class HousekeepingTest {
         assertSoon(() ->
                 new RecordVersioning().contextSize(store.table(owner).read(key).orElseThrow()) == 1);
 
-        store.node(holder).restart();
-        store.awaitAllUp();
+        store.restart(holder);
 
         store.seconds(10);
         assertEquals(1, store.read(1, key, ReadOptions.all()).size());
@@ -180,8 +178,7 @@ class HousekeepingTest {
     private void restartWithSkew(int node, Duration skew) {
         store.node(node).stop();
         store.node(node).skewWall(skew);
-        store.node(node).restart();
-        store.awaitAllUp();
+        store.restart(node);
     }
 
     /** Its marks have the time of the marking node, even if a replaced version is later. */

@@ -107,8 +107,7 @@ class OldHintsTest {
 
     private void returnAfterFiveMinutes() {
         store.world.runFor(Duration.ofMinutes(5));
-        store.node(STAND_IN).restart();
-        store.awaitAllUp();
+        store.restart(STAND_IN);
         store.seconds(20);
     }
 

@@ -82,8 +82,7 @@ class RetirementTest {
         OriginRetirement.write(store, 1);
         assertFalse(store.within(Duration.ofSeconds(90), this::isReported), "a short outage is no problem");
         store.world.runFor(row.timeToRetire());
-        store.node(owner).restart();
-        store.awaitAllUp();
+        store.restart(owner);
         assertTrue(OriginRetirement.sizes(store)[0] > first[0] + 6 * 16);
         store.world.runFor(row.timeToRetire());
 

@@ -76,8 +76,7 @@ class StaleHoldersTest {
                 .deliverOnly((from, message) -> !from.node().equals(store.id(X))
                         || !(message instanceof ReadRequest || message instanceof ScanRequest));
         store.commit(new RingChange.Leave(added.node()));
-        store.node(X).restart();
-        store.awaitAllUp();
+        store.restart(X);
         given.forEach(key ->
                 assertEquals(List.of(), store.read(mode == Mode.LINEARIZABLE ? X : 1, key, ReadOptions.defaults())));
         List<byte[]> rewritten = given.subList(0, given.size() / 2);
@@ -159,8 +158,7 @@ class StaleHoldersTest {
         } else {
             assertTrue(store.node(X).restore());
         }
-        store.node(X).restart();
-        store.awaitAllUp();
+        store.restart(X);
         store.until(() -> standing() == Standing.AMNESIAC);
 
         store.put(X, deleted.get(0), "new", WriteOptions.defaults());

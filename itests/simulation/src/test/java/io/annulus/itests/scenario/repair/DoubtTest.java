@@ -106,14 +106,7 @@ class DoubtTest {
 
     @Test
     void aLostWriteIsNeverDeniedWithAnOverlapUntilTheLossIsAccepted() {
-        filled(3);
-        cluster.drop(Verb.HINT_OFFER);
-        cluster.node(3).crash();
-        cluster.put(1, "lost", "value", WriteOptions.acks(2).withSloppy(false));
-        cluster.node(3).restart();
-        cluster.awaitAllUp();
-        destroy("lost", 1, 2);
-        awaitRepaired();
+        loseAWriteOnBothHolders();
         cluster.running().forEach(cluster::powerCycle);
 
         for (int i : cluster.running()) {
@@ -147,14 +140,7 @@ class DoubtTest {
     /** The lost write still exists as a hint, and must not count as replaced by a write that never saw it. */
     @Test
     void aWriteInDoubtReplacesNothingThatItsCoordinatorHasLost() {
-        filled(3);
-        cluster.drop(Verb.HINT_OFFER);
-        cluster.node(3).crash();
-        cluster.put(1, "lost", "value", WriteOptions.acks(2).withSloppy(false));
-        cluster.node(3).restart();
-        cluster.awaitAllUp();
-        destroy("lost", 1, 2);
-        awaitRepaired();
+        loseAWriteOnBothHolders();
 
         cluster.put(1, "lost", "value", WriteOptions.all());
         cluster.world.runFor(A_WHILE);
@@ -172,8 +158,7 @@ class DoubtTest {
         cluster.node(2).crash();
 
         DoubtReport accepted = cluster.call(1, cluster.repairs(1)::acceptLoss);
-        cluster.node(2).restart();
-        cluster.awaitAllUp();
+        cluster.restart(2);
 
         assertEquals(List.of(cluster.id(2)), accepted.unanswered());
         assertEquals(
@@ -282,6 +267,16 @@ class DoubtTest {
         for (int i : nodes) {
             assertTrue(cluster.node(i).store().corruptRecords(token(key).high()));
         }
+    }
+
+    private void loseAWriteOnBothHolders() {
+        filled(3);
+        cluster.drop(Verb.HINT_OFFER);
+        cluster.node(3).crash();
+        cluster.put(1, "lost", "value", WriteOptions.acks(2).withSloppy(false));
+        cluster.restart(3);
+        destroy("lost", 1, 2);
+        awaitRepaired();
     }
 
     private void awaitRepaired() {

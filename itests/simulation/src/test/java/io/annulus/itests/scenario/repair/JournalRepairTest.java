@@ -155,8 +155,7 @@ class JournalRepairTest {
         store.node(3).stop();
         store.each(3_000, i -> store.keyspace(1).put(key(i), new byte[1_000]));
         store.world.runFor(Duration.ofMinutes(2));
-        store.node(3).restart();
-        store.awaitAllUp();
+        store.restart(3);
         store.node(1).stop();
         store.seconds(10);
 

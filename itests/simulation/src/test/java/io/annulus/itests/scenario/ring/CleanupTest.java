@@ -150,8 +150,7 @@ class CleanupTest {
         CleanupStatus waiting = cluster.repairs(4).cleanup();
         assertTrue(waiting.pending() > 0 && waiting.problem().contains("n3 is down"), waiting.toString());
 
-        cluster.node(3).restart();
-        cluster.awaitAllUp();
+        cluster.restart(3);
         awaitExactlyOwned(KEYS);
     }
 
@@ -176,8 +175,7 @@ class CleanupTest {
                 "the switch", () -> cluster.ring(1).movement().orElseThrow().phase() == Movement.Phase.SWITCHED);
         assertInstanceOf(ReadResult.Absent.class, cluster.get(1, key, ReadOptions.all()));
 
-        cluster.node(4).restart();
-        cluster.awaitAllUp();
+        cluster.restart(4);
         cluster.until("the drop", () -> cluster.table(4).keys().isEmpty());
 
         assertTrue(IntStream.of(1, 2, 3).allMatch(i -> cluster.table(i).keys().contains(key)));
