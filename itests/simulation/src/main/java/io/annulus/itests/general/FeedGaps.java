@@ -33,26 +33,21 @@ record FeedGaps(Stage stage, Region region, Space space) {
                 || mayHaveLostData()
                 || rings().anyMatch(ring ->
                         Generation.of(ring.agreed(), space.keyspace).epoch() > 0)
-                || hasAny(Ingredient.EDIT_SETTING, Ingredient.KEYSPACE_SET);
+                || region.settings.switchedFeeds.contains(space);
     }
 
     private boolean mayHaveLostData() {
-        return region.losses > 0 || hasAny(Ingredient.DATA_LOSS, Ingredient.RESTORE_RING, Ingredient.RECOVER);
+        return region.losses > 0 || stage.upsets.hasMet(region, Excuse.RESTORE);
     }
 
     private boolean mayHaveMovedData() {
-        return hasAny(Ingredient.RESTORE_RING, Ingredient.RECOVER)
-                || rings().anyMatch(ring -> ring.settledEpoch() > 0 || ring.movementEpoch() > 0)
-                || hasAny(Ingredient.JOIN, Ingredient.AUTO_JOIN);
+        return stage.upsets.hasMet(region, Excuse.RESTORE)
+                || rings().anyMatch(ring -> ring.settledEpoch() > 0 || ring.movementEpoch() > 0);
     }
 
     private Stream<Ring> rings() {
         return region.nodes.stream()
                 .flatMap(
                         node -> node.annulus().flatMap(annulus -> annulus.ring().ring()).stream());
-    }
-
-    private boolean hasAny(Ingredient... ingredients) {
-        return Stream.of(ingredients).anyMatch(stage.plan::has);
     }
 }

@@ -134,7 +134,7 @@ final class FeedReader implements Workload {
             } catch (AnnulusException e) {
                 stage.note(call + " " + e);
             } catch (IllegalArgumentException e) {
-                if (!stage.plan.has(Ingredient.EDIT_SETTING) && !stage.plan.has(Ingredient.KEYSPACE_SET)) {
+                if (!region.settings.switchedFeeds.contains(space)) {
                     throw e;
                 }
                 stage.note(call + " has no feed: " + e);

@@ -79,6 +79,9 @@ final class KeyspaceTuning implements Procedure {
         Map<String, String> change = draw(KeyspaceKeys.FILE.settings().stream()
                 .filter(setting -> !FIXED.contains(setting) && suits(space, setting) && stage.oneIn(2))
                 .toList());
+        if (change.containsKey(KeyspaceKeys.FEED.key())) {
+            region.settings.switchedFeeds.add(space);
+        }
         boolean isSet = set(region, space.keyspace, change);
         if (isCreated) {
             createAgain(region, space.keyspace, created);

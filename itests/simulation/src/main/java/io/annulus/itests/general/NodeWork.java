@@ -77,9 +77,11 @@ final class NodeWork {
             return editBound(region);
         }
         switch (stage.random.nextInt(6)) {
-            case 0 ->
+            case 0 -> {
+                settings.switchedFeeds.add(space);
                 settings.keys.compute(
                         space.setting("feed"), (key, old) -> Boolean.toString(!Boolean.parseBoolean(old)));
+            }
             case 1 ->
                 settings.tombstones =
                         stage.plan.has(Ingredient.PURGE) ? stage.anyPeriods() : TombstoneConfig.ofHours(48);

@@ -31,6 +31,9 @@ final class Settings implements Seams {
     /** The nodes whose file says {@code join = auto}. */
     final Set<SimulatedNode> automatic = new HashSet<>();
 
+    /** The keyspaces whose feed the operator has turned off or on. */
+    final Set<Space> switchedFeeds = new HashSet<>();
+
     TombstoneConfig tombstones;
     boolean isUpgraded;
 

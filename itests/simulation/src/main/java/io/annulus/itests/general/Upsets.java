@@ -47,6 +47,10 @@ final class Upsets {
                         && loss.keys().test(key));
     }
 
+    boolean hasMet(Region region, Excuse cause) {
+        return upsets.stream().anyMatch(upset -> upset.region() == region && upset.cause() == cause);
+    }
+
     boolean isQuietSince(long tick) {
         return upsets.isEmpty() || upsets.get(upsets.size() - 1).tick() < tick;
     }
