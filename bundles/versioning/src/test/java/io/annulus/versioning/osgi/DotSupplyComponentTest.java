@@ -1,6 +1,6 @@
 package io.annulus.versioning.osgi;
 
-import static io.annulus.versioning.osgi.VersioningComponentTest.fake;
+import static io.annulus.simulator.fake.Proxies.fake;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
