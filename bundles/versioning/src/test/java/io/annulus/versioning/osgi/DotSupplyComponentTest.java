@@ -1,6 +1,6 @@
 package io.annulus.versioning.osgi;
 
-import static io.annulus.simulator.fake.Proxies.fake;
+import static io.annulus.simulator.fake.Proxies.proxy;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -26,17 +26,17 @@ class DotSupplyComponentTest {
 
     @Test
     void supplyIsOfferedOnlyOnceDotsAreReserved() throws ReflectiveOperationException {
-        EventLoop loop = fake(EventLoop.class, (proxy, execute, arguments) -> {
+        EventLoop loop = proxy(EventLoop.class, (proxy, execute, arguments) -> {
             node.run((Runnable) arguments[0]);
             node.world().runUntilIdle();
             return null;
         });
-        inject("runtime", fake(NodeRuntime.class, (proxy, method, none) -> loop));
+        inject("runtime", proxy(NodeRuntime.class, (proxy, method, none) -> loop));
         inject("storage", node.storage());
         List<DotSupply> offered = new ArrayList<>();
-        Resources resources = new Resources(fake(BundleContext.class, (proxy, register, arguments) -> {
+        Resources resources = new Resources(proxy(BundleContext.class, (proxy, register, arguments) -> {
             offered.add((DotSupply) arguments[1]);
-            return fake(ServiceRegistration.class, (registration, unregister, none) -> null);
+            return proxy(ServiceRegistration.class, (registration, unregister, none) -> null);
         }));
 
         node.disk().setFull(true);
