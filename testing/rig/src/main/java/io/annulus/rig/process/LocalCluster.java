@@ -147,6 +147,9 @@ public final class LocalCluster implements AutoCloseable {
     }
 
     public LocalNode node(int number) {
+        if (number < 0 || number >= nodes.size()) {
+            throw new IllegalArgumentException("There is no node " + number + ". Use 0 to " + (nodes.size() - 1) + ".");
+        }
         return nodes.get(number);
     }
 

@@ -28,6 +28,7 @@ public final class LocalNode {
     private AnnulusNode embedded;
     private ChildProcess process;
     private int spawns;
+    private boolean needsChild;
 
     LocalNode(LocalCluster cluster, String name) {
         this.cluster = cluster;
@@ -67,6 +68,7 @@ public final class LocalNode {
     /** Adds a change to the child's command or environment. A command prefix must exec the JVM, so that signals reach it. */
     public LocalNode under(UnaryOperator<ProcessBuilder> change) {
         surroundings = surroundings.andThen(change);
+        needsChild = true;
         return this;
     }
 
@@ -112,6 +114,10 @@ public final class LocalNode {
     /** The same, with a change to the configuration for this run. */
     public LocalNode start(UnaryOperator<AnnulusConfig> change) {
         requireStopped();
+        if (needsChild) {
+            throw new IllegalStateException(
+                    name + " has its own disk, clock or path, which needs a child JVM. Call spawn().");
+        }
         embedded = change.apply(NodeProgram.config(settings())).start();
         return this;
     }

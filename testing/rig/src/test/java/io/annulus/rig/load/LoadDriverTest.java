@@ -5,12 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class LoadDriverTest {
+
+    @Test
+    void readingBackFindsTheWriteThatIsNotKept() {
+        AcknowledgedWrites writes = new AcknowledgedWrites();
+        List.of(0, 1, 2).forEach(key -> writes.add("put", key, reader -> CompletableFuture.completedStage(key != 1)));
+
+        assertEquals(List.of(writes.all().get(1)), AcknowledgedWrites.lacking(writes.all(), null));
+    }
 
     @Test
     void failuresAreCountedAndTheRunGoesOn() {
