@@ -222,7 +222,10 @@ public final class LocalNode {
     void close() {
         Optional.ofNullable(process).ifPresent(ChildProcess::kill);
         process = null;
-        Optional.ofNullable(embedded).ifPresent(AnnulusNode::close);
+        // A method reference would need the embedded jar, which the benchmarks of other stores lack.
+        if (embedded != null) {
+            embedded.close();
+        }
         embedded = null;
     }
 }
