@@ -706,6 +706,7 @@
                 <exclude>io/annulus/http/server/**</exclude>
                 <exclude>io/annulus/rig/process/**</exclude>
                 <exclude>io/annulus/rig/load/**</exclude>
+                <exclude>io/annulus/rig/artifact/**</exclude>
                 <exclude>io/annulus/rig/sim/WorldDriver.class</exclude>
                 <exclude>io/annulus/benchmarks/**</exclude>
                 <exclude>io/annulus/launcher/**</exclude>

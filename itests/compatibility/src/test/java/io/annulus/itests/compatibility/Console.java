@@ -3,6 +3,7 @@ package io.annulus.itests.compatibility;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.annulus.itests.compatibility.osgi.Container;
+import io.annulus.rig.artifact.Artifact;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;

@@ -1,7 +1,8 @@
 package io.annulus.itests.compatibility;
 
-import static io.annulus.itests.compatibility.Artifact.elements;
+import static io.annulus.rig.artifact.Artifact.elements;
 
+import io.annulus.rig.artifact.Artifact;
 import java.io.IOException;
 import java.io.StringReader;
 import java.lang.reflect.Field;

@@ -3,6 +3,7 @@ package io.annulus.itests.compatibility;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.artifact.Artifact;
 import io.annulus.spring.AnnulusActuatorAutoConfiguration;
 import io.annulus.spring.Keyspaces;
 import io.micrometer.core.instrument.Meter;

@@ -12,6 +12,7 @@ import io.annulus.api.Keyspace;
 import io.annulus.embedded.AnnulusNode;
 import io.annulus.itests.compatibility.osgi.Container;
 import io.annulus.itests.compatibility.osgi.Overrides;
+import io.annulus.rig.artifact.Artifact;
 import io.annulus.rig.process.LocalNode;
 import io.annulus.rig.process.NodeProgram;
 import java.io.IOException;

@@ -9,7 +9,7 @@ import aQute.bnd.osgi.Builder;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
-import io.annulus.itests.compatibility.Artifact;
+import io.annulus.rig.artifact.Artifact;
 import io.annulus.testkit.TestCluster;
 import java.net.URL;
 import java.net.URLClassLoader;

@@ -1,11 +1,11 @@
 package io.annulus.itests.compatibility.osgi;
 
-import static io.annulus.itests.compatibility.Artifact.elements;
 import static io.annulus.itests.compatibility.osgi.Overrides.proxy;
+import static io.annulus.rig.artifact.Artifact.elements;
 
 import io.annulus.api.Keyspace;
 import io.annulus.embedded.AnnulusNode;
-import io.annulus.itests.compatibility.Artifact;
+import io.annulus.rig.artifact.Artifact;
 import java.io.IOException;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;

@@ -3,6 +3,7 @@ package io.annulus.itests.karaf.reference;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.rig.artifact.Artifact;
 import io.annulus.shell.UnlistedCommands;
 import io.annulus.shell.osgi.NodeAction;
 import java.io.StringReader;
@@ -31,7 +32,7 @@ class CommandRolesTest {
 
     @Test
     void eachCommandSaysWhoMayUseIt() throws Exception {
-        Set<String> commands = Bundles.onClassPath().commands().stream()
+        Set<String> commands = Artifact.annotated(Command.class).stream()
                 .map(type -> type.getAnnotation(Command.class))
                 .map(command -> command.scope() + ":" + command.name())
                 .collect(Collectors.toCollection(TreeSet::new));
@@ -55,7 +56,7 @@ class CommandRolesTest {
     /** The ACL file of an upgraded node does not list them, and only that class checks for it. */
     @Test
     void commandsAfterTheFirstReleaseGuardThemselves() throws Exception {
-        for (Class<?> type : Bundles.onClassPath().commands()) {
+        for (Class<?> type : Artifact.annotated(Command.class)) {
             String name = type.getAnnotation(Command.class).name();
 
             assertTrue(

@@ -1,6 +1,8 @@
 package io.annulus.itests.karaf.reference;
 
+import io.annulus.rig.artifact.Artifact;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -12,7 +14,7 @@ final class FeatureFile {
     private final Map<String, String> texts = new LinkedHashMap<>();
 
     FeatureFile(Path file) throws IOException {
-        for (Element config : Xml.elements(Xml.parse(file), "config")) {
+        for (Element config : Artifact.elements(Artifact.parse(Files.readAllBytes(file)), "config")) {
             texts.put(config.getAttribute("name"), config.getTextContent());
         }
     }

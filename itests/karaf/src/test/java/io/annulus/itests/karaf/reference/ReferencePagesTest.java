@@ -2,11 +2,12 @@ package io.annulus.itests.karaf.reference;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.annulus.rig.artifact.Artifact;
 import java.io.IOException;
-import java.net.URISyntaxException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.apache.karaf.shell.api.action.Command;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
@@ -15,12 +16,10 @@ class ReferencePagesTest {
 
     private static final Path ROOT = Path.of("../..").toAbsolutePath().normalize();
 
-    private static Bundles bundles;
     private static FeatureFile features;
 
     @BeforeAll
-    static void readCode() throws IOException, URISyntaxException {
-        bundles = Bundles.onClassPath();
+    static void readCode() throws IOException {
         features = new FeatureFile(ROOT.resolve("features/src/main/feature/feature.xml"));
     }
 
@@ -31,7 +30,7 @@ class ReferencePagesTest {
 
     @Test
     void commandsAreThoseOfTheBundles() throws IOException {
-        check("commands.md", new CommandPage(bundles.commands(), features.texts()).text());
+        check("commands.md", new CommandPage(Artifact.annotated(Command.class), features.texts()).text());
     }
 
     private static void check(String name, String text) throws IOException {

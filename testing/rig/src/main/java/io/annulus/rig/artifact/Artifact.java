@@ -1,12 +1,14 @@
-package io.annulus.itests.compatibility;
+package io.annulus.rig.artifact;
 
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.annotation.Annotation;
 import java.net.JarURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -55,7 +57,7 @@ public record Artifact(Path location) {
     }
 
     /** A header of the manifest, or the empty string. */
-    String header(String name) throws IOException {
+    public String header(String name) throws IOException {
         byte[] bytes = read("META-INF", "MANIFEST\\.MF").getOrDefault("MANIFEST.MF", new byte[0]);
         String value = new Manifest(new ByteArrayInputStream(bytes))
                 .getMainAttributes()
@@ -65,10 +67,22 @@ public record Artifact(Path location) {
 
     /** The classes below {@code io.annulus} without the relocated libraries, loaded but not initialized. */
     public List<Class<?>> classes() {
-        return read("io/annulus", "(?!.*/shaded/)[^-]*\\.class").keySet().stream()
-                .<Class<?>>map(file ->
-                        load("io.annulus." + file.replaceFirst("\\.class$", "").replace('/', '.')))
+        return classesMentioning("").toList();
+    }
+
+    /** The classes of all bundles that have an annotation. Unrelated ones are not loaded, because some need more than the class path has. */
+    public static List<Class<?>> annotated(Class<? extends Annotation> annotation) throws IOException {
+        return bundles().values().stream()
+                .flatMap(bundle -> bundle.classesMentioning(annotation.descriptorString()))
+                .filter(type -> type.isAnnotationPresent(annotation))
                 .toList();
+    }
+
+    private Stream<Class<?>> classesMentioning(String text) {
+        return read("io/annulus", "(?!.*/shaded/)[^-]*\\.class").entrySet().stream()
+                .filter(file -> new String(file.getValue(), StandardCharsets.ISO_8859_1).contains(text))
+                .map(file -> load("io.annulus."
+                        + file.getKey().replaceFirst("\\.class$", "").replace('/', '.')));
     }
 
     /** The root elements of the XML files directly in a folder. */
@@ -79,7 +93,7 @@ public record Artifact(Path location) {
     }
 
     /** The files below a folder whose relative paths match a regular expression. */
-    Map<String, byte[]> read(String folder, String pattern) {
+    public Map<String, byte[]> read(String folder, String pattern) {
         try (FileSystem jar = Files.isDirectory(location) ? null : FileSystems.newFileSystem(location)) {
             Path root = jar == null ? location.resolve(folder) : jar.getPath(folder);
             Map<String, byte[]> contents = new TreeMap<>();
@@ -101,12 +115,11 @@ public record Artifact(Path location) {
         try {
             return Class.forName(name, false, Artifact.class.getClassLoader());
         } catch (ClassNotFoundException | NoClassDefFoundError e) {
-            throw new IllegalStateException(
-                    "Cannot load " + name + ". Add what it needs to itests/compatibility/pom.xml.", e);
+            throw new IllegalStateException("Cannot load " + name + ". Add what it needs to the test's pom.xml.", e);
         }
     }
 
-    static Element parse(byte[] xml) {
+    public static Element parse(byte[] xml) {
         try {
             return DocumentBuilderFactory.newDefaultNSInstance()
                     .newDocumentBuilder()
