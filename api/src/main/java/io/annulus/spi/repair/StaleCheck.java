@@ -51,17 +51,14 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
             return new Verdict(Optional.of(joined), Optional.empty());
         }
         RecordView view = versioning.view(record);
-        if (view.kind() != RecordKind.CAUSAL || HybridClock.millisOf(view.timestamp()) <= horizonMillis) {
+        // A held sibling may have replaced any value, even one that seems younger. Its context alone would act as a
+        // delete.
+        if (view.kind() != RecordKind.CAUSAL
+                || !hasYoungWrite(view, unknown)
+                || owners.filter(theirs -> losesValue(theirs, joined)).isPresent()) {
             return new Verdict(Optional.empty(), Optional.of(record));
         }
-        List<Versioned> displaced =
-                owners.map(theirs -> displaced(theirs, joined)).orElse(List.of());
-        if (displaced.stream().anyMatch(value -> isOld(owners.orElseThrow(), value))) {
-            // A held sibling may have replaced it, and then the context alone would act as a delete.
-            return new Verdict(Optional.empty(), Optional.of(record));
-        }
-        byte[] rest = versioning.join(
-                versioning.without(record, dotsOf(unknown)), versioning.witness(dotsOf(displaced), view.timestamp()));
+        byte[] rest = versioning.without(record, dotsOf(unknown));
         return new Verdict(
                 Optional.of(owners.map(theirs -> versioning.join(rest, theirs)).orElse(rest)), Optional.of(record));
     }
@@ -79,12 +76,16 @@ public record StaleCheck(RecordFormat versioning, long nowMillis, long horizonMi
                 : Optional.of(latest -> versioning.join(versioning.without(latest, held), safe));
     }
 
-    /** The owners' values that the join removes. */
-    private List<Versioned> displaced(byte[] owners, byte[] joined) {
-        Set<Dot> kept = Set.copyOf(dotsOf(versioning.view(joined).siblings()));
-        return versioning.view(owners).siblings().stream()
-                .filter(value -> !kept.contains(value.dot()))
-                .toList();
+    /** The timestamp of a held sibling can be young, because its age counts from a lower bound. */
+    private boolean hasYoungWrite(RecordView view, List<Versioned> held) {
+        return HybridClock.millisOf(view.timestamp()) > horizonMillis
+                && (held.size() < view.siblings().size()
+                        || held.stream().allMatch(value -> value.timestamp() < view.timestamp()));
+    }
+
+    private boolean losesValue(byte[] owners, byte[] joined) {
+        return !Set.copyOf(dotsOf(versioning.view(joined).siblings()))
+                .containsAll(dotsOf(versioning.view(owners).siblings()));
     }
 
     private List<Versioned> suspects(byte[] record) {

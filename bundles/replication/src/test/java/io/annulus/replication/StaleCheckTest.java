@@ -17,6 +17,8 @@ import io.annulus.versioning.RecordVersioning;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The check on real records. Values written up to 100 ms are suspect, and it is 200 ms. */
 class StaleCheckTest {
@@ -145,16 +147,30 @@ class StaleCheckTest {
     }
 
     @Test
-    void safePartKeepsTheOwnersValuesExceptAYoungOneThatWasReplaced() {
-        byte[] young = versioning.delta(BLIND, stamp(9, 150), value("young"));
-        byte[] owners =
-                versioning.join(young, versioning.delta(BLIND, new Stamp(new Dot(8, 1), 1, 0), value("theirs")));
-        byte[] record =
-                versioning.update(Optional.of(both), versioning.contextOf(young), stamp(12, 160), value("later"));
+    void safePartKeepsTheOwnersValues() {
+        byte[] owners = versioning.delta(BLIND, new Stamp(new Dot(8, 1), 1, 0), value("theirs"));
+
         assertEquals(
-                List.of("later", "theirs"),
-                values(check.judge(record, Optional.of(owners)).safe().orElseThrow()));
+                List.of("theirs", "young"),
+                values(check.judge(both, Optional.of(owners)).safe().orElseThrow()));
         assertEquals(Optional.empty(), check.reduction(both, both));
+    }
+
+    /** A node without a confirmed time dates its write back: by a bound, or below feature level 4 by its timestamp. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void aYoungValueStaysWhileItsSuccessorIsHeld(boolean hasBound) {
+        byte[] owners = versioning.delta(BLIND, new Stamp(new Dot(8, 1), 150L << 16, 0), value("theirs"));
+        Stamp stamp = stamp(5, hasBound ? 160 : 50);
+        byte[] delta = versioning.delta(versioning.contextOf(owners), stamp, value("successor"));
+        byte[] successor = hasBound ? versioning.withEarliest(delta, stamp.dot(), 50) : delta;
+        byte[] withYoung = versioning.join(successor, versioning.delta(BLIND, stamp(9, 170), value("young")));
+
+        assertEquals(
+                Optional.empty(), check.judge(withYoung, Optional.of(owners)).safe());
+        assertEquals(
+                Optional.empty(), check.judge(successor, Optional.of(owners)).safe());
+        assertEquals(Optional.empty(), check.judge(successor, Optional.empty()).safe());
     }
 
     private List<String> safe(byte[] record, byte[] owners) {
