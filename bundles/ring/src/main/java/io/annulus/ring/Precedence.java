@@ -1,5 +1,6 @@
 package io.annulus.ring;
 
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
@@ -36,6 +37,27 @@ final class Precedence {
         boolean isSame = target.changes().equals(reordered)
                 && target.layout().members().equals(ring.last().members());
         return isSame ? first : List.of();
+    }
+
+    /** Whether one of some changes readmits a node that is being decommissioned, and can go first. The job may need that node as a source. */
+    static boolean readmitsLeaver(RingValue ring, List<RingChange> changes, RingChange change) {
+        if (!(change instanceof RingChange.Replace replace)
+                || !replace.dead().equals(replace.by().node())
+                || ring.level() < FeatureLevel.SECOND) {
+            return false;
+        }
+        boolean isLeaving = ring.last().member(replace.dead()).isEmpty()
+                && ring.layout()
+                        .member(replace.dead())
+                        .filter(member -> !ring.dead().contains(member.storeId()))
+                        .isPresent();
+        List<RingChange> waiting =
+                Stream.concat(ring.waiting().stream(), changes.stream()).toList();
+        return ring.move()
+                .filter(move -> isLeaving && !move.isSwitched())
+                .filter(move -> replacements(ring.with(ring.move(), waiting, ring.ended()), move)
+                        .contains(change))
+                .isPresent();
     }
 
     /** What waits while the replacements run. */

@@ -138,7 +138,7 @@ record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
                 + " for it, so writes that it acknowledged earlier are missing here. Restore the previous"
                 + " directory, or readmit the node with 'kv:replace " + own.node() + " " + own.node()
                 + "'. Until then it accepts writes but does not count toward read quorums. It is readmitted"
-                + " automatically after readmit.seconds, unless other nodes have also lost their data. If this"
+                + " automatically after readmit.seconds, unless it is leaving or other nodes have also lost their data. If this"
                 + " is a copy of the previous directory and no newer state of it exists, stop the node, create"
                 + " the empty file 'latest' in the directory, and start the node.";
     }

@@ -41,7 +41,7 @@ record Target(Layout layout, List<RingChange> changes) {
         Draft draft = new Draft(ring.last(), ring.layout());
         LostDirectories.refuseNewcomers(ring, changes);
         for (RingChange change : changes) {
-            if (LeaveSteps.abandonsHandover(ring, change)) {
+            if (LeaveSteps.abandonsHandover(ring, change) || Precedence.readmitsLeaver(ring, changes, change)) {
                 continue;
             }
             draft.apply(change).ifPresent(objection -> {
@@ -155,8 +155,8 @@ record Target(Layout layout, List<RingChange> changes) {
             }
             return Optional.of(
                     isLeaving(node)
-                            ? node + " is already leaving the ring. If it is dead, run kv:remove " + node
-                                    + " so that the job stops waiting for it."
+                            ? node + " is already leaving the ring. If it is dead or has lost its data, run kv:remove "
+                                    + node + " so that the job stops waiting for it."
                             : node + " is not a member of the ring. The members are " + members.keySet() + ".");
         }
 

@@ -74,6 +74,29 @@ class DecommissionTest {
         assertEquals(RingJob.State.DONE, job(job).state());
     }
 
+    /** With W = 1 the job needs every old owner, and one that has lost its data does not count. */
+    @Test
+    void nodeThatLosesItsDataWhileItLeavesCanBeReadmittedAndThenLeaves() {
+        nodes.await(nodes.annulus(1).createKeyspace("quick", Map.of("reads", "3", "writes", "1")));
+        nodes.awaitSteady();
+        IntStream.range(0, 20).forEach(i -> nodes.put(1, "key" + i, "value", WriteOptions.quorum()));
+        nodes.node(4).crash();
+        long job = nodes.commitUnforced(new RingChange.Leave(nodes.id(4))).id();
+        nodes.node(4).wipe();
+        nodes.node(4).restart();
+        nodes.seconds(20);
+        assertEquals(RingJob.State.COPYING, job(job).state());
+        assertTrue(nodes.explanation(4).contains("kv:replace n4 n4"), nodes.explanation(4));
+
+        nodes.commitUnforced(nodes.readmitting(4));
+        awaitEnd(job);
+        nodes.node(4).die();
+
+        assertEquals(RingJob.State.DONE, job(job).state());
+        assertEquals(3, nodes.ring(1).members().size());
+        IntStream.range(0, 20).forEach(i -> assertEquals("value", nodes.get(1, "key" + i)));
+    }
+
     private long leaveWhileDown(int down) {
         IntStream.range(0, 20).forEach(i -> nodes.put(1, "key" + i, "value", WriteOptions.quorum()));
         long job = nodes.commitUnforced(new RingChange.Leave(nodes.id(4))).id();
