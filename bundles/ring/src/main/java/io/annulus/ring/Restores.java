@@ -1,5 +1,7 @@
 package io.annulus.ring;
 
+import static io.annulus.spi.ring.RestoreRecords.PREFIX;
+
 import io.annulus.ring.witness.Fork;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.Map;
@@ -16,7 +18,6 @@ import java.util.TreeMap;
  */
 record Restores(NavigableMap<Long, Fork> forks) {
 
-    private static final String PREFIX = "restored/";
     private static final int MOST_KEPT = 8;
 
     static Restores of(RingValue ring) {

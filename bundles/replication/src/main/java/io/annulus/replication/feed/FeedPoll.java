@@ -18,6 +18,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.journal.FeedOffsets;
 import io.annulus.spi.consensus.LeaseKeys;
+import io.annulus.spi.ring.RestoreRecords;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.support.loop.Steps;
 import java.nio.ByteBuffer;
@@ -98,7 +99,7 @@ final class FeedPoll extends Underway {
         if (epoch >= cursor.ringEpoch()) {
             node.begin(this);
             poll(leftMillis);
-        } else if (isOfThisCluster()) {
+        } else if (mayBeOfThisCluster()) {
             int waitMillis = Math.min(leftMillis / 2, FeedCalls.REPLY_MILLIS);
             node.begin(this);
             node.after(waitMillis, () -> pollUnlessBehind(leftMillis - waitMillis));
@@ -126,10 +127,14 @@ final class FeedPoll extends Underway {
         }
     }
 
-    private boolean isOfThisCluster() {
-        return node.ring().current().orElseThrow().members().stream()
-                .anyMatch(member ->
-                        positions.getOrDefault(member.node().name(), UNKNOWN).storeId() == member.storeId());
+    /** The history that a restore has discarded need not share any directory with the present ring. */
+    private boolean mayBeOfThisCluster() {
+        return RestoreRecords.existIn(node.ring().agreed())
+                || node.ring().current().orElseThrow().members().stream()
+                        .anyMatch(member -> positions
+                                        .getOrDefault(member.node().name(), UNKNOWN)
+                                        .storeId()
+                                == member.storeId());
     }
 
     private UnavailableException laterCursor() {

@@ -114,6 +114,20 @@ class MovedFeedTest {
         assertTrue(refusal.contains("Retry"), refusal);
     }
 
+    /** The discarded history may have replaced every directory, and skipped more epochs than the restore. */
+    @Test
+    void aDiscardedCursorGetsAGapThoughItNamesNoPresentDirectory() {
+        cluster.backUp();
+        FeedCursor cursor = new FeedCursor(100_000, Map.of("n1", new FeedCursor.Position(7, 1)));
+        assertTrue(cluster.refusal(cluster.keyspace(1).changes(cursor)).contains("another cluster"));
+
+        restore(cluster, cluster.founders(), true);
+
+        Changes first = changes(cursor);
+        assertTrue(first.gap().orElse("").contains("as after a restore"), first.toString());
+        assertEquals(Optional.empty(), changes(first.next()).gap());
+    }
+
     private void assertOneGap(FeedCursor cursor) {
         Changes first = changes(cursor);
         assertTrue(first.gap().orElse("").contains("restored"), first.toString());
