@@ -42,7 +42,7 @@ final class Forger {
         int length = answer.remaining();
         buffer.clear().put(answer);
         caller.open(buffer, length, now);
-        for (int size : new int[] {0, 32, 100, 1_408}) {
+        for (int size : new int[] {1, 32, 100, 1_408}) {
             byte[] sealed = record(caller.seal(ByteBuffer.allocate(size), size + Sealing.overhead(), now)
                     .orElseThrow());
             put(sealed);
