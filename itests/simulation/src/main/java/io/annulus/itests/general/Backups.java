@@ -1,7 +1,9 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.HintStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -40,12 +42,25 @@ final class Backups {
         stage.note("OPERATOR takes snapshots of " + region);
         Backup backup = new Backup(stage.tick(), region.isHome, new LinkedHashMap<>(), new ArrayList<>());
         for (SimulatedAnnulus node : living) {
+            awaitHintsFor(region, node);
             node.node().store().backUp();
             backup.snapshots().put(node, node.node().store().keepBackup());
             node.annulus().flatMap(annulus -> annulus.ring().ring()).ifPresent(backup.rings()::add);
             stage.pause(0, 100);
         }
         backups.put(region, backup);
+    }
+
+    /** As {@code kv:snapshot} does. Without hints for the node, that wait would only move the snapshots further apart. */
+    private void awaitHintsFor(Region region, SimulatedAnnulus node) {
+        boolean isOwed = region.serving()
+                .map(holder -> holder.annulus().orElseThrow().hints().getOrDefault(Region.idOf(node), HintStatus.NONE))
+                .anyMatch(hints -> hints.records() > 0);
+        node.annulus()
+                .filter(any -> isOwed)
+                .ifPresent(annulus -> stage.command(
+                        "the snapshot of " + node.node() + " awaits hints",
+                        () -> SnapshotWait.begin(annulus, SnapshotWait.MOST_MILLIS)));
     }
 
     boolean restoreNode(Region region) {
