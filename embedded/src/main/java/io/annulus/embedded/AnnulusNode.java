@@ -288,7 +288,7 @@ public final class AnnulusNode implements AutoCloseable {
         linkRegions(messenger, storage, versioning);
         monitor = new NodeMonitor(annulus(), runtime, storage, messenger, regions());
         parts.push(monitor::close);
-        snapshots = new NodeSnapshots(runtime.loop(), storage.snapshots());
+        snapshots = new NodeSnapshots(runtime.loop(), storage.snapshots(), annulus());
         parts.push(snapshots::close);
         parts.push(this::drain);
     }

@@ -1,9 +1,11 @@
 package io.annulus.embedded;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
+import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.spi.storage.SnapshotNames;
 import io.annulus.support.loop.LoopCall;
 import java.util.List;
@@ -13,6 +15,8 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The snapshots of an embedded node, as with {@code kv:snapshot} and {@code kv:restore}. Any thread may call.
@@ -22,6 +26,7 @@ import java.util.function.Consumer;
  */
 public final class NodeSnapshots {
 
+    private static final Logger LOG = LoggerFactory.getLogger(NodeSnapshots.class);
     private static final long PATIENCE_MILLIS = 600_000;
 
     /** The options of {@link #restore}. */
@@ -34,12 +39,14 @@ public final class NodeSnapshots {
 
     private final EventLoop loop;
     private final Snapshots snapshots;
+    private final Annulus annulus;
     private final Set<CompletableFuture<?>> waiting = ConcurrentHashMap.newKeySet();
     private volatile boolean isClosed;
 
-    NodeSnapshots(EventLoop loop, Snapshots snapshots) {
+    NodeSnapshots(EventLoop loop, Snapshots snapshots, Annulus annulus) {
         this.loop = loop;
         this.snapshots = snapshots;
+        this.annulus = annulus;
     }
 
     /** The complete snapshots, by name. */
@@ -48,13 +55,18 @@ public final class NodeSnapshots {
     }
 
     /**
-     * Takes a snapshot of every write that this node's replica has acknowledged, into {@code snapshots/NAME} under the data directory.
+     * Takes a snapshot of every write that this node's replica has acknowledged, into {@code snapshots/NAME} under the data directory. It first waits up
+     * to 10 s for the delivery of hints, and logs a warning if some may be left.
      *
      * @param name 1 to 63 letters, digits, '-' or '_'
      */
     public Snapshot create(String name) {
         Objects.requireNonNull(name, "name");
-        return await(done -> snapshots.create(name, done));
+        Optional<String> warning =
+                SnapshotWait.await(Optional.of(annulus).filter(any -> !isClosed), SnapshotWait.MOST_MILLIS);
+        Snapshot taken = await(done -> snapshots.create(name, done));
+        warning.ifPresent(text -> LOG.warn("Snapshot {}: {}", name, text));
+        return taken;
     }
 
     /** Deletes a snapshot, unless its restore is scheduled. */

@@ -12,10 +12,12 @@ import io.annulus.shell.Spans;
 import io.annulus.shell.osgi.NodeAction;
 import io.annulus.shell.osgi.SnapshotCompleter;
 import io.annulus.spi.region.Links;
+import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.storage.SnapshotNames;
 import java.io.PrintStream;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -80,9 +82,13 @@ public final class RestoreCommand extends NodeAction {
         if (dryRun) {
             out.println("Dry run: " + what + (discard ? " The current data would be lost." : ""));
         } else {
+            Optional<String> warning = allNodes && !discard
+                    ? SnapshotWait.await(node.now(Annulus.class), SnapshotWait.MOST_MILLIS)
+                    : Optional.empty();
             String present = discard ? "will be lost" : "is saved as snapshot " + keepPresent(node, snapshots);
             this.<String>await(node, done -> snapshots.restore(name, allNodes, done));
             out.println(what + " The current data " + present + ".");
+            warning.ifPresent(text -> out.println("For that saved snapshot: " + text));
         }
         out.println(
                 allNodes

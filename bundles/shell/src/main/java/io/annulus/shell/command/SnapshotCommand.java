@@ -1,5 +1,6 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.api.storage.StorageEngine;
@@ -8,10 +9,12 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import io.annulus.shell.osgi.SnapshotCompleter;
+import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
@@ -46,17 +49,28 @@ public final class SnapshotCommand extends ListAction {
         Snapshots snapshots = node.await(StorageEngine.class).snapshots();
         switch (action) {
             case "list" -> list(snapshots, out);
-            case "create" -> {
-                String checked = checkedName();
-                Snapshot taken = await(node, done -> snapshots.create(checked, done));
-                out.println(json ? Json.of(StorageJson.fields(taken)) : told(taken));
-            }
+            case "create" -> create(node, snapshots, checkedName(), out);
             case "delete" -> {
                 String checked = checkedName();
                 String deleted = this.<String>await(node, done -> snapshots.delete(checked, done));
                 out.println(json ? Json.of(Map.of("deleted", deleted)) : "Deleted snapshot " + deleted + ".");
             }
             default -> throw new CommandException("Unknown action '" + action + "'. Use create, list or delete.");
+        }
+    }
+
+    private void create(Node node, Snapshots snapshots, String checked, PrintStream out)
+            throws CommandException, InterruptedException {
+        Optional<String> warning =
+                SnapshotWait.await(node.now(Annulus.class), Spans.timeoutMillis("--timeout", timeout));
+        Snapshot taken = await(node, done -> snapshots.create(checked, done));
+        if (json) {
+            Map<String, Object> fields = StorageJson.fields(taken);
+            warning.ifPresent(text -> fields.put("warning", text));
+            out.println(Json.of(fields));
+        } else {
+            out.println(told(taken));
+            warning.ifPresent(out::println);
         }
     }
 

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Job;
 import io.annulus.shell.CommandException;
+import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 class StorageCommandsTest extends CommandFixture {
@@ -78,6 +81,21 @@ class StorageCommandsTest extends CommandFixture {
         assertTrue(printed.contains("monday   | 4     | 2.0 KiB | 0 bytes"), printed);
         assertTrue(printed.endsWith("Deleted snapshot monday.\n"), printed);
         assertTrue(node.storage.taken.isEmpty());
+    }
+
+    @Test
+    void aSnapshotNamesTheNodesWhoseHintsItHasAwaitedInVain() throws Exception {
+        node.owing = Set.of(new NodeId("n2"));
+        SnapshotCommand asJson = snapshot("create", "tuesday");
+        asJson.json = true;
+
+        snapshot("create", "monday").run(node.node(), out);
+        asJson.run(node.node(), out);
+
+        List<String> lines = printed().lines().toList();
+        assertTrue(lines.get(0).startsWith("Created snapshot monday"), printed());
+        assertTrue(lines.get(1).contains("[n2] may still hold hints"), printed());
+        assertTrue(lines.get(2).contains("\"warning\":\"" + lines.get(1)), printed());
     }
 
     @Test

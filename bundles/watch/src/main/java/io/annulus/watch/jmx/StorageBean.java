@@ -1,24 +1,33 @@
 package io.annulus.watch.jmx;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.TableFigures;
+import io.annulus.spi.repair.SnapshotWait;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The storage of the node. */
 public final class StorageBean implements StorageMXBean {
 
+    private static final Logger LOG = LoggerFactory.getLogger(StorageBean.class);
     private static final long PATIENCE_MILLIS = 30_000;
 
     private final StorageEngine storage;
     private final LoopQuestions loop;
+    private final Supplier<Optional<Annulus>> annulus;
 
-    public StorageBean(StorageEngine storage, LoopQuestions loop) {
+    public StorageBean(StorageEngine storage, LoopQuestions loop, Supplier<Optional<Annulus>> annulus) {
         this.storage = storage;
         this.loop = loop;
+        this.annulus = annulus;
     }
 
     @Override
@@ -99,6 +108,8 @@ public final class StorageBean implements StorageMXBean {
 
     @Override
     public String createSnapshot(String name) {
+        SnapshotWait.await(annulus.get(), SnapshotWait.MOST_MILLIS)
+                .ifPresent(text -> LOG.warn("Snapshot {}: {}", name, text));
         return loop.<Snapshot>ask(completion -> storage.snapshots().create(name, completion), PATIENCE_MILLIS)
                 .map(taken -> "taken: " + taken.files() + " files, " + taken.bytes() + " bytes")
                 .orElse("still running; see the Jobs attribute");

@@ -56,7 +56,7 @@ class OpenTypesTest {
         show("Ring", new RingBean(node.annulus()), RingMXBean.class);
         show("Operations", new OperationsBean(node.annulus()), OperationsMXBean.class);
         show("Keyspace,name=carts", new KeyspaceBean(node.annulus(), "carts"), KeyspaceMXBean.class);
-        show("Storage", new StorageBean(storage(), new LoopAnswers(loop())), StorageMXBean.class);
+        show("Storage", new StorageBean(storage(), new LoopAnswers(loop()), Optional::empty), StorageMXBean.class);
         show("Repair", new RepairBean(repairs(), new LoopAnswers(loop())), RepairMXBean.class);
     }
 
