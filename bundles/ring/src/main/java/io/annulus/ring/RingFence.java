@@ -39,6 +39,9 @@ final class RingFence {
     /** The last node whose later ring was ignored because the restore of this node is not recorded yet. */
     private Optional<NodeId> doubted = Optional.empty();
 
+    /** The ring with which a restored node has started. */
+    private Optional<EvenRing> restored = Optional.empty();
+
     RingFence(DirectoryGuard directory, Membership membership) {
         this.directory = directory;
         this.membership = membership;
@@ -150,11 +153,17 @@ final class RingFence {
         doubted = Optional.empty();
     }
 
-    /** A node that owns nothing may follow a restore in which it had no part, but without its hints. */
-    void beforeStoring(RingValue next, RingValue used) {
-        if (!directory.isRestorePending()
-                && Restores.of(next).lastId() != Restores.of(used).lastId()
-                && !owns(next, membership.self().node())) {
+    /** A node that owns nothing may follow a restore in which it had no part, but without its hints. A restored one must have the arcs that it owns. */
+    void beforeStoring(EvenRing next, EvenRing used) {
+        NodeId self = membership.self().node();
+        if (directory.isRestorePending()) {
+            restored = restored.or(() -> Optional.of(used));
+            if (owns(next.value(), directory.storeId()) && MissedGains.exist(self, restored.get(), next)) {
+                directory.retire(MissedGains.EXPLANATION);
+            }
+        } else if (Restores.of(next.value()).lastId()
+                        != Restores.of(used.value()).lastId()
+                && !owns(next.value(), self)) {
             directory.noteMissedRestore();
         }
     }

@@ -349,8 +349,8 @@ final class RingFormation implements RingService {
             return;
         }
         latest = Optional.of(value);
-        ring.ifPresent(used -> fence.beforeStoring(value, used.value()));
         EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));
+        ring.ifPresent(used -> fence.beforeStoring(next, used));
         byte[] bytes = RingCodec.encode(value);
         persistingEpoch = value.epoch();
         store.write(NAME, bytes, Completion.of(name -> persisted(next), failure -> notPersisted(next, failure)));

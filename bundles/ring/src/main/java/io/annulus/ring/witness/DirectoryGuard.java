@@ -300,7 +300,8 @@ public final class DirectoryGuard implements DirectoryCheck {
         step();
     }
 
-    private void retire(String reason) {
+    /** Gives the directory a new id, so that it does not count until it is readmitted. */
+    public void retire(String reason) {
         staleness = reason;
         suspectClone();
         endRestore();
