@@ -87,9 +87,13 @@ public final class NodeSnapshots {
             throw new IllegalArgumentException("There is no snapshot '" + name + "'. Snapshots: " + names);
         }
         List<RestoreOption> chosen = List.of(options);
+        String present = SnapshotNames.before(name, list());
         Optional<Snapshot> saved = chosen.contains(RestoreOption.DISCARD)
                 ? Optional.empty()
-                : Optional.of(create(SnapshotNames.before(name, list())));
+                : Optional.of(
+                        chosen.contains(RestoreOption.ALL_NODES)
+                                ? create(present)
+                                : this.<Snapshot>await(done -> snapshots.create(present, done)));
         this.<String>await(done -> snapshots.restore(name, chosen.contains(RestoreOption.ALL_NODES), done));
         return saved;
     }
