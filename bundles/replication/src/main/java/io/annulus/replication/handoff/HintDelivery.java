@@ -96,7 +96,9 @@ final class HintDelivery implements HintTransport {
     @Override
     public void offer(NodeId owner, int bytes, Consumer<Boolean> receiver) {
         Optional<MemberView> view = node.membership().member(owner);
-        if (view.isPresent() && view.get().status() == MemberStatus.UP) {
+        if (local.directory().hasMissedRestore()) {
+            receiver.accept(true);
+        } else if (view.isPresent() && view.get().status() == MemberStatus.UP) {
             new Offer(receiver).send(view.get().member(), bytes);
         } else {
             intake.ask(bytes, () -> receiver.accept(true));
