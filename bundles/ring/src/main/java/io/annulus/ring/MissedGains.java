@@ -9,17 +9,17 @@ import java.util.List;
 import java.util.stream.IntStream;
 
 /**
- * Finds the arcs that a node gained between its snapshot and a later one of another node. Their former owners may have dropped them by then, so
- * their data is in neither snapshot. Pure.
+ * Finds the arcs that a restored ring gives to a node, although the node did not own them at its snapshot. A job has then ended between the snapshots,
+ * and the moved data can be in none of them. Pure.
  */
 final class MissedGains {
     static final String EXPLANATION =
-            "A topology change gave this node arcs after its snapshot, and ended before the snapshots of other nodes. Prefer snapshots between which no job has ended.";
+            "A topology change ended between the snapshots, and the restored ring gives this node arcs that its snapshot lacks.";
 
     private MissedGains() {}
 
     static boolean exist(NodeId node, EvenRing own, EvenRing later) {
-        if (later.value().readsSince() <= own.epoch()) {
+        if (later.value().readsSince() == own.value().readsSince()) {
             return false;
         }
         int bits = later.finestArcBits();

@@ -42,6 +42,8 @@ final class RingFence {
     /** The ring with which a restored node has started. */
     private Optional<EvenRing> restored = Optional.empty();
 
+    private boolean lacksArcs;
+
     RingFence(DirectoryGuard directory, Membership membership) {
         this.directory = directory;
         this.membership = membership;
@@ -153,19 +155,25 @@ final class RingFence {
         doubted = Optional.empty();
     }
 
-    /** A node that owns nothing may follow a restore in which it had no part, but without its hints. A restored one must have the arcs that it owns. */
-    void beforeStoring(EvenRing next, EvenRing used) {
+    /**
+     * A node that owns nothing may follow a restore in which it had no part, but without its hints. A restored one must have the arcs that it owns.
+     *
+     * @return false while the ring in use is the only durable evidence that it lacks some; gossip brings the next ring again
+     */
+    boolean prepareFor(EvenRing next, EvenRing used) {
         NodeId self = membership.self().node();
         if (directory.isRestorePending()) {
             restored = restored.or(() -> Optional.of(used));
             if (owns(next.value(), directory.storeId()) && MissedGains.exist(self, restored.get(), next)) {
-                directory.retire(MissedGains.EXPLANATION);
+                lacksArcs = true;
+                directory.renewId(MissedGains.EXPLANATION);
             }
         } else if (Restores.of(next.value()).lastId()
                         != Restores.of(used.value()).lastId()
                 && !owns(next.value(), self)) {
             directory.noteMissedRestore();
         }
+        return !lacksArcs || directory.isIdStored();
     }
 
     /** Why this node must serve nothing. */

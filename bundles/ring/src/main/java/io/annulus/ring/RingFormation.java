@@ -348,9 +348,11 @@ final class RingFormation implements RingService {
         if (value.epoch() <= Math.max(epoch(), persistingEpoch)) {
             return;
         }
-        latest = Optional.of(value);
         EvenRing next = ring.map(used -> used.followedBy(value)).orElseGet(() -> new EvenRing(value));
-        ring.ifPresent(used -> fence.beforeStoring(next, used));
+        if (ring.isPresent() && !fence.prepareFor(next, ring.get())) {
+            return;
+        }
+        latest = Optional.of(value);
         byte[] bytes = RingCodec.encode(value);
         persistingEpoch = value.epoch();
         store.write(NAME, bytes, Completion.of(name -> persisted(next), failure -> notPersisted(next, failure)));

@@ -300,12 +300,20 @@ public final class DirectoryGuard implements DirectoryCheck {
         step();
     }
 
-    /** Gives the directory a new id, so that it does not count until it is readmitted. */
-    public void retire(String reason) {
-        staleness = reason;
+    private void retire(String reason) {
         suspectClone();
         endRestore();
+        renewId(reason);
+    }
+
+    /** Gives the directory a new id, so that it does not count until it is readmitted. */
+    public void renewId(String reason) {
+        staleness = reason;
         runAs(runtime.random().nextLong(), Provenance.SETTLED);
+    }
+
+    public boolean isIdStored() {
+        return lineage.synced().storeId() == storeId();
     }
 
     /** If the new id is lost in a crash, the directory is judged again by the same evidence. */

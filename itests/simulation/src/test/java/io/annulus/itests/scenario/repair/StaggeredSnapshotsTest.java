@@ -59,7 +59,7 @@ class StaggeredSnapshotsTest {
         restore();
 
         assertEquals(Standing.AMNESIAC, nodes.standing(3));
-        assertTrue(nodes.explanation(3).contains("after its snapshot"), nodes.explanation(3));
+        assertTrue(nodes.explanation(3).contains("its snapshot lacks"), nodes.explanation(3));
         assertEquals(Standing.OWNER, nodes.standing(1));
     }
 
@@ -77,6 +77,37 @@ class StaggeredSnapshotsTest {
 
         IntStream.range(0, KEYS).forEach(i -> assertEquals("value", nodes.get(1, "key" + i)));
         assertEquals(Standing.OWNER, nodes.standing(1));
+    }
+
+    @Test
+    void aNodeDoesNotCountForArcsThatItHadGivenUpBeforeItsSnapshot() {
+        IntStream.of(1, 2, 3).forEach(this::snapshot);
+        nodes.change(nodes.reweighing(4, 10));
+        snapshot(4);
+
+        nodes.isolate(4);
+        restore();
+        nodes.world.network().heal();
+        nodes.seconds(10);
+
+        assertEquals(Standing.AMNESIAC, nodes.standing(4));
+    }
+
+    @Test
+    void aMajorityThatLacksArcsCanBeDeclaredTheLatest() {
+        IntStream.of(1, 2).forEach(this::snapshot);
+        nodes.change(nodes.reweighing(4, 10));
+        IntStream.of(3, 4).forEach(this::snapshot);
+        restore();
+        assertEquals(Standing.AMNESIAC, nodes.standing(1));
+        assertEquals(Standing.AMNESIAC, nodes.standing(2));
+
+        nodes.stop(1, 2);
+        IntStream.of(1, 2).forEach(i -> nodes.node(i).store().declareLatest());
+        nodes.start(1, 2);
+        nodes.change(nodes.reweighing(4, 100));
+
+        nodes.all().forEach(i -> assertEquals(Standing.OWNER, nodes.standing(i)));
     }
 
     private void putAll() {
