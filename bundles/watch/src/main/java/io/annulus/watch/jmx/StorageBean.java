@@ -1,12 +1,10 @@
 package io.annulus.watch.jmx;
 
-import io.annulus.api.Annulus;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.TableFigures;
-import io.annulus.spi.repair.SnapshotWait;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -22,12 +20,13 @@ public final class StorageBean implements StorageMXBean {
 
     private final StorageEngine storage;
     private final LoopQuestions loop;
-    private final Supplier<Optional<Annulus>> annulus;
+    private final Supplier<Optional<String>> hintWait;
 
-    public StorageBean(StorageEngine storage, LoopQuestions loop, Supplier<Optional<Annulus>> annulus) {
+    /** @param hintWait precedes a snapshot, and returns a warning if hints may be left */
+    public StorageBean(StorageEngine storage, LoopQuestions loop, Supplier<Optional<String>> hintWait) {
         this.storage = storage;
         this.loop = loop;
-        this.annulus = annulus;
+        this.hintWait = hintWait;
     }
 
     @Override
@@ -108,8 +107,7 @@ public final class StorageBean implements StorageMXBean {
 
     @Override
     public String createSnapshot(String name) {
-        SnapshotWait.await(annulus.get(), SnapshotWait.MOST_MILLIS)
-                .ifPresent(text -> LOG.warn("Snapshot {}: {}", name, text));
+        hintWait.get().ifPresent(text -> LOG.warn("Snapshot {}: {}", name, text));
         return loop.<Snapshot>ask(completion -> storage.snapshots().create(name, completion), PATIENCE_MILLIS)
                 .map(taken -> "taken: " + taken.files() + " files, " + taken.bytes() + " bytes")
                 .orElse("still running; see the Jobs attribute");

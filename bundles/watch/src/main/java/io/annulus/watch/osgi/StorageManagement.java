@@ -3,14 +3,16 @@ package io.annulus.watch.osgi;
 import io.annulus.api.Annulus;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.watch.jmx.StorageBean;
 import io.annulus.watch.jmx.StorageMXBean;
-import java.util.List;
+import java.util.Optional;
+import org.osgi.framework.BundleContext;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Activate;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Deactivate;
 import org.osgi.service.component.annotations.Reference;
-import org.osgi.service.component.annotations.ReferencePolicy;
 
 /** Shows the storage by JMX, as long as it is there. */
 @Component(
@@ -24,19 +26,24 @@ public final class StorageManagement {
     @Reference
     private NodeRuntime runtime;
 
-    /** The storage can run without it. */
-    @Reference(policy = ReferencePolicy.DYNAMIC)
-    private volatile List<Annulus> stores = List.of();
-
     private ShownBean bean;
 
     @Activate
-    void activate() {
+    void activate(BundleContext context) {
         bean = ShownBean.show(
                 "Storage",
-                new StorageBean(storage, new LoopAnswers(runtime.loop()), () -> stores.stream()
-                        .findFirst()),
+                new StorageBean(storage, new LoopAnswers(runtime.loop()), () -> awaitHints(context)),
                 StorageMXBean.class);
+    }
+
+    /** The storage can run without the store, so that service is taken only for the call. */
+    private static Optional<String> awaitHints(BundleContext context) {
+        Optional<ServiceReference<Annulus>> store = Optional.ofNullable(context.getServiceReference(Annulus.class));
+        try {
+            return SnapshotWait.await(store.map(context::getService), SnapshotWait.MOST_MILLIS);
+        } finally {
+            store.ifPresent(context::ungetService);
+        }
     }
 
     @Deactivate
