@@ -49,7 +49,7 @@ abstract class EngineFixture {
         world.settle();
     }
 
-    /** The same, after the writes that are under way. */
+    /** The same, after the writes in flight. */
     void settleAndFlush() {
         world.settle();
         flush();
@@ -68,7 +68,7 @@ abstract class EngineFixture {
         return answer;
     }
 
-    /** The paths of the sorted tables, oldest first. */
+    /** The paths of the SSTables, oldest first. */
     List<String> sstables() {
         return disk.contents().keySet().stream()
                 .filter(name -> name.endsWith(".sst"))

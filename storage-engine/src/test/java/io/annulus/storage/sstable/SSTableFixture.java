@@ -12,7 +12,7 @@ import java.io.IOException;
 import java.util.Random;
 import net.jpountz.lz4.LZ4Factory;
 
-/** A directory in memory into which a test writes sorted tables without an engine. */
+/** A directory in memory into which a test writes SSTables without an engine. */
 public abstract class SSTableFixture {
 
     protected final Random random = Seed.random(getClass().getSimpleName());
