@@ -3,6 +3,8 @@ package io.annulus.api.storage;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Stage;
 import io.annulus.spi.identity.Lineage;
+import io.annulus.spi.storage.DiskSpace;
+import io.annulus.spi.storage.DiskUsage;
 import java.util.List;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -48,6 +50,17 @@ public interface StorageEngine {
 
     /** What it holds and what its work costs; any thread. */
     StorageFigures figures();
+
+    /** The free disk space, as measured about a second ago at most. Does not block; any thread. Internal. */
+    default DiskSpace space() {
+        return DiskSpace.UNLIMITED;
+    }
+
+    /** What takes the space. Walks the data directory, so call it on any thread except the event loop. Internal. */
+    default DiskUsage usage() {
+        StorageFigures.Disk disk = figures().disk();
+        return new DiskUsage(disk.live(), disk.obsolete(), 0, disk.log(), 0, disk.snapshots(), 0);
+    }
 
     /** Snapshots of all tables and system values. */
     Snapshots snapshots();

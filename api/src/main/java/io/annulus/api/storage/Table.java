@@ -5,6 +5,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.storage.MemoryReads;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.SpaceClaim;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -26,6 +27,11 @@ public interface Table {
      * log failed (the write may or may not survive), with {@link CorruptDataException} when the record is damaged.
      */
     void append(Token token, byte[] key, byte[] record, Completion<Durability> completion);
+
+    /** An append that frees space, and may therefore use a part of the disk reserve. Removals and replacements always may. Internal. */
+    default void append(Token token, byte[] key, byte[] record, SpaceClaim claim, Completion<Durability> completion) {
+        append(token, key, record, completion);
+    }
 
     /**
      * Reads the record of a key; empty when the table certainly holds none. Fails with {@link CorruptDataException} when a
