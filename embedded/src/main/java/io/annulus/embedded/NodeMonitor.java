@@ -6,6 +6,7 @@ import io.annulus.api.region.Regions;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.watch.NodeWatch;
+import io.annulus.spi.health.HealthVerdict;
 import io.annulus.watch.Health;
 import io.annulus.watch.Sight;
 import io.annulus.watch.metrics.Figures;
@@ -58,6 +59,14 @@ public final class NodeMonitor {
                         Optional.of(runtime),
                         Optional.of(storage),
                         runtime.time().wallMillis()));
+    }
+
+    /**
+     * The reasons why the node should not be stopped now, as at {@code /annulus/health/stoppable}; empty if the cluster can spare it or it is closed. The
+     * answer reserves nothing, so ask and stop one node at a time.
+     */
+    public List<String> stopObjections() {
+        return isClosed ? List.of() : HealthVerdict.notStoppable(annulus);
     }
 
     void close() {

@@ -16,6 +16,7 @@ public final class ProblemBoard {
 
     private final List<Supplier<List<Problem>>> sources = new CopyOnWriteArrayList<>();
     private final List<Supplier<Map<String, Long>>> meters = new CopyOnWriteArrayList<>();
+    private final List<Supplier<List<String>>> waits = new CopyOnWriteArrayList<>();
 
     /**
      * Adds a source until it is cancelled.
@@ -31,6 +32,17 @@ public final class ProblemBoard {
     public Cancellable addMetrics(Supplier<Map<String, Long>> source) {
         meters.add(source);
         return () -> meters.remove(source);
+    }
+
+    /** The same for what the node must wait for before it is ready. A wait fails readiness, but is not a problem and raises no alert. */
+    public Cancellable addWaits(Supplier<List<String>> source) {
+        waits.add(source);
+        return () -> waits.remove(source);
+    }
+
+    /** What the node is waiting for now. */
+    public List<String> waits() {
+        return waits.stream().flatMap(source -> source.get().stream()).toList();
     }
 
     /** The current metrics. Values of the same name, as from two Redis ports, are added up. */

@@ -64,6 +64,7 @@ final class OpenKeyspace {
     private Optional<String> diskTrouble = Optional.empty();
     private Optional<Cancellable> reportTimer = Optional.empty();
     private boolean isOverdue;
+    private boolean hasServed;
     private List<Problem> lastProblems = List.of();
     private boolean hasDifferedInMode;
     private boolean wasFiledFirst;
@@ -149,6 +150,7 @@ final class OpenKeyspace {
         }
         if (obstacle.isEmpty()) {
             node.keyspaces().release(name);
+            hasServed |= ring().isPresent();
             means.path().used.remember(name, definition.terms());
         }
         watch(obstacle.isPresent());
@@ -344,6 +346,14 @@ final class OpenKeyspace {
                 means.changed().accept(this);
             }));
         }
+    }
+
+    /** Why the node is not ready. A short pause does not count, because all nodes pause together. */
+    Optional<String> readinessWait() {
+        return hasServed && !isOverdue
+                ? Optional.empty()
+                : Optional.of("keyspace " + name + " is not served: "
+                        + node.keyspaces().heldBecause(name).orElse("The node has no ring yet."));
     }
 
     /** As of the last update. */

@@ -53,6 +53,9 @@ final class OpenKeyspaces implements LocalKeyspaces {
     /** Written on the event loop, read by health checks. */
     private volatile List<Problem> problems = List.of();
 
+    /** Written on the event loop, read by health checks. */
+    private volatile List<String> waits = List.of();
+
     OpenKeyspaces(Environment environment, RequestPath path, KeyspaceModes modes, MergeFunctions merges) {
         this.node = path.node;
         this.means = new OpenKeyspace.Means(
@@ -65,6 +68,7 @@ final class OpenKeyspaces implements LocalKeyspaces {
     void start(Routes routes) {
         keeper.register(routes);
         routes.add(node.runtime().problems().add(() -> problems));
+        routes.add(node.runtime().problems().addWaits(() -> waits));
         routes.add(means.environment().rings().listen(state -> onRing()));
         routes.add(means.environment().rings().shareWith(this::shared));
         routes.add(() -> open.values().forEach(keyspace -> keyspace.unconfigure(stopping())));
@@ -204,6 +208,9 @@ final class OpenKeyspaces implements LocalKeyspaces {
                 .filter(problem -> !problems.contains(problem))
                 .forEach(problem -> LOG.warn("{}", problem.message()));
         problems = found;
+        waits = open.values().stream()
+                .flatMap(keyspace -> keyspace.readinessWait().stream())
+                .toList();
     }
 
     /** The keyspaces that every node serves, except those that this node served from a file before. Any thread. */

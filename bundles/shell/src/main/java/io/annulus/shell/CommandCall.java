@@ -44,6 +44,7 @@ public record CommandCall(String command, Map<String, String> parameters) {
     private static final List<Form> READS = Form.parse("""
             backup: action=status action=verify path
             count: -k
+            drain --check:
             endpoints: key -k --timeout
             explain: key -k --timeout -r
             export-verify: file

@@ -1,26 +1,21 @@
 package io.annulus.watch;
 
 import io.annulus.api.Annulus;
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.Problem;
-import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.api.storage.StorageStatus.State;
 import io.annulus.api.watch.NodeWatch.Question;
-import io.annulus.watch.quorum.Quorums;
+import io.annulus.spi.health.HealthVerdict;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Predicate;
 
 /** What speaks against a node that is asked how it fares; empty when nothing does. */
 public final class Health {
-
-    /** Where fewer keys than these can be read or written, the node is most likely cut off, and others serve better. */
-    private static final double MOST_MISSING = 0.5;
 
     private static final String NOT_STARTED = "the node has not started; run kv:doctor to find the cause";
     private static final String STANDS_STILL = "the event loop is stalled";
@@ -35,44 +30,24 @@ public final class Health {
             return question == Question.LIVE ? List.of() : List.of(NOT_STARTED);
         }
         return switch (question) {
-            case LIVE -> deadly(annulus.get(), sight.pulse());
-            case READY -> hindrances(annulus.get(), sight.pulse());
-            case STORAGE ->
-                storage(annulus.get().status().storage(), sight.damage().size());
+            case LIVE -> unlessStalled(annulus.get(), sight.pulse(), HealthVerdict::notLive);
+            case READY -> unlessStalled(annulus.get(), sight.pulse(), HealthVerdict::notReady);
+            case STORAGE -> storage(annulus.get(), sight.damage().size());
             case CLOCK -> clock(sight.pulse());
             case RING -> ringAndRest(annulus.get());
         };
     }
 
-    private static List<String> deadly(Annulus annulus, Pulse pulse) {
-        List<String> reported = messages(annulus, problem -> problem.impact() == Problem.Impact.NEEDS_RESTART);
-        if (!reported.isEmpty()) {
-            return reported;
-        }
-        if (pulse == Pulse.NONE) {
-            return List.of(STANDS_STILL);
-        }
-        StorageStatus storage = annulus.status().storage();
-        return storage.state() == State.FENCED ? List.of(fenced(storage)) : List.of();
-    }
-
-    private static String fenced(StorageStatus storage) {
-        return "the storage engine refuses writes until the node is restarted: " + storage.cause();
-    }
-
-    private static List<String> hindrances(Annulus annulus, Pulse pulse) {
-        List<String> deadly = deadly(annulus, pulse);
-        if (!deadly.isEmpty()) {
-            return deadly;
-        }
-        return annulus.maintenance().containsKey(annulus.status().self().node())
-                ? List.of("the node is in maintenance; run kv:maintenance off to end it")
-                : ring(annulus, MOST_MISSING);
+    /** A loop that did not answer has left outdated state, unless the node already reports why. */
+    private static List<String> unlessStalled(Annulus annulus, Pulse pulse, Function<Annulus, List<String>> check) {
+        return pulse == Pulse.NONE && HealthVerdict.notLive(annulus).isEmpty()
+                ? List.of(STANDS_STILL)
+                : check.apply(annulus);
     }
 
     /** Also every problem that the storage check does not show, so that none is missing from all checks. */
     private static List<String> ringAndRest(Annulus annulus) {
-        Set<String> found = new LinkedHashSet<>(ring(annulus, 0));
+        Set<String> found = new LinkedHashSet<>(HealthVerdict.notServing(annulus, 0));
         found.addAll(messages(annulus, problem -> !Set.of(Problem.STORAGE, Problem.CORRUPTION, Problem.DRAIN)
                 .contains(problem.kind())));
         return List.copyOf(found);
@@ -82,40 +57,20 @@ public final class Health {
         return annulus.diagnose().stream().filter(wanted).map(Problem::message).toList();
     }
 
-    private static List<String> ring(Annulus annulus, double mostMissing) {
-        List<String> stopping = messages(
-                annulus, problem -> Set.of(Problem.STOPPING, Problem.DRAIN).contains(problem.kind()));
-        if (!stopping.isEmpty()) {
-            return stopping;
-        }
-        Standing standing = annulus.ring().standing();
-        boolean stands = standing == Standing.OWNER || standing == Standing.CLIENT || standing == Standing.JOINING;
-        if (!stands) {
-            return List.of("the node is " + standing + ": " + annulus.ring().explanation());
-        }
-        List<String> found = new ArrayList<>(messages(annulus, Problem::stopsService));
-        for (KeyspaceSettings keyspace : annulus.keyspaces()) {
-            double missing = Quorums.missing(annulus, keyspace);
-            if (missing > mostMissing) {
-                found.add(String.format(
-                        Locale.ROOT,
-                        "too few replicas are up for %.0f %% of the keys of keyspace %s",
-                        100 * missing,
-                        keyspace.name()));
-            }
-        }
-        return found;
-    }
-
-    private static List<String> storage(StorageStatus storage, int damage) {
+    private static List<String> storage(Annulus annulus, int damage) {
+        StorageStatus storage = annulus.status().storage();
         List<String> found = new ArrayList<>();
         if (storage.state() == State.FENCED) {
-            found.add(fenced(storage));
+            HealthVerdict.fenced(storage).ifPresent(found::add);
         } else if (storage.state() == State.CLOSED) {
             found.add("the storage engine is closed");
         } else if (!storage.cause().isEmpty()) {
             found.add(storage.cause());
         }
+        found.addAll(messages(
+                annulus,
+                problem -> problem.kind().equals(Problem.STORAGE)
+                        && (storage.cause().isEmpty() || !problem.message().endsWith(storage.cause()))));
         if (damage > 0) {
             found.add(damage + " corrupt ranges are waiting for repair from other replicas; kv:storage lists them");
         }

@@ -167,7 +167,7 @@ public final class FakeAnnulus {
             case "movement" -> Optional.empty();
             case "arcBits" -> Integer.numberOfTrailingZeros(nodes);
             case "ownerOf" -> owner((int) arguments[0]);
-            case "members" ->
+            case "members", "targetMembers" ->
                 IntStream.range(0, nodes).mapToObj(FakeAnnulus::owner).toList();
             case "replicas" -> replicas(((Token) arguments[0]).arc(2), (KeyspaceSettings) arguments[1]);
             default -> throw new UnsupportedOperationException(method);

@@ -63,6 +63,15 @@ class HealthTest {
     }
 
     @Test
+    void aSlowDiskFailsOnlyTheStorageCheck() {
+        node.diagnosed = List.of(Problem.degraded(Problem.STORAGE, "syncs are slow"));
+
+        assertObjections(Question.LIVE);
+        assertObjections(Question.READY);
+        assertObjections(Question.STORAGE, "syncs are slow");
+    }
+
+    @Test
     void aNodeInMaintenanceIsNotReady() {
         node.maintenance = Map.of(FakeAnnulus.owner(0).node(), 60_000L);
         assertObjections(Question.LIVE);

@@ -4,6 +4,7 @@ import io.annulus.api.watch.NodeWatch;
 import io.annulus.api.watch.NodeWatch.Question;
 import io.annulus.http.server.Content;
 import io.annulus.http.server.Routes;
+import io.annulus.spi.health.HealthVerdict;
 import io.annulus.watch.metrics.Metrics;
 import java.util.List;
 import java.util.Optional;
@@ -35,6 +36,11 @@ public final class NodeRoutes {
         @Override
         public List<String> objections(Question question) {
             return watch.objections(question);
+        }
+
+        @Override
+        public List<String> stopObjections() {
+            return node.annulus().map(HealthVerdict::notStoppable).orElse(List.of());
         }
 
         @Override

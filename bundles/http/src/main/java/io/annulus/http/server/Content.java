@@ -10,6 +10,9 @@ public interface Content {
     /** The reasons why a health check fails; empty if it passes. */
     List<String> objections(Question question);
 
+    /** The reasons why the node should not be stopped now; empty if it may be. */
+    List<String> stopObjections();
+
     /** The metrics in the Prometheus text format. */
     String metrics();
 

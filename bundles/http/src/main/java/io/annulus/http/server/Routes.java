@@ -31,6 +31,7 @@ public final class Routes {
 
     private static final String ROOT = "/annulus";
     private static final String HEALTH = ROOT + "/health";
+    private static final String STOPPABLE = HEALTH + "/stoppable";
     private static final Map<String, String> NO_STORE = Map.of("Cache-Control", "no-store");
     private static final Map<String, String> ALLOW = Map.of("Allow", "GET, HEAD, OPTIONS");
     private static final Map<String, String> CHALLENGE =
@@ -91,16 +92,20 @@ public final class Routes {
     }
 
     private Reply health(String path) {
+        if (path.equals(STOPPABLE)) {
+            return verdict(content.stopObjections());
+        }
         for (Question question : Question.values()) {
             if (pathOf(question).equals(path)) {
-                List<String> objections = content.objections(question);
-                return objections.isEmpty()
-                        ? text(200, NO_STORE, "yes")
-                        : text(503, NO_STORE, String.join("\n", objections));
+                return verdict(content.objections(question));
             }
         }
         String known = Stream.of(Question.values()).map(Routes::pathOf).collect(Collectors.joining(", "));
-        return text(404, NO_STORE, "Unknown health check. Available checks: " + known);
+        return text(404, NO_STORE, "Unknown health check. Available checks: " + known + ", " + STOPPABLE);
+    }
+
+    private static Reply verdict(List<String> objections) {
+        return objections.isEmpty() ? text(200, NO_STORE, "yes") : text(503, NO_STORE, String.join("\n", objections));
     }
 
     private static String pathOf(Question question) {

@@ -29,6 +29,11 @@ final class FakeContent implements Content {
     }
 
     @Override
+    public List<String> stopObjections() {
+        return List.of("no quorum");
+    }
+
+    @Override
     public String metrics() {
         return metrics.get();
     }

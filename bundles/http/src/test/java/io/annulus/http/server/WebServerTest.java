@@ -71,6 +71,7 @@ class WebServerTest {
         assertResponse(200, "annulus_serving 1", ask("GET /annulus/metrics?x=1"));
         assertResponse(200, "yes\n", ask("GET /annulus/health/live"));
         assertResponse(503, "in maintenance\n", ask("GET /annulus/health/ready"));
+        assertResponse(503, "no quorum\n", ask("GET /annulus/health/stoppable"));
         assertResponse(405, "Allow: GET", ask("POST /annulus/metrics"));
         assertResponse(200, "Allow: GET", ask("OPTIONS /annulus/health/live"));
         assertResponse(200, "text/event-stream", ask("HEAD /annulus/live"));

@@ -74,10 +74,14 @@ public final class ReplicationComponent extends NodePart {
         Replication replication = resources.startOn(
                 runtime.loop(), () -> new Replication(environment), Replication::start, Replication::close);
         resources.add(new ExpectedSingletons(resources.context(), replication)).open();
+        MissingServices services = new MissingServices(resources.context(), replication.annulus());
+        resources.onClose(runtime.problems().addWaits(services::waits)::cancel);
         resources.offer(Annulus.class, replication.annulus());
         resources.offer(RegionHost.class, replication.regionHost());
         resources.offer(StaleRecords.class, replication.staleRecords());
+        // Declarative Services activates the component of each keyspace file within this call.
         resources.offer(Replication.class, replication);
+        services.markFilesOpen();
         // Operations in flight end before the keyspaces go.
         resources.onClose(() -> LoopCall.awaitBriefly(
                 runtime.loop(),

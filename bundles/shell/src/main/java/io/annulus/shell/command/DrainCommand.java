@@ -8,7 +8,9 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import io.annulus.shell.osgi.NodeAction;
+import io.annulus.spi.health.HealthVerdict;
 import java.io.PrintStream;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import org.apache.karaf.shell.api.action.Command;
@@ -36,9 +38,18 @@ public final class DrainCommand extends NodeAction {
     @Option(name = "--undo", description = "Undo the drain, so that the node serves again.")
     boolean undo;
 
+    @Option(
+            name = "--check",
+            description = "Only report whether the cluster can spare this node now. Exits with 2 if it cannot.")
+    boolean check;
+
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         Annulus annulus = node.annulus();
+        if (check) {
+            check(annulus, out);
+            return;
+        }
         if (undo) {
             undo(annulus, out);
             return;
@@ -49,9 +60,22 @@ public final class DrainCommand extends NodeAction {
                     "The node is not drained, because the drain was undone or the node is already stopping.");
         }
         out.println("Node " + annulus.status().self().node()
-                + " is drained. Stop this Karaf now, or run kv:drain --undo to serve again.");
+                + " is drained. Stop it now, or run kv:drain --undo to serve again.");
         if (!end.problem().isEmpty()) {
             throw new CommandException("The drain is incomplete: " + end.problem());
+        }
+    }
+
+    private void check(Annulus annulus, PrintStream out) throws CommandException {
+        if (undo) {
+            throw new CommandException("Use either --check or --undo. Nothing was changed.");
+        }
+        List<String> objections = HealthVerdict.notStoppable(annulus);
+        if (objections.isEmpty()) {
+            out.println("The node may be stopped now.");
+        } else {
+            objections.forEach(objection -> out.println("Do not stop the node now: " + objection + "."));
+            answerNo();
         }
     }
 

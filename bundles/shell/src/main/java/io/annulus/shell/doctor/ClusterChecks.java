@@ -11,6 +11,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.shell.Spans;
 import io.annulus.shell.doctor.Check.Fault;
+import io.annulus.spi.health.HealthVerdict;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -52,13 +53,29 @@ final class ClusterChecks {
 
     private static Stream<Fault> serving(Patient patient) {
         return of(patient)
-                .filter(annulus -> Set.of(Standing.FORMING, Standing.CONFLICT, Standing.AMNESIAC)
-                        .contains(annulus.ring().standing()))
-                .flatMap(annulus -> Fault.error(
-                        "the node is " + annulus.ring().standing() + ": "
-                                + annulus.ring().explanation(),
-                        "The node refuses operations, or its replica does not count toward read quorums.",
-                        "Run kv:status to see what the node is waiting for, then follow docs/runbooks/node-lost.md."));
+                .flatMap(annulus -> Set.of(Standing.FORMING, Standing.CONFLICT, Standing.AMNESIAC)
+                                .contains(annulus.ring().standing())
+                        ? Fault.error(
+                                "the node is " + annulus.ring().standing() + ": "
+                                        + annulus.ring().explanation(),
+                                "The node refuses operations, or its replica does not count toward read quorums.",
+                                "Run kv:status to see what the node is waiting for, then follow docs/runbooks/node-lost.md.")
+                        : readiness(annulus));
+    }
+
+    /** Problems, failed storage and maintenance have checks of their own. */
+    private static Stream<Fault> readiness(Annulus annulus) {
+        if (!HealthVerdict.notLive(annulus).isEmpty()
+                || annulus.maintenance().containsKey(annulus.status().self().node())) {
+            return Stream.empty();
+        }
+        List<String> problems = annulus.problems();
+        return HealthVerdict.notReady(annulus).stream()
+                .filter(objection -> !problems.contains(objection))
+                .flatMap(objection -> Fault.warning(
+                        objection,
+                        "The node's readiness check fails.",
+                        "Wait if the node is starting or joining. Otherwise fix the other findings."));
     }
 
     /** Among them a second node of this name, and a clock that differs from those of the others. */

@@ -18,7 +18,7 @@ class DrainCommandTest extends CommandFixture {
         node.drainsTo = new DrainStatus(Phase.DONE, 0, 5, "");
         assertEquals("""
                 delivering 5 hints
-                Node n1 is drained. Stop this Karaf now, or run kv:drain --undo to serve again.
+                Node n1 is drained. Stop it now, or run kv:drain --undo to serve again.
                 """, run());
         assertEquals(60_000, node.drainMillis);
     }

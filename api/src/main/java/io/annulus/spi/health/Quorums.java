@@ -1,13 +1,14 @@
-package io.annulus.watch.quorum;
+package io.annulus.spi.health;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
-import io.annulus.spi.health.Owners;
+import io.annulus.spi.consensus.LostArcs;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -30,15 +31,36 @@ public final class Quorums {
                 .orElse(1.0);
     }
 
+    /** The part of the keys, 0 to 1, that a linearizable keyspace refuses until an operator accepts a loss. */
+    static double inDoubt(Ring ring, KeyspaceSettings keyspace) {
+        if (keyspace.kind() != KeyspaceKind.LINEARIZABLE) {
+            return 0;
+        }
+        return new LostArcs(ring.agreed())
+                .of(keyspace.name()).stream()
+                        .mapToDouble(range ->
+                                (double) ((range.last().high() - range.first().high()) >>> 1) / Long.MAX_VALUE)
+                        .sum();
+    }
+
     private static long missing(Ring ring, KeyspaceSettings keyspace, Owners members) {
+        if (members.down().isEmpty() && members.notAdmitted().isEmpty()) {
+            return 0;
+        }
         return IntStream.range(0, LOOKS)
                 .mapToObj(look -> ring.replicas(new Token((long) look << SHIFT, 0), keyspace))
                 .filter(replicas -> !isReachable(replicas, keyspace, members))
                 .count();
     }
 
-    /** Stand-ins may take the writes of a sloppy keyspace. */
-    private static boolean isReachable(Replicas replicas, KeyspaceSettings keyspace, Owners members) {
+    /** Stand-ins may take the writes of a sloppy keyspace. Consensus needs a majority of each set of owners, whatever R and W are. */
+    static boolean isReachable(Replicas replicas, KeyspaceSettings keyspace, Owners members) {
+        if (keyspace.kind() == KeyspaceKind.LINEARIZABLE) {
+            return count(replicas.read(), members::counts) >= replicas.read().majority()
+                    && replicas.write().stream()
+                            .allMatch(owners ->
+                                    count(owners, node -> !members.down().contains(node)) >= owners.majority());
+        }
         return count(replicas.read(), members::counts) >= replicas.read().reads()
                 && (keyspace.sloppy()
                         || replicas.write().stream()

@@ -1,0 +1,126 @@
+package io.annulus.spi.health;
+
+import io.annulus.api.Annulus;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.Problem;
+import io.annulus.api.cluster.Member;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.ring.RingState.Standing;
+import io.annulus.api.storage.StorageStatus;
+import io.annulus.spi.consensus.LostArcs;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * The health of a node, for every host, the doctor and the simulator. Each method returns the reasons against, so an empty list means yes. Any
+ * thread; never waits.
+ *
+ * <p>Readiness depends on other nodes running, never on their being ready, so nodes that start together cannot wait for each other.
+ */
+public final class HealthVerdict {
+
+    /** A node that cannot reach more of the keys than this is most likely cut off, and others serve better. */
+    private static final double MOST_MISSING = 0.5;
+
+    private HealthVerdict() {}
+
+    /** Why a restart would help. */
+    public static List<String> notLive(Annulus annulus) {
+        List<String> reported = messages(annulus, problem -> problem.impact() == Problem.Impact.NEEDS_RESTART);
+        if (!reported.isEmpty()) {
+            return reported;
+        }
+        return fenced(annulus.status().storage()).stream().toList();
+    }
+
+    /** The objection to a storage engine whose commit log has failed. */
+    public static Optional<String> fenced(StorageStatus storage) {
+        return storage.state() == StorageStatus.State.FENCED
+                ? Optional.of("the storage engine refuses writes until the node is restarted: " + storage.cause())
+                : Optional.empty();
+    }
+
+    /** Why the node should get no traffic, and a rollout must not go on to the next node. */
+    public static List<String> notReady(Annulus annulus) {
+        List<String> fatal = notLive(annulus);
+        if (!fatal.isEmpty()) {
+            return fatal;
+        }
+        Member self = annulus.status().self();
+        if (annulus.maintenance().containsKey(self.node())) {
+            return List.of("the node is in maintenance; run kv:maintenance off to end it");
+        }
+        List<String> failing = notServing(annulus, MOST_MISSING);
+        if (!failing.isEmpty()) {
+            return failing;
+        }
+        // The waits come first: one for a join ends only after the ring shows that join.
+        List<String> waits =
+                new ArrayList<>(annulus instanceof Monitored node ? node.board().waits() : List.of());
+        if (annulus.ring()
+                .ring()
+                .filter(ring -> owns(ring.targetMembers(), self) && !owns(ring.members(), self))
+                .isPresent()) {
+            waits.add("the node does not hold its share of the data yet; kv:jobs shows the progress");
+        }
+        return List.copyOf(waits);
+    }
+
+    /** A newcomer serves reads before its job ends, but has its vote only afterwards. */
+    private static boolean owns(List<RingMember> members, Member self) {
+        return members.stream()
+                .anyMatch(member ->
+                        member.node().equals(self.node()) && member.storeId() == self.storeId() && member.weight() > 0);
+    }
+
+    /** Why the node should keep running for now. The answer reserves nothing, so ask and stop one node at a time. */
+    public static List<String> notStoppable(Annulus annulus) {
+        return annulus.ring()
+                .ring()
+                .map(ring -> new StopCheck(annulus, ring).objections())
+                .orElse(List.of());
+    }
+
+    /**
+     * Why calls fail on this node, or its replica does not count.
+     *
+     * @param mostMissing the part of a keyspace's keys, 0 to 1, that may be unavailable
+     */
+    public static List<String> notServing(Annulus annulus, double mostMissing) {
+        List<String> stopping = messages(
+                annulus, problem -> Set.of(Problem.STOPPING, Problem.DRAIN).contains(problem.kind()));
+        if (!stopping.isEmpty()) {
+            return stopping;
+        }
+        RingState state = annulus.ring();
+        if (!Set.of(Standing.OWNER, Standing.CLIENT, Standing.JOINING).contains(state.standing())) {
+            return List.of("the node is " + state.standing() + ": " + state.explanation());
+        }
+        List<String> found = new ArrayList<>(messages(annulus, Problem::stopsService));
+        for (KeyspaceSettings keyspace : annulus.keyspaces()) {
+            double missing = Quorums.missing(annulus, keyspace);
+            if (missing > mostMissing) {
+                found.add(String.format(
+                        Locale.ROOT,
+                        "too few replicas are up for %.0f %% of the keys of keyspace %s",
+                        100 * missing,
+                        keyspace.name()));
+            }
+            if (state.ring()
+                    .filter(ring -> Quorums.inDoubt(ring, keyspace) > mostMissing)
+                    .isPresent()) {
+                found.add(LostArcs.explanation(keyspace.name()));
+            }
+        }
+        return found;
+    }
+
+    private static List<String> messages(Annulus annulus, Predicate<Problem> wanted) {
+        return annulus.diagnose().stream().filter(wanted).map(Problem::message).toList();
+    }
+}

@@ -1,0 +1,28 @@
+package io.annulus.replication.health;
+
+import io.annulus.api.Annulus;
+import io.annulus.api.KeyspaceKind;
+import io.annulus.api.runtime.HybridClock;
+import java.util.List;
+
+/** Fails readiness while the node refuses consensus because of its clock. Other keyspaces forward their writes, so they do not count. */
+public final class ClockWait {
+
+    /** Written on the event loop, read by health checks. */
+    private volatile boolean isWrong;
+
+    /** Event loop only. */
+    public void observe(HybridClock clock) {
+        isWrong = !clock.isTrusted() && !clock.isUndecided();
+    }
+
+    /** Any thread. */
+    public List<String> waits(Annulus annulus) {
+        return isWrong
+                        && annulus.keyspaces().stream()
+                                .anyMatch(keyspace -> keyspace.kind() == KeyspaceKind.LINEARIZABLE)
+                ? List.of(
+                        "calls to linearizable keyspaces fail until this node's clock is corrected; kv:status shows the offset")
+                : List.of();
+    }
+}
