@@ -12,6 +12,7 @@ import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
+import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
 import io.annulus.spi.storage.MerkleLeaves;
@@ -19,7 +20,6 @@ import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
-import io.annulus.storage.merge.MergeCursor;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.quarantine.Healed;
 import io.annulus.storage.quarantine.HealedRange;
@@ -29,7 +29,6 @@ import io.annulus.storage.sstable.Damage;
 import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.sstable.Summary;
 import io.annulus.storage.value.ValueCompression;
-import java.io.IOException;
 import java.lang.ref.WeakReference;
 import java.util.ArrayList;
 import java.util.List;
@@ -43,8 +42,6 @@ import java.util.function.Function;
  * merged), and read by any thread.
  */
 final class LsmTable implements Table, MemoryReads {
-
-    private static final int MAX_SCAN = 1024;
 
     private final int number;
     private final String name;
@@ -81,6 +78,9 @@ final class LsmTable implements Table, MemoryReads {
 
     /** Set by the loop before the table is used; empty unless it holds versioned records. */
     private volatile Optional<TableLeaves> leaves = Optional.empty();
+
+    /** Set by the loop, read by all threads. */
+    private volatile DeadKeys deadKeys = DeadKeys.NONE;
 
     LsmTable(int number, TableSpec spec, CommitPipeline pipeline, Reads reads, Quarantine quarantine, TableView view) {
         this.number = number;
@@ -131,7 +131,25 @@ final class LsmTable implements Table, MemoryReads {
 
     @Override
     public void read(Token token, byte[] key, Completion<Optional<byte[]>> completion) {
-        read(new EntryKey(token, key), completion);
+        DeadKeys dead = deadKeys;
+        long cutoffMillis = dead.exactCutoffMillis();
+        read(
+                new EntryKey(token, key),
+                cutoffMillis == DeadKeys.NO_CUTOFF
+                        ? completion
+                        : Completion.of(
+                                found -> completion.onResult(
+                                        found.filter(record -> !dead.isDead(key, record, cutoffMillis))),
+                                completion::onFailure));
+    }
+
+    @Override
+    public void leaveOut(DeadKeys keys) {
+        deadKeys = keys;
+    }
+
+    DeadKeys deadKeys() {
+        return deadKeys;
     }
 
     @Override
@@ -187,45 +205,40 @@ final class LsmTable implements Table, MemoryReads {
 
     @Override
     public void scan(Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
-        if (to.compareTo(from) < 0) {
-            completion.onResult(List.of());
-            return;
-        }
-        scan(new TokenRange(from, to), afterKey, limit, false, completion);
+        scan(from, to, afterKey, limit, TableScan.Kind.RECORDS, completion);
+    }
+
+    @Override
+    public void scanForPurge(
+            Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
+        scan(from, to, afterKey, limit, TableScan.Kind.PURGE, completion);
     }
 
     /** As a scan, but what is damaged is passed over; loop. */
     void remains(TokenRange range, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
-        scan(range, afterKey, limit, true, completion);
+        scan(range.from(), range.to(), afterKey, limit, TableScan.Kind.REMAINS, completion);
     }
 
     private void scan(
-            TokenRange range,
+            Token from,
+            Token to,
             Optional<byte[]> afterKey,
             int limit,
-            boolean isOfRemains,
+            TableScan.Kind kind,
             Completion<List<Entry>> completion) {
-        if (limit < 1 || limit > MAX_SCAN) {
-            throw new IllegalArgumentException(
-                    "the scan limit must be between 1 and " + MAX_SCAN + ", but is " + limit);
+        if (to.compareTo(from) < 0) {
+            completion.onResult(List.of());
+            return;
         }
-        EntryKey start =
-                afterKey.map(key -> new EntryKey(range.from(), key)).orElseGet(() -> EntryKey.first(range.from()));
+        TokenRange range = new TokenRange(from, to);
+        TableScan scan = new TableScan(this, kind, range, afterKey, limit);
         while (!pipeline.isClosed()) {
             // In this order: who sees a healed range finds the records that healed it.
             Healed healed = quarantine.healed(number);
             TableView now = view.get();
             List<SSTable> overlapping = now.overlapping(range.from(), range.to());
             if (retained(overlapping)) {
-                reads.submit(
-                        overlapping,
-                        () -> collect(
-                                overlapping,
-                                runs(now, sources(overlapping, range, healed, isOfRemains), start, range.to()),
-                                range.to(),
-                                afterKey.map(key -> start),
-                                limit),
-                        completion);
+                reads.submit(overlapping, () -> scan.read(now, overlapping, healed), completion);
                 return;
             }
         }
@@ -389,38 +402,6 @@ final class LsmTable implements Table, MemoryReads {
         view.frozen().forEach(memtable -> runs.add(memtable.cursor(start)));
         sstables.forEach(source -> runs.add(source.sstable().cursor(start, to, source.passedOver())));
         return runs;
-    }
-
-    private List<Entry> collect(
-            List<SSTable> sstables, List<EntryCursor> runs, Token to, Optional<EntryKey> skipped, int limit)
-            throws IOException {
-        MergeCursor merged = new MergeCursor(runs, join());
-        try {
-            return collect(merged, to, skipped, limit);
-        } catch (CorruptRecordException e) {
-            // Its block is good: looking into each table alone tells whose it is, so that it is healed.
-            Token token = merged.place().token();
-            sstables.forEach(sstable -> Recheck.isSound(join(), sstable, new TokenRange(token, token)));
-            throw e;
-        }
-    }
-
-    private List<Entry> collect(MergeCursor merged, Token to, Optional<EntryKey> skipped, int limit)
-            throws IOException {
-        List<Entry> entries = new ArrayList<>();
-        while (entries.size() < limit && merged.next()) {
-            StoredEntry entry = merged.entry();
-            EntryKey place = entry.place();
-            if (place.token().compareTo(to) > 0) {
-                break;
-            }
-            boolean wanted = skipped.isEmpty() || place.compareTo(skipped.get()) != 0;
-            if (wanted && entry.kind().hasRecord()) {
-                join().verify(entry.record());
-                entries.add(new Entry(place.token(), place.key(), entry.record()));
-            }
-        }
-        return entries;
     }
 
     private static boolean retained(List<SSTable> sstables) {

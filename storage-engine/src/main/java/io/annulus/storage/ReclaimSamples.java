@@ -134,6 +134,7 @@ final class ReclaimSamples {
     private double expired(SSTable sstable) {
         Retention retention = table.options().retention();
         if (retention.keepsUnexpired()
+                && !TablePurge.hasDeadKeys(table)
                 && wallMillis.getAsLong() < sstable.summary().firstExpiry()) {
             return 0;
         }
@@ -146,7 +147,7 @@ final class ReclaimSamples {
         double bytes = 0;
         double kept = 0;
         for (StoredEntry entry : retention == Retention.EVERYTHING ? List.<StoredEntry>of() : some(sstable)) {
-            OptionalDouble rest = kept(retention, entry);
+            OptionalDouble rest = kept(entry);
             if (rest.isPresent()) {
                 bytes += entry.record().length;
                 kept += rest.getAsDouble();
@@ -156,12 +157,11 @@ final class ReclaimSamples {
     }
 
     /** Bytes that a retention keeps; empty when the record is damaged, or the retention fails, which a merge will tell. */
-    private OptionalDouble kept(Retention retention, StoredEntry entry) {
+    private OptionalDouble kept(StoredEntry entry) {
         try {
             table.join().verify(entry.record());
             EntryKey place = entry.place();
-            Optional<byte[]> kept =
-                    retention.retained(place.token(), place.key(), entry.record(), wallMillis.getAsLong());
+            Optional<byte[]> kept = TablePurge.retained(table, place, entry.record(), wallMillis.getAsLong());
             return OptionalDouble.of(kept.map(rest -> rest.length).orElse(0));
         } catch (RuntimeException e) {
             return OptionalDouble.empty();

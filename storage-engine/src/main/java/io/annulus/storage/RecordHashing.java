@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BiPredicate;
 
 /**
  * Computes record hashes over the SSTables of one view, and counts what it reads. Used once, on the store thread, which keeps the
@@ -37,10 +38,13 @@ final class RecordHashing {
     private final Versioning versioning;
     private final TableView flushed;
     private final Healed healed;
+    private final Optional<BiPredicate<byte[], byte[]>> isDead;
     private final Map<SSTable, HashReader> readers = new LinkedHashMap<>();
     private long bytesRead;
 
-    RecordHashing(Versioning versioning, TableView view, Healed healed) {
+    /** @param isDead whether a key with its record counts as absent; empty if none does */
+    RecordHashing(Versioning versioning, TableView view, Healed healed, Optional<BiPredicate<byte[], byte[]>> isDead) {
+        this.isDead = isDead;
         this.versioning = versioning;
         this.flushed = new TableView(new Memtable(), List.of(), view.sstables(), view.byToken());
         this.healed = healed;
@@ -70,6 +74,10 @@ final class RecordHashing {
 
     /** As {@link #change}, from stored hashes where there are any; also empty if ranks do not decide the join. */
     OptionalLong changeByRank(EntryKey place, RankedHash added, Loading loading) {
+        if (isDead.isPresent()) {
+            // A stored hash does not show whether its key is dead.
+            return OptionalLong.empty();
+        }
         RankedHash before = ABSENT;
         for (int run : flushed.byToken().near(place.token())) {
             SSTable table = flushed.sstables().get(run);
@@ -173,7 +181,9 @@ final class RecordHashing {
     }
 
     private long hash(EntryKey place, Optional<byte[]> record) {
-        return record.isEmpty() ? 0 : RecordHash.of(versioning, new Entry(place.token(), place.key(), record.get()));
+        return record.isEmpty() || isDead.isPresent() && isDead.get().test(place.key(), record.get())
+                ? 0
+                : RecordHash.of(versioning, new Entry(place.token(), place.key(), record.get()));
     }
 
     private Answer find(SSTable table, EntryKey place, Loading loading) {

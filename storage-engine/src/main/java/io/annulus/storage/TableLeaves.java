@@ -5,6 +5,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.api.version.CorruptRecordException;
+import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.storage.file.CheckedFile;
@@ -52,6 +53,12 @@ final class TableLeaves implements MerkleLeaves {
     private Optional<Leaves> leaves = Optional.empty();
 
     private long unsavedBytes;
+
+    /** The leaves omit the keys that are dead at this cutoff. */
+    private long cutoffMillis = DeadKeys.NO_CUTOFF;
+
+    /** Whether the last query has left stale leaves in its prefix. */
+    private boolean isRebuilding;
 
     /** Owned by the event loop. */
     private int requestedBits;
@@ -108,8 +115,9 @@ final class TableLeaves implements MerkleLeaves {
                     "The parts of " + prefix + " are finer than the leaves of " + requestedBits + " bits.");
         }
         try {
+            long currentCutoff = table.deadKeys().exactCutoffMillis();
             parts.threads().store().execute(() -> parts.loop()
-                    .execute(Reads.outcome(() -> read(prefix, maxBytes), completion)));
+                    .execute(Reads.outcome(() -> read(prefix, maxBytes, currentCutoff), completion)));
         } catch (RejectedExecutionException e) {
             completion.onFailure(new StorageFullException("storage is closed", e));
         }
@@ -120,6 +128,7 @@ final class TableLeaves implements MerkleLeaves {
         if (leaves.isEmpty()) {
             return;
         }
+        follow(table.deadKeys().cutoffMillis());
         Leaves kept = leaves.get();
         RecordHashing hashing = hashing(table.view());
         long maxBytes = FLUSH_BYTES + (long) memtable.count() * FLUSH_BYTES_PER_KEY;
@@ -154,7 +163,19 @@ final class TableLeaves implements MerkleLeaves {
         }
     }
 
-    private PartSums read(TokenPrefix prefix, int maxBytes) throws IOException {
+    /**
+     * Another cutoff makes all leaves stale. A running rebuild goes on first, or a large prefix might never get a hash. That hash may then include dead
+     * keys, which only causes a closer comparison.
+     */
+    private void follow(long currentCutoff) {
+        if (currentCutoff != cutoffMillis && !isRebuilding) {
+            cutoffMillis = currentCutoff;
+            leaves = leaves.map(kept -> Leaves.stale(kept.bits()));
+        }
+    }
+
+    private PartSums read(TokenPrefix prefix, int maxBytes, long currentCutoff) throws IOException {
+        follow(currentCutoff);
         Leaves kept = leaves.orElseThrow();
         TableView view = table.view();
         RecordHashing hashing = hashing(view);
@@ -163,7 +184,8 @@ final class TableLeaves implements MerkleLeaves {
         for (long part = 0; part <= 1 << PART_BITS; part++) {
             kept.separateAt(first + (part << groupBits));
         }
-        if (!rebuild(kept, prefix, hashing, maxBytes)) {
+        isRebuilding = !rebuild(kept, prefix, hashing, maxBytes);
+        if (isRebuilding) {
             return new PartSums(List.of(), hashing.bytesRead());
         }
         long[] sums = new long[1 << PART_BITS];
@@ -208,9 +230,11 @@ final class TableLeaves implements MerkleLeaves {
 
     private void save(Leaves kept) {
         unsavedBytes = 0;
+        // The file has no cutoff, so hashes that depend on one are rebuilt after a restart.
+        Leaves saved = cutoffMillis == DeadKeys.NO_CUTOFF ? kept : Leaves.stale(kept.bits());
         try {
             CheckedFile.replace(
-                    parts.system(), fileName, kept.encode(store.manifest().flushedSequence(table.number())));
+                    parts.system(), fileName, saved.encode(store.manifest().flushedSequence(table.number())));
         } catch (IOException e) {
             store.trouble("the Merkle hashes of table " + table.name()
                     + " could not be stored, and a restart may rebuild them: " + e.getMessage());
@@ -218,7 +242,14 @@ final class TableLeaves implements MerkleLeaves {
     }
 
     private RecordHashing hashing(TableView view) {
-        return new RecordHashing(table.join().versioning().orElseThrow(), view, quarantine.healed(table.number()));
+        DeadKeys dead = table.deadKeys();
+        return new RecordHashing(
+                table.join().versioning().orElseThrow(),
+                view,
+                quarantine.healed(table.number()),
+                cutoffMillis == DeadKeys.NO_CUTOFF
+                        ? Optional.empty()
+                        : Optional.of((key, record) -> dead.isDead(key, record, cutoffMillis)));
     }
 
     private void onStoreThread(Runnable task) {

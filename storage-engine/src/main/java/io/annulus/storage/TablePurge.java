@@ -2,6 +2,7 @@ package io.annulus.storage;
 
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Retention;
+import io.annulus.spi.storage.DeadKeys;
 import io.annulus.storage.compaction.Purge;
 import io.annulus.storage.merge.EntryKey;
 import io.annulus.storage.merge.EntryKind;
@@ -47,17 +48,34 @@ final class TablePurge implements Purge {
             }
             kept = entry.with(EntryKind.RECORD);
         }
-        Retention retention = table.options().retention();
-        if (retention == Retention.EVERYTHING || retention.keepsUnexpired() && wallMillis.getAsLong() < firstExpiry) {
+        if (keepsAllValues() && (!kept.isInMemory() || !hasDeadKeys(table))) {
             return Optional.of(kept);
         }
         byte[] record = kept.record();
-        Optional<byte[]> retained = retention.retained(place.token(), place.key(), record, wallMillis.getAsLong());
+        Optional<byte[]> retained = retained(table, place, record, wallMillis.getAsLong());
         boolean isWhole = retained.isPresent() && retained.get() == record;
         if (isWhole || anotherMayHold(place)) {
             return Optional.of(kept.holding(record));
         }
         return retained.map(rest -> new StoredEntry(place, EntryKind.RECORD, rest));
+    }
+
+    private boolean keepsAllValues() {
+        Retention retention = table.options().retention();
+        return retention == Retention.EVERYTHING || retention.keepsUnexpired() && wallMillis.getAsLong() < firstExpiry;
+    }
+
+    /** Whether even a record without a value that expires may be dropped. */
+    static boolean hasDeadKeys(LsmTable table) {
+        return table.deadKeys().cutoffMillis() != DeadKeys.NO_CUTOFF;
+    }
+
+    /** What a compaction keeps of a record if nothing else holds its key; see {@link Retention#retained}. */
+    static Optional<byte[]> retained(LsmTable table, EntryKey place, byte[] record, long nowMillis) {
+        DeadKeys dead = table.deadKeys();
+        return dead.isDead(place.key(), record, dead.cutoffMillis())
+                ? Optional.empty()
+                : table.options().retention().retained(place.token(), place.key(), record, nowMillis);
     }
 
     /** Whether a sorted table older than the merged ones may hold a key of the token. */

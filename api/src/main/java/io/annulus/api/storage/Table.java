@@ -3,6 +3,7 @@ package io.annulus.api.storage;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.MemoryReads;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.SpaceClaim;
@@ -83,6 +84,17 @@ public interface Table {
     default void replace(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
         completion.onFailure(new UnsupportedOperationException(getClass() + " cannot replace records."));
     }
+
+    /**
+     * As {@link #scan}, but a large record that needs neither purge nor retirement may come as an empty array, so that its value is not read.
+     */
+    default void scanForPurge(
+            Token from, Token to, Optional<byte[]> afterKey, int limit, Completion<List<Entry>> completion) {
+        scan(from, to, afterKey, limit, completion);
+    }
+
+    /** Sets which keys it may leave out from now on. Keeping them is correct too. */
+    default void leaveOut(DeadKeys keys) {}
 
     /** The leaves of its Merkle tree, which only the table of a keyspace has. */
     default MerkleLeaves leaves() {

@@ -18,6 +18,11 @@ public interface LinkedKeyspace {
     /** The name of its merge function; empty for none. */
     String merge();
 
+    /** Its greatest TTL; 0 for none. */
+    default long maxTtlMillis() {
+        return 0;
+    }
+
     /** The name in messages within the ring. */
     String wireName();
 

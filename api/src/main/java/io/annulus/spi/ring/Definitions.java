@@ -15,6 +15,8 @@ public final class Definitions {
     /** Present from the upgrade to level 3 until the values that the nodes used before it are adopted. */
     public static final String ADOPTING = "definition-adopting";
 
+    private static final int VERSION_BOUND_WORD = 6;
+
     private Definitions() {}
 
     /** Whether nodes take definitions from the ring. Otherwise each keeps what it has used before. */
@@ -23,11 +25,11 @@ public final class Definitions {
                 && ring.agreed().get(ADOPTING).isEmpty();
     }
 
-    /** False only if the ring defines the keyspace without {@code maxVersionsBehind}, which ends the first part of a definition. */
+    /** False only if the ring defines the keyspace without {@code maxVersionsBehind}, which is the seventh word of a definition. */
     public static boolean mayHaveVersionBound(Ring ring, String keyspace) {
         return ring.agreed()
                 .get(KEYSPACE + keyspace)
-                .filter(text -> text.split(";", 2)[0].endsWith(" 0"))
+                .filter(text -> text.split("[ ;]")[VERSION_BOUND_WORD].equals("0"))
                 .isEmpty();
     }
 

@@ -17,6 +17,9 @@ import org.osgi.annotation.versioning.ProviderType;
  */
 @ProviderType
 public interface RecordFormat extends Versioning {
+
+    /** A key may keep this many retirable origins. */
+    int TOLERATED_ORIGINS = 6;
     /**
      * What a view shows of a record, without its values.
      *
@@ -59,6 +62,16 @@ public interface RecordFormat extends Versioning {
 
     /** The number of entries and dots that {@link #marked} would mark. */
     int retirable(byte[] record);
+
+    /** Whether a verified record has more retirable origins than are tolerated. */
+    default boolean isGrown(byte[] record) {
+        return contextSize(record) > TOLERATED_ORIGINS && retirable(record) > TOLERATED_ORIGINS;
+    }
+
+    /** Whether a verified record holds a value and needs no step of retirement. */
+    default boolean isPlainValue(byte[] record) {
+        return !isTombstone(record) && (contextSize(record) <= 1 || markedMillis(record) == 0 && !isGrown(record));
+    }
 
     /** The wall time of a record's marks, or 0 if it has none. */
     long markedMillis(byte[] record);

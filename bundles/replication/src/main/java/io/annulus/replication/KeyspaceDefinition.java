@@ -2,6 +2,7 @@ package io.annulus.replication;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.replication.context.KeyspaceRules;
+import io.annulus.replication.context.MaxTtl;
 import io.annulus.replication.definition.Terms;
 import io.annulus.support.config.KeyspaceValues;
 import io.annulus.support.config.Values;
@@ -63,9 +64,15 @@ public record KeyspaceDefinition(
 
     /** The same with the terms that the cluster uses. */
     KeyspaceDefinition under(Terms terms, long boundedSince) {
+        MaxTtl maxTtl = new MaxTtl(terms.maxTtlMillis());
         return new KeyspaceDefinition(
                 terms.over(settings),
-                new KeyspaceRules(terms.maxVersionsBehind(), rules.defaultTtlMillis(), terms.hasFeed(), boundedSince),
+                new KeyspaceRules(
+                        terms.maxVersionsBehind(),
+                        maxTtl.orShorter(rules.defaultTtlMillis()),
+                        terms.hasFeed(),
+                        boundedSince,
+                        maxTtl),
                 terms.merge(),
                 source);
     }

@@ -95,16 +95,10 @@ final class KeyspaceHistories {
     CompletableFuture<KeyspaceDefinition> record(String instance, KeyspaceDefinition keyspace) {
         KeyspaceSettings settings = keyspace.settings();
         instances.put(settings.name(), instance);
-        Values values = KeyspaceValues.of(settings)
+        Values values = keyspace.rules()
+                .addTo(KeyspaceValues.of(settings))
                 .with(KeyspaceKeys.NAME, settings.name().equals(instance) ? "" : settings.name())
                 .with(KeyspaceKeys.MERGE, keyspace.merge())
-                .with(
-                        KeyspaceKeys.MAX_VERSIONS_BEHIND,
-                        Integer.toString(keyspace.rules().maxVersionsBehind()))
-                .with(
-                        KeyspaceKeys.DEFAULT_TTL_MILLIS,
-                        Long.toString(keyspace.rules().defaultTtlMillis()))
-                .with(KeyspaceKeys.FEED, Boolean.toString(keyspace.rules().hasFeed()))
                 .with(KeyspaceKeys.READS, Integer.toString(settings.reads()))
                 .with(KeyspaceKeys.WRITES, Integer.toString(settings.writes()));
         Map<String, String> inUse = new TreeMap<>();

@@ -1,6 +1,7 @@
 package io.annulus.replication;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
@@ -120,7 +121,8 @@ final class OpenKeyspace {
     Optional<Terms> proposal() {
         return file.filter(any -> agreed().isEmpty() && !generation().isDropped())
                 .map(this::ownTerms)
-                .filter(terms -> !needsAnotherMode(terms.mode()));
+                .filter(terms -> !needsAnotherMode(terms.mode()))
+                .filter(terms -> terms.maxTtlMillis() == 0 || ring().isPresent());
     }
 
     /** Whether the file has named another mode than was in force at the time. */
@@ -190,11 +192,15 @@ final class OpenKeyspace {
                 .modeOf(name)
                 .filter(any -> !mayChangeMode)
                 .orElse(own.terms().mode());
+        boolean lacksMaxTtl = ring().filter(
+                        ring -> ring.featureLevel() < FeatureLevel.FOURTH || !Definitions.areAgreed(ring))
+                .isPresent();
+        Terms filed = lacksMaxTtl ? own.terms().withoutMaxTtl() : own.terms();
         return means.path()
                 .used
                 .terms(name)
                 .filter(used -> means.path().used.binds() && used.mode().equals(mode))
-                .orElseGet(() -> own.terms().withMode(mode));
+                .orElseGet(() -> filed.withMode(mode));
     }
 
     private KeyspaceDefinition wanted(Definition definition) {
@@ -242,7 +248,9 @@ final class OpenKeyspace {
                     .configured(name)
                     .map(KeyspaceState::readTimes)
                     .orElseGet(TailTimes::new);
-            node.keyspaces().add(new KeyspaceState(wanted.settings(), wanted.rules(), table, times));
+            KeyspaceState state = new KeyspaceState(wanted.settings(), wanted.rules(), table, times);
+            node.keyspaces().add(state);
+            path.cutoffs.follow(state);
             InForce inForce = new InForce(
                     wanted.settings(),
                     wanted.rules(),
@@ -380,6 +388,7 @@ final class OpenKeyspace {
             isClosed = true;
             watch(false);
             node.keyspaces().remove(name);
+            means.path().cutoffs.end(name);
             means.path().localReads.revoke();
             means.path().annulus.remove(name);
         }

@@ -25,6 +25,7 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.definition.AgreedRetention;
 import io.annulus.replication.definition.UsedDefinitions;
+import io.annulus.replication.expiry.Cutoffs;
 import io.annulus.replication.feed.FeedHandler;
 import io.annulus.replication.feed.Notifications;
 import io.annulus.replication.feed.OutlineHandler;
@@ -125,6 +126,7 @@ final class RequestPath {
     private final Semaphore subscriptions = new Semaphore(Subscription.MOST);
     final NodeLeases leases;
     final Consensus consensus;
+    final Cutoffs cutoffs;
     final InheritedHints inherited;
     final PurgeHorizon horizon;
     final PurgedTimes purged;
@@ -178,9 +180,9 @@ final class RequestPath {
         WriteIds writeIds = new WriteIds(runtime.time(), runtime.random().nextLong(), config.writeIdBytes());
         discards = new Discards(runtime);
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
-        BallotFloors floors = new BallotFloors(storage.system());
+        cutoffs = new Cutoffs(node, versioning, new BallotFloors(storage.system()));
         leases = new NodeLeases(node, environment.rings(), storage);
-        consensus = new Consensus(node, versioning, local, floors, retention, leases, admission);
+        consensus = new Consensus(node, versioning, local, cutoffs, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);
@@ -188,7 +190,7 @@ final class RequestPath {
         writers = new WriterStore(storage, runtime.random(), retention::keepMillis);
         drain = new Drain(node, clients, writes, hints, storage, leases);
         annulus = new StoreAnnulus(node, storage, clients, maintenance, drain, retention, operations);
-        Forgetter.Records records = newPurgeRecords(floors);
+        Forgetter.Records records = newPurgeRecords(cutoffs.floors());
         HintStore held = openHints(HeldHints.TABLE, 0);
         limitSpace(held);
         mayHoldHints = () -> !HintStore.isEmpty(hints.status().with(held.status()));
@@ -334,6 +336,7 @@ final class RequestPath {
         catchUp.close();
         handoff.close();
         forgetter.close();
+        cutoffs.close();
         age.close();
         routes.close();
         drain.close();
@@ -386,6 +389,7 @@ final class RequestPath {
         operations.readForIds();
         clients.measure();
         leaveReport.tick();
+        cutoffs.tick();
         maintenance.refresh();
         handoff.held().refresh();
         if (HintStore.isEmpty(hints.status())) {

@@ -5,6 +5,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.PriorityQueue;
+import java.util.function.Predicate;
 
 /** Merges runs, newest first, into one: entries of one key are laid over each other by age. */
 public final class MergeCursor implements EntryCursor {
@@ -43,6 +44,7 @@ public final class MergeCursor implements EntryCursor {
     }
 
     private final RecordJoin join;
+    private final Predicate<StoredEntry> standsAlone;
     private final PriorityQueue<Head> heads = new PriorityQueue<>();
     private final List<Head> moved = new ArrayList<>();
     private StoredEntry entry;
@@ -56,6 +58,13 @@ public final class MergeCursor implements EntryCursor {
      * @param join joins two records of one key
      */
     public MergeCursor(List<? extends EntryCursor> newestFirst, RecordJoin join) throws IOException {
+        this(newestFirst, join, newest -> false);
+    }
+
+    /** @param standsAlone whether the newest entry of a key is taken without a join with the older ones */
+    public MergeCursor(List<? extends EntryCursor> newestFirst, RecordJoin join, Predicate<StoredEntry> standsAlone)
+            throws IOException {
+        this.standsAlone = standsAlone;
         this.join = join;
         for (int age = 0; age < newestFirst.size(); age++) {
             moved.add(new Head(newestFirst.get(age), age));
@@ -78,7 +87,7 @@ public final class MergeCursor implements EntryCursor {
             moved.add(older);
             // Where ranks tell it, large records need not be read to be joined.
             boolean isLater = newest.cursor.leastRank() > older.cursor.mostRank();
-            entry = isLater ? entry : entry.over(older.cursor.entry(), join);
+            entry = isLater || standsAlone.test(newest.cursor.entry()) ? entry : entry.over(older.cursor.entry(), join);
         }
         return true;
     }

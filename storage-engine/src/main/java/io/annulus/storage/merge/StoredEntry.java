@@ -4,6 +4,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.api.version.Versioning;
 import io.annulus.spi.repair.RecordHash;
+import io.annulus.spi.version.RecordFormat;
 import java.util.Objects;
 import java.util.Optional;
 
@@ -21,6 +22,9 @@ public final class StoredEntry {
 
     /** The hash of a smaller record is not stored, because that would add more than a twentieth to its size. */
     private static final int LEAST_HASHED_BYTES = 560;
+
+    /** Stored in place of the rank of a record that has none and is a {@linkplain #isPlainValue plain value}. Since format 10. */
+    private static final long PLAIN = Long.MAX_VALUE;
 
     private static final byte[] NONE = new byte[0];
 
@@ -145,9 +149,14 @@ public final class StoredEntry {
     /** The rank of its record; {@link RecordJoin#NO_RANK} where there is none, or it cannot be told without reading a file. */
     public long rank(RecordJoin join) {
         if (record == null) {
-            return rank;
+            return rank == PLAIN ? RecordJoin.NO_RANK : rank;
         }
         return kind.hasRecord() ? join.rank(record) : RecordJoin.NO_RANK;
+    }
+
+    /** Whether its record is only in a value file, and is known to hold a value and to need no retirement. */
+    public boolean isPlainValue() {
+        return record == null && rank != RecordJoin.NO_RANK && kind.hasRecord();
     }
 
     /** What a sorted table keeps of that, beside a pointer. */
@@ -180,7 +189,11 @@ public final class StoredEntry {
         long ownHash = hash == NO_HASH && ownRank != RecordJoin.NO_RANK && versioning.isPresent()
                 ? RecordHash.of(versioning.get(), new Entry(place.token(), place.key(), record))
                 : hash;
-        return new StoredEntry(place, kind, record, pointer, ownRank, ownHash, source);
+        boolean isPlain = pointer != null
+                && ownRank == RecordJoin.NO_RANK
+                && join instanceof RecordFormat format
+                && format.isPlainValue(record);
+        return new StoredEntry(place, kind, record, pointer, isPlain ? PLAIN : ownRank, ownHash, source);
     }
 
     /** The same entry, whose record was read. */

@@ -12,6 +12,7 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.simulator.SimulatedDisk.Slot;
 import io.annulus.spi.repair.RecordHash;
+import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayList;
@@ -32,6 +33,8 @@ final class SimulatedTable implements Table, MerkleLeaves {
     private final TableSpec spec;
     private final long mostRank;
     private final List<Consumer<Token>> listeners = new ArrayList<>();
+
+    private DeadKeys deadKeys = DeadKeys.NONE;
 
     SimulatedTable(SimulatedStorage storage, SimulatedDisk disk, TableSpec spec) {
         this.storage = storage;
@@ -80,6 +83,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
     public void read(Token token, byte[] key, Completion<Optional<byte[]>> completion) {
         Slot slot = new Slot(token, key);
         storage.read(() -> {
+            dropDead(disk.records(name()).subMap(slot, true, slot, true));
             if (disk.isCorrupt(slot) || disk.destroyed(name()).contains(token)) {
                 completion.onFailure(damaged(slot));
             } else {
@@ -115,6 +119,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
                 completion.onFailure(damaged(new Slot(destroyed, BEFORE_ALL)));
                 return;
             }
+            dropDead(disk.records(name()));
             List<Entry> found = new ArrayList<>();
             for (Map.Entry<Slot, byte[]> entry :
                     disk.records(name()).tailMap(start, afterKey.isEmpty()).entrySet()) {
@@ -193,6 +198,23 @@ final class SimulatedTable implements Table, MerkleLeaves {
                                     new PartSums(Arrays.stream(sums).boxed().toList(), 0));
                         },
                         completion::onFailure));
+    }
+
+    @Override
+    public void leaveOut(DeadKeys keys) {
+        deadKeys = keys;
+    }
+
+    /** It acts as if a compaction ran before each read. */
+    private void dropDead(Map<Slot, byte[]> records) {
+        long cutoffMillis = deadKeys.exactCutoffMillis();
+        if (cutoffMillis != DeadKeys.NO_CUTOFF) {
+            records.keySet().stream()
+                    .filter(slot ->
+                            !disk.isCorrupt(slot) && deadKeys.isDead(slot.key(), records.get(slot), cutoffMillis))
+                    .toList()
+                    .forEach(slot -> disk.remove(name(), slot));
+        }
     }
 
     private CorruptDataException damaged(Slot slot) {

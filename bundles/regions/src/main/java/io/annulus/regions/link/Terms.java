@@ -80,6 +80,7 @@ public record Terms(LocalRing local, RegionHost host) {
 
     private static String describe(LinkedKeyspace keyspace) {
         return "mode " + keyspace.settings().modeText()
+                + (keyspace.maxTtlMillis() == 0 ? "" : " and maxTtlMillis " + keyspace.maxTtlMillis())
                 + (keyspace.merge().isEmpty() ? "" : " and merge function '" + keyspace.merge() + "'");
     }
 }

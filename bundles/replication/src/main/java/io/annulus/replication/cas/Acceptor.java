@@ -6,9 +6,12 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.Entry;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.expiry.Cutoffs;
+import io.annulus.replication.expiry.ExpiredValues;
 import io.annulus.replication.lease.Claims;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.replica.Answer;
@@ -26,9 +29,11 @@ import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 
 /**
  * An owner's part in consensus. It handles the requests of one key one after the other, reads included, and votes only once its state is
@@ -54,17 +59,21 @@ final class Acceptor {
     private final LocalReplica local;
     private final RecordFormat records;
     private final BallotFloors floors;
+    private final Cutoffs cutoffs;
+    private final ExpiredValues expired;
     private final NodeLeases leases;
     private final Map<Key, Deque<Step>> queues = new HashMap<>();
     private final Map<Key, Turns> turns = new HashMap<>();
     private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
-    Acceptor(NodeContext node, LocalReplica local, RecordFormat records, BallotFloors floors, NodeLeases leases) {
+    Acceptor(NodeContext node, LocalReplica local, RecordFormat records, Cutoffs cutoffs, NodeLeases leases) {
         this.leases = leases;
         this.node = node;
         this.local = local;
         this.records = records;
-        this.floors = floors;
+        this.floors = cutoffs.floors();
+        this.cutoffs = cutoffs;
+        this.expired = new ExpiredValues(node, local, records);
     }
 
     void onRequest(Sender from, BallotRequest request) {
@@ -160,11 +169,24 @@ final class Acceptor {
                 refuse(ReplicaStatus.WRONG_EPOCH);
             } else if (grantsLowToken()) {
                 refuse(ReplicaStatus.NOT_ADMITTED);
+            } else if (mayBeDropped() && cutoffs.isTooOld(keyspace, request.key(), request.record())) {
+                refuse(ReplicaStatus.FAILED);
+            } else if (mayBeDropped()
+                    && !floors.admit(keyspace.name(), asked.promised().number())) {
+                floors.reserve(
+                        keyspace.name(),
+                        asked.promised().number(),
+                        Completion.of(stored -> start(), cause -> refuse(LocalReplica.statusOf(cause))));
             } else if (grant != null && isAcceptOf(grant) && !refusesNewHolders()) {
                 local.append(keyspace, token, request.key(), request.record(), vote(true, NO_RECORD));
             } else {
                 local.read(keyspace, token, request.key(), false, false, request.ringEpoch(), this::onState);
             }
+        }
+
+        /** Whether it asks for a vote whose record goes without a purge. */
+        private boolean mayBeDropped() {
+            return request.record().length > 0 && keyspace.rules().maxTtl().isSet();
         }
 
         /** Proposers know the lost arcs too, unless they run an older release. */
@@ -237,7 +259,7 @@ final class Acceptor {
                             && local.admitsWrite(keyspace, token, request.ringEpoch());
             if (request.record().length == 0) {
                 ReplicaStatus status = counts ? ReplicaStatus.DONE : answer.status();
-                end(isOfACurrentRing() ? status : ReplicaStatus.WRONG_EPOCH, 0, stored);
+                show(status, stored);
                 return;
             }
             AcceptorState state;
@@ -262,6 +284,18 @@ final class Acceptor {
                 local.appendCopy(keyspace, token, request.key(), request.record(), vote(counts, stored));
             } else {
                 local.append(keyspace, token, request.key(), request.record(), vote(counts, NO_RECORD));
+            }
+        }
+
+        private void show(ReplicaStatus status, byte[] stored) {
+            Consumer<byte[]> reply = record -> end(isOfACurrentRing() ? status : ReplicaStatus.WRONG_EPOCH, 0, record);
+            if (stored.length == 0 || status != ReplicaStatus.DONE) {
+                reply.accept(stored);
+            } else {
+                expired.drop(
+                        keyspace,
+                        List.of(new Entry(token, request.key(), stored)),
+                        rest -> reply.accept(rest.get(0).record()));
             }
         }
 

@@ -41,6 +41,13 @@ final class Ballots {
         highest = Math.max(highest, number);
     }
 
+    /** The same for a number of another key, which counts only in its own epoch. */
+    void sawIn(long epoch, long number) {
+        if (number >>> KeyBallot.COUNTER_BITS == epoch) {
+            saw(number);
+        }
+    }
+
     /**
      * The next ballot. Numbers are multiples of the versions that a round may give out.
      *

@@ -12,6 +12,7 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.expiry.Cutoffs;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.replica.BallotFloors;
@@ -37,6 +38,7 @@ public final class Consensus {
     private final Retention retention;
     private final NodeLeases leases;
     private final Ballots ballots;
+    private final BallotFloors floors;
     private final Admission admission;
     private final Map<Key, Proposer> proposers = new HashMap<>();
 
@@ -44,7 +46,7 @@ public final class Consensus {
             NodeContext node,
             RecordFormat versioning,
             LocalReplica local,
-            BallotFloors floors,
+            Cutoffs cutoffs,
             Retention retention,
             NodeLeases leases,
             Admission admission) {
@@ -52,7 +54,8 @@ public final class Consensus {
         this.leases = leases;
         this.node = node;
         this.versioning = versioning;
-        this.acceptor = new Acceptor(node, local, versioning, floors, leases);
+        this.acceptor = new Acceptor(node, local, versioning, cutoffs, leases);
+        this.floors = cutoffs.floors();
         this.retention = retention;
         this.ballots = new Ballots(node.runtime().random());
     }
@@ -65,6 +68,8 @@ public final class Consensus {
             if (reply.record().length > 0) {
                 admission.answered(reply.record().length);
             }
+            // An owner whose floor has risen would otherwise refuse every round that the others decide first.
+            ballots.sawIn(node.ring().epoch(), reply.promised());
             node.requests().answer(from.node(), reply.requestId(), reply);
         });
     }
@@ -111,6 +116,7 @@ public final class Consensus {
                             + " has expired: its write may have been applied, deleted and purged. Read the key, and use a new write id.",
                     Receipt.none(0));
         }
+        ballots.sawIn(node.ring().epoch(), floors.highest(keyspace.name()));
         Key key = new Key(keyspace.wireName(), ByteBuffer.wrap(command.key()));
         proposers
                 .computeIfAbsent(

@@ -74,7 +74,7 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
         if (seen.isEmpty()) {
             fail(new OutcomeUnknownException(
                     "The write may have been applied earlier, and " + RecentWrites.MOST
-                            + " later writes to the key hide whether it was. This attempt changed nothing more."
+                            + " later writes to the key hide whether it was, or it is older than the keyspace's maxTtlMillis. This attempt changed nothing more."
                             + waited() + " Read the key.",
                     receipt.promisingNothing(),
                     command.writeId()));

@@ -9,7 +9,6 @@ import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
-import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.AcceptorState;
@@ -91,6 +90,7 @@ final class Proposer extends Underway {
     private final KeyspaceState keyspace;
     private final byte[] key;
     private final Token token;
+    private final RoundTime time;
     private final Supplier<Optional<AnnulusException>> overload;
     private final Runnable idle;
     private final Deque<Pending> waiting = new ArrayDeque<>();
@@ -120,6 +120,7 @@ final class Proposer extends Underway {
         this.key = key;
         this.token = Token.of(key);
         this.idle = idle;
+        this.time = new RoundTime(node, keyspace, key);
     }
 
     void add(Pending command) {
@@ -222,7 +223,7 @@ final class Proposer extends Underway {
 
     private void prepare() {
         Optional<KeyBallot> ballot = ballots.next(placement.epoch(), pace.failures(), batch.lowerVersions());
-        if (ballot.isEmpty()) {
+        if (ballot.isEmpty() || !time.mayPrepare(waiting)) {
             retry();
             return;
         }
@@ -257,9 +258,7 @@ final class Proposer extends Underway {
 
         Turn(KeyBallot ballot, List<AcceptorState> states, long turnMillis) {
             AcceptorState latest = states.stream().reduce(AcceptorState::join).orElseThrow();
-            KeyValue value = latest.accepted().equals(KeyBallot.NONE)
-                    ? KeyValue.absent(node.clock().next())
-                    : latest.value().at(node.time().millis());
+            KeyValue value = time.valueOf(latest);
             this.ballot = ballot;
             this.accepted = latest.accepted();
             // Only this node asks about its writes without a write id. Dropping those that have ended keeps the other
@@ -349,27 +348,11 @@ final class Proposer extends Underway {
             Optional<List<AcceptorState>> states =
                     ended.isGranted() && node.ring().epoch() == placement.epoch() ? statesOf(ended) : Optional.empty();
             // A proposal was built with a confirmed time if it needed one.
-            states.filter(found -> state == State.PROPOSING || hasTimeFor(found))
+            states.filter(found -> state == State.PROPOSING || time.mayJudge(found, waiting))
                     .ifPresentOrElse(granted, failed);
         });
         phase = Optional.of(next);
         next.start(keyspace.wireName(), key, record, timeoutMillis);
-    }
-
-    /** Without a confirmed time, no round may set or judge an expiry. Commands wait a moment for one, and are then refused. */
-    private boolean hasTimeFor(List<AcceptorState> states) {
-        if (node.time().isConfirmed()) {
-            return true;
-        }
-        boolean expires = states.stream().anyMatch(each -> each.value().at(Long.MAX_VALUE) != each.value());
-        List<Pending> blocked = waiting.stream()
-                .filter(pending -> expires || pending.command.lifetime().setsExpiry())
-                .toList();
-        blocked.stream()
-                .filter(pending -> pending.deadline.waitedMillis(node.now())
-                        >= Math.min(TimeWait.MOST_MILLIS, pending.deadline.timeoutMillis() / 2))
-                .forEach(pending -> pending.giveUp(TimeWait.REASON, Receipt.none(0)));
-        return blocked.isEmpty();
     }
 
     /** Empty if one arrived corrupt. */

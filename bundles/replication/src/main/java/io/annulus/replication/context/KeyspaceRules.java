@@ -13,18 +13,29 @@ import java.util.Optional;
  * @param hasFeed whether owners log the keys of writes
  * @param boundedSince the timestamp at which {@code maxVersionsBehind} was set or lowered for existing records; else 0
  */
-public record KeyspaceRules(int maxVersionsBehind, long defaultTtlMillis, boolean hasFeed, long boundedSince) {
+public record KeyspaceRules(
+        int maxVersionsBehind, long defaultTtlMillis, boolean hasFeed, long boundedSince, MaxTtl maxTtl) {
     public static final KeyspaceRules NONE = new KeyspaceRules(0, 0, false);
 
     public KeyspaceRules(int maxVersionsBehind, long defaultTtlMillis, boolean hasFeed) {
-        this(maxVersionsBehind, defaultTtlMillis, hasFeed, 0);
+        this(maxVersionsBehind, defaultTtlMillis, hasFeed, 0, MaxTtl.NONE);
     }
 
     public static KeyspaceRules of(Values values) {
         return new KeyspaceRules(
                 values.get(KeyspaceKeys.MAX_VERSIONS_BEHIND),
                 values.get(KeyspaceKeys.DEFAULT_TTL_MILLIS),
-                values.get(KeyspaceKeys.FEED));
+                values.get(KeyspaceKeys.FEED),
+                0,
+                new MaxTtl(values.get(KeyspaceKeys.MAX_TTL_MILLIS)));
+    }
+
+    /** The reverse of {@link #of}. */
+    public Values addTo(Values values) {
+        return values.with(KeyspaceKeys.MAX_VERSIONS_BEHIND, Integer.toString(maxVersionsBehind))
+                .with(KeyspaceKeys.DEFAULT_TTL_MILLIS, Long.toString(defaultTtlMillis))
+                .with(KeyspaceKeys.FEED, Boolean.toString(hasFeed))
+                .with(KeyspaceKeys.MAX_TTL_MILLIS, Long.toString(maxTtl.millis()));
     }
 
     /** Whether writes must keep every replica within {@link #maxVersionsBehind}. */

@@ -3,6 +3,7 @@ package io.annulus.replication.definition;
 import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.Receipt;
 import io.annulus.api.StoreClosedException;
+import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
@@ -120,18 +121,22 @@ record DefinitionChanges(NodeContext node, RingService rings) {
             return Optional.of(
                     silent + " did not answer. Start those nodes, or use kv:remove or kv:replace if they are dead");
         }
-        if (next.terms().mode().equals(now.terms().mode())) {
+        if (next.terms().maxTtlMillis() != 0 && ring.featureLevel() < FeatureLevel.FOURTH) {
+            return Optional.of("maxTtlMillis needs feature level 4. Upgrade every node, and run kv:upgrade --commit");
+        }
+        if (next.terms().takesRecordsOf(now.terms())) {
             return Optional.empty();
         }
         boolean isInUse = answers.mayHoldRecords()
                 || ring.movement().isPresent()
                 || !new Links(ring.agreed()).of(keyspace).isEmpty();
         return isInUse
-                ? Optional.of("another mode needs an empty keyspace without hints, links or a running job")
+                ? Optional.of(
+                        "another mode or maxTtlMillis needs an empty keyspace without hints, links or a running job. Use a new keyspace, or delete all data with kv:truncate")
                 : Optional.empty();
     }
 
-    /** Another mode begins a generation, so that no message of the old mode is accepted any more. */
+    /** Another mode or greatest TTL begins a generation, so that no earlier write is accepted any more. */
     private AgreedValues switched(Ring ring, String keyspace, Definition paused, Poll.Answers answers) {
         Definition next = paused.pause().orElseThrow().next().tunedFrom(paused);
         int before = paused.terms().maxVersionsBehind();
@@ -142,7 +147,7 @@ record DefinitionChanges(NodeContext node, RingService rings) {
             next = next.withBoundedSince(answers.timestamp());
         }
         AgreedValues values = next.addTo(ring.agreed(), keyspace);
-        return next.terms().mode().equals(paused.terms().mode()) ? values : reused(ring, values, keyspace);
+        return next.terms().takesRecordsOf(paused.terms()) ? values : reused(ring, values, keyspace);
     }
 
     /** Begins an empty generation of a keyspace with the ring that follows. */

@@ -3,6 +3,7 @@ package io.annulus.replication.definition;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.ring.Ring;
 import io.annulus.spi.ring.Definitions;
+import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.List;
 import java.util.Optional;
 
@@ -41,6 +42,11 @@ public final class DefinitionProblems {
         String outlook = Definitions.areAgreed(ring)
                 ? WHEN_ALL_AGREE + " You can also use kv:keyspace-alter or kv:keyspace-set."
                 : AFTER_UPGRADE;
+        if (keys.contains(KeyspaceKeys.MAX_TTL_MILLIS.key())) {
+            outlook =
+                    "maxTtlMillis changes only at feature level 4, when all members have the same file, and while the keyspace is empty and has"
+                            + " no hints or links. Use a new keyspace, or delete all data with kv:truncate.";
+        }
         if (!file.mode().equals(inForce.mode())) {
             outlook =
                     "The mode of a keyspace with data cannot change; kv:keyspace-drop deletes the data. While the keyspace is empty, the"

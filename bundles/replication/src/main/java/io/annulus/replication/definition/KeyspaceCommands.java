@@ -68,6 +68,9 @@ public final class KeyspaceCommands {
 
     private Amendment created(Ring ring, String keyspace, Definition wanted) {
         requireAgreement(ring, "Creating a keyspace");
+        if (wanted.terms().maxTtlMillis() != 0) {
+            FeatureLevel.require(ring, FeatureLevel.FOURTH, "A keyspace with maxTtlMillis");
+        }
         Optional<Definition> existing = Definition.of(ring.agreed(), keyspace);
         if (existing.isPresent()) {
             return Amendment.of(new RepeatedCreation(ring, keyspace, existing.get())
@@ -134,7 +137,7 @@ public final class KeyspaceCommands {
         if (hasOthers && now.defaults().isEmpty()) {
             throw DefinitionChanges.refusal(
                     keyspace,
-                    "only merge, feed and maxVersionsBehind can be set here, because the other settings come from each node's file");
+                    "only merge, feed, maxVersionsBehind and maxTtlMillis can be set here, because the other settings come from each node's file");
         }
         Values inForce = Definition.with(
                 now.defaultValues(keyspace), now.inForce(ring, keyspace).byKey());

@@ -17,13 +17,20 @@ import java.util.stream.Collectors;
 
 /**
  * The settings of a keyspace that must be the same on all nodes. As text they are the components in order, URL-encoded and separated by
- * spaces.
+ * spaces. The last one is left out if it is 0, because releases without feature level 4 compare the texts.
  *
  * @param mode as configurations write it
  * @param merge name of the merge function, or empty
  */
 public record Terms(
-        String mode, int copies, int reads, int writes, String merge, boolean hasFeed, int maxVersionsBehind) {
+        String mode,
+        int copies,
+        int reads,
+        int writes,
+        String merge,
+        boolean hasFeed,
+        int maxVersionsBehind,
+        long maxTtlMillis) {
 
     /** The keys in a keyspace's file, in the order of the components. */
     static final List<String> KEYS = List.of(
@@ -33,7 +40,8 @@ public record Terms(
             KeyspaceKeys.WRITES.key(),
             KeyspaceKeys.MERGE.key(),
             KeyspaceKeys.FEED.key(),
-            KeyspaceKeys.MAX_VERSIONS_BEHIND.key());
+            KeyspaceKeys.MAX_VERSIONS_BEHIND.key(),
+            KeyspaceKeys.MAX_TTL_MILLIS.key());
 
     public static Terms of(KeyspaceSettings settings, KeyspaceRules rules, String merge) {
         return new Terms(
@@ -43,7 +51,8 @@ public record Terms(
                 settings.writes(),
                 merge,
                 rules.hasFeed(),
-                rules.maxVersionsBehind());
+                rules.maxVersionsBehind(),
+                rules.maxTtl().millis());
     }
 
     /** The terms among the values of a file, by key. Earlier releases did not record all of them. */
@@ -55,25 +64,29 @@ public record Terms(
                 Integer.parseInt(values.get(KeyspaceKeys.WRITES.key())),
                 values.getOrDefault(KeyspaceKeys.MERGE.key(), ""),
                 Boolean.parseBoolean(values.get(KeyspaceKeys.FEED.key())),
-                Integer.parseInt(values.getOrDefault(KeyspaceKeys.MAX_VERSIONS_BEHIND.key(), "0")));
+                Integer.parseInt(values.getOrDefault(KeyspaceKeys.MAX_VERSIONS_BEHIND.key(), "0")),
+                Long.parseLong(values.getOrDefault(KeyspaceKeys.MAX_TTL_MILLIS.key(), "0")));
     }
 
     static Terms parse(String text) {
         String[] words = text.split(" ");
         Map<String, String> values = new LinkedHashMap<>();
-        KEYS.forEach(key -> values.put(key, URLDecoder.decode(words[values.size()], StandardCharsets.UTF_8)));
+        KEYS.stream()
+                .limit(words.length)
+                .forEach(key -> values.put(key, URLDecoder.decode(words[values.size()], StandardCharsets.UTF_8)));
         return of(values);
     }
 
     String text() {
         return byKey().values().stream()
+                .limit(KEYS.size() - (maxTtlMillis == 0 ? 1 : 0))
                 .map(value -> URLEncoder.encode(value, StandardCharsets.UTF_8))
                 .collect(Collectors.joining(" "));
     }
 
     /** A new map in the order of {@link #KEYS}. */
     Map<String, String> byKey() {
-        List<?> components = List.of(mode, copies, reads, writes, merge, hasFeed, maxVersionsBehind);
+        List<?> components = List.of(mode, copies, reads, writes, merge, hasFeed, maxVersionsBehind, maxTtlMillis);
         Map<String, String> values = new LinkedHashMap<>();
         KEYS.forEach(key -> values.put(key, components.get(values.size()).toString()));
         return values;
@@ -101,12 +114,29 @@ public record Terms(
     }
 
     public Terms with(KeyspaceQuorum quorum) {
-        return new Terms(mode, quorum.copies(), quorum.reads(), quorum.writes(), merge, hasFeed, maxVersionsBehind);
+        return new Terms(
+                mode,
+                quorum.copies(),
+                quorum.reads(),
+                quorum.writes(),
+                merge,
+                hasFeed,
+                maxVersionsBehind,
+                maxTtlMillis);
     }
 
-    /** Only a causal keyspace has a merge function or a version bound, so another mode has neither. */
+    /** The merge function, the version bound and the greatest TTL depend on the mode, so another mode has none of them. */
     public Terms withMode(String other) {
-        return other.equals(mode) ? this : new Terms(other, copies, reads, writes, "", hasFeed, 0);
+        return other.equals(mode) ? this : new Terms(other, copies, reads, writes, "", hasFeed, 0, 0);
+    }
+
+    public Terms withoutMaxTtl() {
+        return new Terms(mode, copies, reads, writes, merge, hasFeed, maxVersionsBehind, 0);
+    }
+
+    /** Whether records that were written under other terms are valid under these. */
+    boolean takesRecordsOf(Terms other) {
+        return mode.equals(other.mode) && maxTtlMillis == other.maxTtlMillis;
     }
 
     /** A node's settings under these terms. Consensus and a version bound need synced writes, whatever the node's file says. */

@@ -92,7 +92,7 @@ public final class ClientReads {
             this.keyspace = keyspace;
             this.current = command;
             this.completion = completion;
-            this.session = SessionKey.of(command.options().session(), node, keyspace.name(), command.token());
+            this.session = SessionKey.of(command.options().session(), node, keyspace, command.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
         }
 

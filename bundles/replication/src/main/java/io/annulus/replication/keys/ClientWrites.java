@@ -7,6 +7,7 @@ import io.annulus.api.DiscardedWrite;
 import io.annulus.api.Guarantee;
 import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.KeyspaceMode;
+import io.annulus.api.LimitExceededException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
@@ -123,7 +124,7 @@ public final class ClientWrites {
             this.request = request;
             this.completion = completion;
             this.level = request.options();
-            this.session = SessionKey.of(level.session(), node, keyspace.name(), request.token());
+            this.session = SessionKey.of(level.session(), node, keyspace, request.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
             this.lifetime = lifetime;
             this.floor = session.isPresent() ? session.get().floor() : Floor.NONE;
@@ -138,7 +139,12 @@ public final class ClientWrites {
 
         private void begin() {
             expiryMillis = lifetime.expiryMillis(OptionalLong.empty(), node.time()::millis);
-            if (lifetime.keeps()) {
+            Optional<LimitExceededException> refusal = request.value().flatMap(any -> keyspace.rules()
+                    .maxTtl()
+                    .refusal(keyspace.name(), lifetime, node.time().millis()));
+            if (refusal.isPresent()) {
+                completion.onFailure(refusal.get());
+            } else if (lifetime.keeps()) {
                 readExpiry();
             } else if (request.intent() == WriteIntent.OVERWRITE) {
                 readContext(ReadOptions.quorum(), this::withoutQuorum);

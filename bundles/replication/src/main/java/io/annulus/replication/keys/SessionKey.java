@@ -4,6 +4,7 @@ import io.annulus.api.Session;
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
 import io.annulus.api.version.Floors;
+import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.version.SessionLog;
 import java.util.Optional;
@@ -18,12 +19,14 @@ public final class SessionKey {
     private final SessionLog session;
     private final long hash;
     private final Floor floor;
+    private final long outlivedTimestamp;
     private final boolean mayBeUnlisted;
     private final boolean isCausal;
 
     private final int region;
 
-    private SessionKey(Session session, String keyspace, Token token, int region) {
+    private SessionKey(Session session, String keyspace, Token token, int region, long outlivedTimestamp) {
+        this.outlivedTimestamp = outlivedTimestamp;
         this.region = region;
         Floors floors = session.floors();
         this.session = session;
@@ -34,24 +37,29 @@ public final class SessionKey {
     }
 
     static Optional<SessionKey> of(Optional<Session> session, String keyspace, Token token) {
-        return session.isEmpty() ? Optional.empty() : Optional.of(new SessionKey(session.get(), keyspace, token, 0));
+        return session.isEmpty() ? Optional.empty() : Optional.of(new SessionKey(session.get(), keyspace, token, 0, 0));
     }
 
     /** For an operation that may see something which the token cannot list. */
-    static Optional<SessionKey> of(Optional<Session> session, NodeContext node, String keyspace, Token token) {
-        return session.map(given -> new SessionKey(given, keyspace, token, Arrivals.regionOf(node, keyspace)));
+    static Optional<SessionKey> of(Optional<Session> session, NodeContext node, KeyspaceState keyspace, Token token) {
+        return session.map(given -> new SessionKey(
+                given,
+                keyspace.name(),
+                token,
+                Arrivals.regionOf(node, keyspace.name()),
+                keyspace.rules().maxTtl().outlivedTimestamp(node.time().millis())));
     }
 
     /** A new session that has seen only this. Any thread. */
     public static Session sessionAfter(String keyspace, Token token, Floor seen) {
         Session session = Session.begin();
-        new SessionKey(session, keyspace, token, 0).saw(seen, true);
+        new SessionKey(session, keyspace, token, 0, 0).saw(seen, true);
         return session;
     }
 
-    /** What the session has seen of the key, as far as it is listed. */
+    /** What the session has seen of the key, as far as it is listed. Under a greatest TTL an old floor guards only against expired values, and its record may be gone. */
     Floor floor() {
-        return floor;
+        return Long.compareUnsigned(floor.timestamp(), outlivedTimestamp) < 0 ? Floor.NONE : floor;
     }
 
     /** Whether the session may have seen more of the key than is listed: then a majority of the owners holds what was seen. */

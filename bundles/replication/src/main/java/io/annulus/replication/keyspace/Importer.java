@@ -49,7 +49,18 @@ abstract class Importer {
 
     /** Expired values count too, because only the event loop knows the time. */
     Optional<String> refusalOfOverwrite(StoredRecord record) {
-        return limits().ofPuts(record.key(), valuesOf(record));
+        return limits().ofPuts(record.key(), valuesOf(record)).or(() -> refusalByTtl(record));
+    }
+
+    /** A prediction by this machine's clock. The write itself is judged by the confirmed time. */
+    private Optional<String> refusalByTtl(StoredRecord record) {
+        long nowMillis = caller.node().runtime().time().wallMillis();
+        return valuesOf(record).stream()
+                .map(StoredValue::expiryMillis)
+                .filter(expiry -> (expiry != 0 || record.record().length > 0)
+                        && !caller.rules().maxTtl().allowsInstant(expiry, nowMillis))
+                .findAny()
+                .map(limits()::tooLongLived);
     }
 
     CompletionStage<Receipt> overwrite(StoredRecord record) {
@@ -92,7 +103,8 @@ abstract class Importer {
     }
 
     RecordLimits limits() {
-        return new RecordLimits(caller.settings(), caller.access().mostBytes());
+        return new RecordLimits(
+                caller.settings(), caller.rules().maxTtl(), caller.access().mostBytes());
     }
 
     /** The values that have not expired. It needs a confirmed time only if one of them can. */

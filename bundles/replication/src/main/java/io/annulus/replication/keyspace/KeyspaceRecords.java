@@ -160,15 +160,9 @@ public final class KeyspaceRecords implements Records {
 
     @Override
     public Map<String, String> configuration() {
-        Values values = KeyspaceValues.of(caller.settings())
-                .with(KeyspaceKeys.MERGE, caller.merging().name())
-                .with(KeyspaceKeys.FEED, Boolean.toString(caller.rules().hasFeed()))
-                .with(
-                        KeyspaceKeys.MAX_VERSIONS_BEHIND,
-                        Integer.toString(caller.rules().maxVersionsBehind()))
-                .with(
-                        KeyspaceKeys.DEFAULT_TTL_MILLIS,
-                        Long.toString(caller.rules().defaultTtlMillis()));
+        Values values = caller.rules()
+                .addTo(KeyspaceValues.of(caller.settings()))
+                .with(KeyspaceKeys.MERGE, caller.merging().name());
         return KeyspaceKeys.FILE.settings().stream()
                 .filter(setting -> setting != KeyspaceKeys.NAME)
                 .collect(Collectors.toUnmodifiableMap(Setting::key, values::text));

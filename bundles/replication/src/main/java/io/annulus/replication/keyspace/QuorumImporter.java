@@ -12,6 +12,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.version.Floor;
 import io.annulus.crdt.FoldConflicts;
 import io.annulus.replication.context.Failures;
+import io.annulus.replication.context.MaxTtl;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.TimeWait;
@@ -66,6 +67,9 @@ final class QuorumImporter extends Importer {
                 throw TimeWait.refusal();
             }
             checkAge(asOfMillis, node.time().millis());
+            refusalByTtl(keyspace.rules().maxTtl(), record).ifPresent(why -> {
+                throw new LimitExceededException("The key was not applied. " + why, Receipt.none(0));
+            });
             Token token = Token.of(key);
             PutCommand command = keyspace.rules().isBounded()
                     ? PutCommand.toAllOwners(token, key, leftMillis)
@@ -83,8 +87,19 @@ final class QuorumImporter extends Importer {
 
     @Override
     CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
-        Optional<String> refusal = limits().ofJoin(record);
+        Optional<String> refusal =
+                limits().ofJoin(record).or(() -> refusalByTtl(caller.rules().maxTtl(), record.record()));
         return refusal.isPresent() ? CompletableFuture.completedStage(refusal) : conflictOf(record);
+    }
+
+    private Optional<String> refusalByTtl(MaxTtl maxTtl, byte[] record) {
+        if (!maxTtl.isSet()) {
+            return Optional.empty();
+        }
+        return versioning.view(record).siblings().stream()
+                .filter(value -> !maxTtl.allows(value.timestamp(), value.expiryMillis()))
+                .findAny()
+                .map(value -> limits().tooLongLived(value.expiryMillis()));
     }
 
     /** Why the join of a record with the stored one could miscount, if it could. */

@@ -5,6 +5,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.bulk.StoredValue;
 import io.annulus.crdt.DeltaBudget;
+import io.annulus.replication.context.MaxTtl;
 import io.annulus.replication.write.RecordComposer;
 import java.time.Instant;
 import java.util.List;
@@ -15,7 +16,7 @@ import java.util.Optional;
  *
  * @param clientBytes the size of the client's largest operation, 0 for no limit
  */
-record RecordLimits(KeyspaceSettings settings, long clientBytes) {
+record RecordLimits(KeyspaceSettings settings, MaxTtl maxTtl, long clientBytes) {
     /** What fits into a batch of the commit log, with room for its key and headers. */
     private static final int MOST_RECORD_BYTES = (16 << 20) - (128 << 10);
 
@@ -32,6 +33,12 @@ record RecordLimits(KeyspaceSettings settings, long clientBytes) {
                     + ". Resolve its siblings, and export again.");
         }
         return ofOperation(bytes);
+    }
+
+    String tooLongLived(long expiryMillis) {
+        return "Its value " + MaxTtl.describe(expiryMillis) + ", but keyspace '" + settings.name()
+                + "' has maxTtlMillis = " + maxTtl.millis()
+                + ". Import it into a keyspace with a higher limit, or none.";
     }
 
     Optional<String> ofPuts(byte[] key, List<StoredValue> live) {

@@ -72,6 +72,11 @@ public final class HostedKeyspace implements LinkedKeyspace {
     }
 
     @Override
+    public long maxTtlMillis() {
+        return keyspace.rules().maxTtl().millis();
+    }
+
+    @Override
     public String wireName() {
         return keyspace.wireName();
     }

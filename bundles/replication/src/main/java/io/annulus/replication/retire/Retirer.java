@@ -32,8 +32,6 @@ import java.util.function.Consumer;
  * <p>Neither step creates a version, so clients' contexts stay valid. A step that fails or is overwritten is repeated by a later round.
  */
 public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Writes writes) implements LiveKeys {
-    /** A key may keep this many retirable origins. */
-    private static final int TOLERATED = 6;
 
     private static final int TIMEOUT_MILLIS = 2_000;
 
@@ -52,8 +50,7 @@ public record Retirer(NodeContext node, RecordFormat versioning, Reads reads, Wr
             long marked = tagOf(record);
             return marked <= oldMillis ? OptionalLong.of(marked) : OptionalLong.empty();
         }
-        boolean isGrown = versioning.contextSize(record) > TOLERATED && versioning.retirable(record) > TOLERATED;
-        return isGrown ? OptionalLong.of(UNMARKED) : OptionalLong.empty();
+        return versioning.isGrown(record) ? OptionalLong.of(UNMARKED) : OptionalLong.empty();
     }
 
     @Override

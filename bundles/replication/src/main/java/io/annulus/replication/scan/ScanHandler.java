@@ -9,6 +9,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.expiry.ExpiredValues;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.scan.PageReply;
@@ -29,12 +30,14 @@ public final class ScanHandler {
     private final NodeContext node;
     private final LocalReplica local;
     private final RecordFormat versioning;
+    private final ExpiredValues expired;
     private int reading;
 
     public ScanHandler(NodeContext node, LocalReplica local, RecordFormat versioning) {
         this.node = node;
         this.local = local;
         this.versioning = versioning;
+        this.expired = new ExpiredValues(node, local, versioning);
     }
 
     public void register(Routes routes) {
@@ -70,20 +73,20 @@ public final class ScanHandler {
                 span,
                 PAGE_BYTES,
                 Completion.of(
-                        page -> {
+                        page -> expired.drop(keyspace, page.entries(), entries -> {
                             reading--;
                             ReplicaStatus after = status(from, request, keyspace);
-                            if (page.entries().stream().allMatch(entry -> local.isSound(entry.record()))) {
+                            if (entries.stream().allMatch(entry -> local.isSound(entry.record()))) {
                                 reply(
                                         from,
                                         request,
                                         after == ReplicaStatus.DONE ? before : after,
                                         !page.isWhole(),
-                                        page.entries());
+                                        entries);
                             } else {
                                 reply(from, request, ReplicaStatus.CORRUPT, false, List.of());
                             }
-                        },
+                        }),
                         failure -> {
                             reading--;
                             reply(from, request, LocalReplica.statusOf(failure), false, List.of());

@@ -143,7 +143,7 @@ final class PurgeScan {
             positions.put(stretch.keyspace().name(), stretch.first());
             stretch.keyspace()
                     .table()
-                    .scan(
+                    .scanForPurge(
                             after.map(Entry::token).orElse(stretch.first()),
                             stretch.last(),
                             after.map(Entry::key),
@@ -171,9 +171,11 @@ final class PurgeScan {
             after = Optional.of(entries.get(entries.size() - 1));
         }
         limit = fitting(entries);
+        List<Entry> read =
+                entries.stream().filter(entry -> entry.record().length > 0).toList();
         List<Tombstone> old = new ArrayList<>();
         List<Tombstone> grown = new ArrayList<>();
-        for (Entry entry : entries) {
+        for (Entry entry : read) {
             sealIfDue(stretch.keyspace(), entry);
             oldTombstone(entry)
                     .ifPresentOrElse(old::add, () -> dueLiveKey(stretch, entry).ifPresent(grown::add));
@@ -190,7 +192,7 @@ final class PurgeScan {
                 old.add(key);
             }
         }
-        long youngestMillis = grown.isEmpty() ? youngestTombstoneMillis(entries) : oldMillis;
+        long youngestMillis = grown.isEmpty() ? youngestTombstoneMillis(read) : oldMillis;
         // The arc may have been split since the scan began.
         owners.ask(
                 stretch.keyspace(),
@@ -234,8 +236,10 @@ final class PurgeScan {
 
     /** Records may be large, so a page holds about {@value #PAGE_BYTES} bytes by its largest, and grows only gradually. */
     private int fitting(List<Entry> entries) {
-        long largest =
-                entries.stream().mapToLong(entry -> entry.record().length).max().orElse(PAGE_BYTES / limit);
+        long largest = entries.stream()
+                .mapToLong(entry -> Math.max(1, entry.record().length))
+                .max()
+                .orElse(PAGE_BYTES / limit);
         return (int) Math.max(1, Math.min(Math.min(ForgetRequest.MOST, 4L * limit), PAGE_BYTES / largest));
     }
 

@@ -124,7 +124,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
         if (!prepare(first)) {
             return;
         }
-        if (composer.hasExpiredId(command)) {
+        if (composer.hasExpiredId(keyspace, command)) {
             refuse(new OutcomeUnknownException(
                     "Write id " + command.writeId().orElseThrow()
                             + " has expired: its write may have been applied, deleted and purged."

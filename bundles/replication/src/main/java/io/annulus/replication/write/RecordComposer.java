@@ -4,6 +4,7 @@ import io.annulus.api.AnnulusException;
 import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.LimitExceededException;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteId;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.version.CorruptRecordException;
@@ -15,6 +16,7 @@ import io.annulus.crdt.DeltaBudget;
 import io.annulus.replication.context.Contention;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.MaxTtl;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Retention;
@@ -174,9 +176,15 @@ public final class RecordComposer {
     }
 
     /** Whether the command has a write id whose write may have been deleted and purged. */
-    boolean hasExpiredId(PutCommand command) {
-        return command.writeId().isPresent()
-                && retention.isExpired(command.writeId().get(), node.time().estimateMillis());
+    boolean hasExpiredId(KeyspaceState keyspace, PutCommand command) {
+        return command.writeId()
+                .filter(id -> retention.isExpired(id, node.time().estimateMillis())
+                        || id.timestamp() != 0 && outlivesMaxTtl(keyspace, command, id.timestamp()))
+                .isPresent();
+    }
+
+    private static boolean outlivesMaxTtl(KeyspaceState keyspace, PutCommand command, long timestamp) {
+        return command.value().isPresent() && !keyspace.rules().maxTtl().allows(timestamp, command.expiryMillis());
     }
 
     /** Switches to a new origin, because a version of the current one may exist only on other nodes. */
@@ -192,6 +200,13 @@ public final class RecordComposer {
             Function<Stamp, byte[]> encoder) {
         boolean isCausal = keyspace.settings().kind() == KeyspaceKind.CAUSAL;
         Stamp stamp = stamp(keyspace, command, dot);
+        if (outlivesMaxTtl(keyspace, command, stamp.timestamp())) {
+            throw new UnavailableException(
+                    "The value " + MaxTtl.describe(command.expiryMillis()) + ", which by the clock of " + node.self()
+                            + " exceeds maxTtlMillis of keyspace '" + keyspace.name()
+                            + "'. The write was not applied. Synchronize the nodes' clocks.",
+                    Acks.nobodyAsked(command.acks()));
+        }
         byte[] record;
         try {
             record = encoder.apply(stamp);

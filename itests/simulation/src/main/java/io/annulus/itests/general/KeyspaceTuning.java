@@ -34,6 +34,7 @@ final class KeyspaceTuning implements Procedure {
             Map.entry(KeyspaceKeys.MAX_SIBLINGS, List.of("100", "10000")),
             Map.entry(KeyspaceKeys.MAX_VERSIONS_BEHIND, List.of("1", "20")),
             Map.entry(KeyspaceKeys.DEFAULT_TTL_MILLIS, List.of("1500000000000")),
+            Map.entry(KeyspaceKeys.MAX_TTL_MILLIS, List.of("0")),
             Map.entry(KeyspaceKeys.FEED, List.of("true")),
             Map.entry(KeyspaceKeys.DURABILITY, List.of("written", "memory")),
             Map.entry(KeyspaceKeys.COMPRESSION, List.of("none", "zstd")),

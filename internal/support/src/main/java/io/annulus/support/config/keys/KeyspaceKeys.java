@@ -21,7 +21,7 @@ public final class KeyspaceKeys {
     public static final Schema FILE = Schema.factory(
             "annulus.keyspace",
             "annulus-replication",
-            "One keyspace. The first file defines mode, merge, copies, reads, writes, feed and maxVersionsBehind for the cluster; a change of"
+            "One keyspace. The first file defines mode, merge, copies, reads, writes, feed, maxVersionsBehind and maxTtlMillis for the cluster; a change of"
                     + " those applies once the files of all members have it. Changes of compression, filterBits and"
                     + " tuning apply at once; any other change closes and reopens the keyspace, and keeps its data.");
 
@@ -104,6 +104,14 @@ public final class KeyspaceKeys {
             "0",
             "Time to live of a value whose write sets none. It does not apply to CRDTs and leases. 0 means no expiry.");
 
+    public static final Setting<Long> MAX_TTL_MILLIS = FILE.declare(
+            "maxTtlMillis",
+            Types.longs(Unit.MILLIS, 0, 100L * 365 * 86_400_000),
+            "0",
+            "Greatest time to live of a value. A write without a TTL gets it, and one with a longer TTL is refused. Expired and deleted keys then "
+                    + "go soon after this time, instead of after tombstone.hours. Needs mode last-write-wins or linearizable, and cannot change once the keyspace "
+                    + "has data. 0 sets no limit.");
+
     public static final Setting<Boolean> FEED = FILE.declare(
             "feed",
             Types.BOOLEAN,
@@ -164,6 +172,14 @@ public final class KeyspaceKeys {
             throw values.invalid(
                     MAX_VERSIONS_BEHIND,
                     "needs mode = causal, durability = synced and a majority as writes. Allowed otherwise: 0.");
+        }
+        long maxTtlMillis = values.get(MAX_TTL_MILLIS);
+        if (maxTtlMillis > 0 && values.get(MODE).equals(KeyspaceMode.CAUSAL.text())) {
+            throw values.invalid(
+                    MAX_TTL_MILLIS, "needs mode = last-write-wins or linearizable. Allowed with causal: 0.");
+        }
+        if (maxTtlMillis > 0 && values.get(DEFAULT_TTL_MILLIS) > maxTtlMillis) {
+            throw values.invalid(DEFAULT_TTL_MILLIS, "is more than maxTtlMillis. Allowed: 0 to " + maxTtlMillis + ".");
         }
         if (values.get(MERGE).isPresent() && !values.get(MODE).equals(KeyspaceMode.CAUSAL.text())) {
             throw values.invalid(MERGE, "needs mode = causal. Allowed with " + values.get(MODE) + ": empty.");

@@ -1,0 +1,89 @@
+package io.annulus.replication.cas;
+
+import io.annulus.api.Receipt;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.MaxTtl;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.context.TimeWait;
+import io.annulus.replication.lease.Claims;
+import io.annulus.spi.consensus.AcceptorState;
+import io.annulus.spi.consensus.KeyBallot;
+import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.consensus.RecentWrites;
+import java.util.Collection;
+import java.util.List;
+
+/** What expiry asks of the rounds of one key. Commands that need a confirmed time wait a moment for one, and are then refused. Event loop only. */
+record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
+
+    /** Without a confirmed time, no round may set or judge an expiry. */
+    boolean mayJudge(List<AcceptorState> states, Collection<Pending> waiting) {
+        if (node.time().isConfirmed()) {
+            return true;
+        }
+        boolean expires = states.stream().anyMatch(each -> each.value().at(Long.MAX_VALUE) != each.value());
+        List<Pending> blocked = waiting.stream()
+                .filter(pending -> expires || pending.command.lifetime().setsExpiry())
+                .toList();
+        refuseOverdue(blocked);
+        return blocked.isEmpty();
+    }
+
+    /** Under a greatest TTL a record goes by the time of its last round, so that must be right. Refuses the values that would live too long. */
+    boolean mayPrepare(Collection<Pending> waiting) {
+        MaxTtl maxTtl = keyspace.rules().maxTtl();
+        if (!maxTtl.isSet()) {
+            return true;
+        }
+        long nowMillis = node.time().estimateMillis();
+        if (mayBeDropped()
+                && !(node.time().isConfirmed() && maxTtl.isRecent(node.clock().next(), nowMillis))) {
+            refuseOverdue(List.copyOf(waiting));
+            return false;
+        }
+        for (Pending pending : List.copyOf(waiting)) {
+            KeyCommand command = pending.command;
+            if (!command.isOfLease()
+                    && !pending.isProposed()
+                    && (command.value().isPresent() || command.function().isPresent())) {
+                maxTtl.refusal(keyspace.name(), command.lifetime(), nowMillis).ifPresent(pending::fail);
+            }
+        }
+        return !waiting.stream().allMatch(Pending::isEnded);
+    }
+
+    /** The value that a round builds on. Under a greatest TTL an absence gets the round's time, and old writes may have gone with their record. */
+    KeyValue valueOf(AcceptorState latest) {
+        long nowMillis = node.time().millis();
+        KeyValue value = latest.accepted().equals(KeyBallot.NONE)
+                ? KeyValue.absent(node.clock().next())
+                : latest.value().at(nowMillis);
+        if (!mayBeDropped()) {
+            return value;
+        }
+        long outlived = keyspace.rules().maxTtl().outlivedTimestamp(nowMillis);
+        RecentWrites recent = value.recent();
+        return new KeyValue(
+                value.value(),
+                value.version(),
+                value.value().isEmpty()
+                        ? Math.max(value.timestamp(), node.clock().next())
+                        : value.timestamp(),
+                value.expiryMillis(),
+                new RecentWrites(
+                        recent.entries(),
+                        Math.max(recent.forgotten(), outlived),
+                        Math.max(recent.forgottenNamed(), outlived)));
+    }
+
+    private boolean mayBeDropped() {
+        return keyspace.rules().maxTtl().isSet() && !Claims.isLeaseKey(key);
+    }
+
+    private void refuseOverdue(List<Pending> blocked) {
+        blocked.stream()
+                .filter(pending -> pending.deadline.waitedMillis(node.now())
+                        >= Math.min(TimeWait.MOST_MILLIS, pending.deadline.timeoutMillis() / 2))
+                .forEach(pending -> pending.giveUp(TimeWait.REASON, Receipt.none(0)));
+    }
+}

@@ -1,0 +1,57 @@
+package io.annulus.replication.expiry;
+
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.replica.BallotFloors;
+import io.annulus.spi.version.RecordFormat;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+
+/** The {@link Cutoff} of each keyspace with a greatest TTL. Owned by the event loop. */
+public final class Cutoffs {
+
+    private final NodeContext node;
+    private final RecordFormat records;
+    private final BallotFloors floors;
+    private final Map<String, Cutoff> byKeyspace = new TreeMap<>();
+
+    public Cutoffs(NodeContext node, RecordFormat records, BallotFloors floors) {
+        this.node = node;
+        this.records = records;
+        this.floors = floors;
+    }
+
+    public BallotFloors floors() {
+        return floors;
+    }
+
+    /** Call it whenever a keyspace gets a definition. */
+    public void follow(KeyspaceState keyspace) {
+        end(keyspace.name());
+        if (keyspace.rules().maxTtl().isSet()) {
+            Cutoff cutoff = new Cutoff(node, records, floors, keyspace);
+            byKeyspace.put(keyspace.name(), cutoff);
+            keyspace.table().leaveOut(cutoff);
+        }
+    }
+
+    public void end(String keyspace) {
+        Optional.ofNullable(byKeyspace.remove(keyspace)).ifPresent(Cutoff::close);
+    }
+
+    public void tick() {
+        byKeyspace.values().forEach(Cutoff::tick);
+    }
+
+    /** Whether a vote for this record could be dropped before the keyspace's floor covers its ballot. */
+    public boolean isTooOld(KeyspaceState keyspace, byte[] key, byte[] record) {
+        Cutoff cutoff = byKeyspace.get(keyspace.name());
+        return cutoff != null && cutoff.isDeadAfterNextStep(key, record);
+    }
+
+    public void close() {
+        byKeyspace.values().forEach(Cutoff::close);
+        byKeyspace.clear();
+    }
+}

@@ -1,0 +1,40 @@
+package io.annulus.replication.expiry;
+
+import io.annulus.api.runtime.Completion;
+import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.Entry;
+import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.loop.Steps;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.function.Consumer;
+
+/**
+ * Drops the expired values of a linearizable keyspace before this owner shows them, as a compaction would. If a majority has synced that, the absence is
+ * decided without a round, and no clock can bring the value back. Event loop only.
+ */
+public record ExpiredValues(NodeContext node, LocalReplica local, RecordFormat records) {
+
+    /** @param receiver gets the entries as they are stored now. A value that could not be dropped stays, and a round decides its absence. */
+    public void drop(KeyspaceState keyspace, List<Entry> entries, Consumer<List<Entry>> receiver) {
+        List<Entry> stored = new ArrayList<>(entries);
+        Steps appends = new Steps();
+        long nowMillis = node.time().dropMillis();
+        for (int i = 0; i < entries.size() && keyspace.hasAcceptors(); i++) {
+            Entry entry = entries.get(i);
+            if (local.isSound(entry.record()) && records.expiryMillis(entry.record()) <= nowMillis) {
+                int place = i;
+                Entry rest = new Entry(entry.token(), entry.key(), records.withoutExpired(entry.record(), nowMillis));
+                Completion<Durability> synced = appends.add(any -> stored.set(place, rest));
+                local.appendCopy(keyspace, rest.token(), rest.key(), rest.record(), synced);
+            }
+        }
+        appends.then(() -> {
+            appends.failure().ifPresent(local::appendFailed);
+            receiver.accept(stored);
+        });
+    }
+}
