@@ -12,8 +12,10 @@ import io.annulus.api.region.Regions;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.ring.Topology;
+import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Stage;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.api.storage.StorageEngine;
 import io.annulus.membership.GossipConfig;
 import io.annulus.membership.GossipMembership;
 import io.annulus.regions.RegionsConfig;
@@ -120,10 +122,12 @@ public final class AnnulusNode implements AutoCloseable {
         this.keys = keys;
         RequiredModules.check();
         new PackageOpener(new RunningJvm()).open();
-        // Beside what comes before the data directory is opened.
-        Thread loading = new Thread(AnnulusNode::prepareCode, "kv-storage-code");
-        loading.setDaemon(true);
-        loading.start();
+        if (!keys.values(NodeKeys.FILE).get(NodeKeys.IN_MEMORY)) {
+            // Beside what comes before the data directory is opened.
+            Thread loading = new Thread(AnnulusNode::prepareCode, "kv-storage-code");
+            loading.setDaemon(true);
+            loading.start();
+        }
         runtime = SystemRuntime.start(RuntimeConfig.of(keys.values(NodeKeys.FILE)), time);
         loop = new LoopThread(runtime.loop());
         parts.push(runtime);
@@ -140,7 +144,11 @@ public final class AnnulusNode implements AutoCloseable {
         keys.files().values().forEach(values -> values.validated().doubts().forEach(LOG::warn));
         AnnulusNode node = new AnnulusNode(keys, time);
         try {
-            node.wire(config, keyringOf(config.clusterKey().map(KeyFile::new)));
+            if (node.runtime.isInMemory()) {
+                node.wireInMemory(config);
+            } else {
+                node.wire(config, keyringOf(config.clusterKey().map(KeyFile::new)));
+            }
             config.extras().mergeFunctions().forEach(node.replication::offer);
             config.extras().listeners().forEach(node.replication::listen);
             keys.instances(ClientKeys.FILE).values().forEach(node.replication::limit);
@@ -206,6 +214,13 @@ public final class AnnulusNode implements AutoCloseable {
         return node.settings();
     }
 
+    private void wireInMemory(AnnulusConfig config) throws IOException {
+        MemoryParts memory = MemoryParts.open(config, keys, runtime);
+        parts.push(memory.storage());
+        traffic = memory.messenger();
+        startCores(config, config.node(), memory.storage().engine(), memory.messenger());
+    }
+
     private void wire(AnnulusConfig config, Optional<Keyring> keyring) throws IOException {
         NodeSettings settings = identity();
         DiskStorage storage = DiskStorage.open(
@@ -233,6 +248,11 @@ public final class AnnulusNode implements AutoCloseable {
             watch.start();
             parts.push(watch);
         });
+        startCores(config, settings, storage, messenger);
+    }
+
+    private void startCores(AnnulusConfig config, NodeSettings settings, StorageEngine storage, Messenger messenger)
+            throws IOException {
         membership = loop.call(() -> GossipMembership.start(
                 GossipConfig.of(keys.values(MembershipKeys.FILE)), settings, storage.identity(), runtime, messenger));
         parts.push(() -> loop.run(membership::leave));
@@ -260,7 +280,7 @@ public final class AnnulusNode implements AutoCloseable {
         parts.push(() -> loop.run(backups::close));
     }
 
-    private void serve(AeronMessenger messenger, DiskStorage storage, DotSource dots, ReplicationConfig config)
+    private void serve(Messenger messenger, StorageEngine storage, DotSource dots, ReplicationConfig config)
             throws IOException {
         RecordVersioning versioning = new RecordVersioning();
         replication = loop.call(() -> {
@@ -286,14 +306,14 @@ public final class AnnulusNode implements AutoCloseable {
         });
         parts.push(() -> loop.run(repair::close));
         linkRegions(messenger, storage, versioning);
-        monitor = new NodeMonitor(annulus(), runtime, storage, messenger, regions());
+        monitor = new NodeMonitor(annulus(), runtime, storage, traffic, regions());
         parts.push(monitor::close);
         snapshots = new NodeSnapshots(runtime.loop(), storage.snapshots(), annulus());
         parts.push(snapshots::close);
         parts.push(this::drain);
     }
 
-    private void linkRegions(AeronMessenger messenger, DiskStorage storage, RecordVersioning versioning)
+    private void linkRegions(Messenger messenger, StorageEngine storage, RecordVersioning versioning)
             throws IOException {
         Values values = keys.values(RegionsKeys.FILE);
         TlsNetwork network =

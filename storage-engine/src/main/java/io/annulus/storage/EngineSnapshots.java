@@ -58,6 +58,15 @@ final class EngineSnapshots implements Snapshots {
 
     @Override
     public void create(String name, Completion<Snapshot> completion) {
+        if (!parts.root().isDurable()) {
+            parts.loop()
+                    .execute(
+                            () -> completion.onFailure(
+                                    new IllegalStateException(
+                                            "Snapshot '" + name
+                                                    + "' was not created, because a node with in.memory = true could never restore it. Export the keyspaces instead.")));
+            return;
+        }
         if (!name.matches("[A-Za-z0-9_-]{1,63}")) {
             throw new IllegalArgumentException(
                     "Invalid snapshot name '" + name + "'. Use 1 to 63 letters, digits, '-' or '_'.");

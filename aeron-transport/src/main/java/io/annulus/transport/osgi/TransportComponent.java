@@ -11,6 +11,7 @@ import io.annulus.spi.config.SettingsNotices;
 import io.annulus.support.config.History;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.InMemoryRules;
 import io.annulus.support.config.keys.NodeKeys;
 import io.annulus.support.config.keys.TransportKeys;
 import io.annulus.support.config.system.KarafValues;
@@ -21,6 +22,7 @@ import io.annulus.transport.TransportConfig;
 import io.annulus.transport.aeron.AeronMessenger;
 import io.annulus.transport.aeron.KeyFile;
 import io.annulus.transport.aeron.KeyWatch;
+import io.annulus.transport.aeron.MemoryMessenger;
 import io.annulus.transport.seal.Keyring;
 import java.io.IOException;
 import java.util.Map;
@@ -70,6 +72,16 @@ public final class TransportComponent extends NodePart {
         ClusterVariables.check(configured, history, KeyComponent.defaultPath());
         Values values = KarafValues.checked(history.keep(configured, TransportKeys.CLUSTER_NAME));
         NodeHistory.admit(values, storage.system()::read);
+        if (runtime.isInMemory()) {
+            InMemoryRules.check(values);
+            MemoryMessenger local = new MemoryMessenger(
+                    TransportConfig.of(values),
+                    new NodeIdentity(node.node(), storage.identity().storeId(), node.endpoint()),
+                    runtime);
+            resources.offer(Network.class, local);
+            resources.offer(Messenger.class, local);
+            return;
+        }
         KeyFile file = KeyComponent.fileOf(values);
         Optional<Keyring> keyring = keyring(file);
         AeronMessenger messenger = start(values, keyring);

@@ -48,4 +48,9 @@ public interface NodeRuntime {
     default NameResolver names() {
         return NameResolver.NONE;
     }
+
+    /** Whether the node runs with {@code in.memory = true}, so that nothing it stores is durable. Any thread. */
+    default boolean isInMemory() {
+        return false;
+    }
 }

@@ -31,6 +31,9 @@ public record NodeSettingsParser(Optional<Path> defaultDirectory, Optional<Path>
 
     /** @throws IllegalArgumentException if the values have errors, or have doubts and the node is new */
     public Result read(Values written) {
+        if (written.get(NodeKeys.IN_MEMORY)) {
+            return inMemory(written.validated());
+        }
         List<String> notices = new ArrayList<>();
         Path directory = directory(written, notices);
         History history = NodeHistory.read(name -> stored.systemValue(directory, name));
@@ -46,6 +49,13 @@ public record NodeSettingsParser(Optional<Path> defaultDirectory, Optional<Path>
                 configured.seeds(),
                 directory);
         return new Result(settings, List.copyOf(notices));
+    }
+
+    /** A node in memory is always new, and does not look into its data directory. */
+    private Result inMemory(Values values) {
+        NodeHistory.admit(values, name -> Optional.empty());
+        Path unused = checked(values, values.get(NodeKeys.DATA_DIRECTORY).or(() -> defaultDirectory));
+        return new Result(configured(values, unused), List.of());
     }
 
     /** What the values say, whatever the directory holds. */

@@ -10,13 +10,19 @@ import io.annulus.support.config.keys.NodeKeys;
  * @param callbackThreads threads on which stages of consumers complete, 1 to 64
  * @param clockDriftLimitMillis how far another node's timestamp may lie ahead, clocks may differ, and the wall clock may jump,
  *     0 to a day
+ * @param isInMemory whether the node has no disk and no network
  */
-public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDriftLimitMillis) {
+public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDriftLimitMillis, boolean isInMemory) {
 
     public RuntimeConfig {
         NodeKeys.LOOP_QUEUE_CAPACITY.check(queueCapacity);
         NodeKeys.CALLBACK_THREADS.check(callbackThreads);
         NodeKeys.CLOCK_DRIFT_LIMIT_MILLIS.check(clockDriftLimitMillis);
+    }
+
+    /** The limits of a node with a disk. */
+    public RuntimeConfig(int queueCapacity, int callbackThreads, long clockDriftLimitMillis) {
+        this(queueCapacity, callbackThreads, clockDriftLimitMillis, false);
     }
 
     /** The defaults. */
@@ -29,6 +35,7 @@ public record RuntimeConfig(int queueCapacity, int callbackThreads, long clockDr
         return new RuntimeConfig(
                 values.get(NodeKeys.LOOP_QUEUE_CAPACITY),
                 values.get(NodeKeys.CALLBACK_THREADS),
-                values.get(NodeKeys.CLOCK_DRIFT_LIMIT_MILLIS));
+                values.get(NodeKeys.CLOCK_DRIFT_LIMIT_MILLIS),
+                values.get(NodeKeys.IN_MEMORY));
     }
 }

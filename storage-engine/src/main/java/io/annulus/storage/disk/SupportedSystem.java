@@ -15,9 +15,10 @@ final class SupportedSystem {
      */
     static void require(String name) {
         if (!name.equals("Linux")) {
-            throw new StorageOpenException("Annulus runs only on Linux, and this system is " + name
-                    + ". Nothing was written. Run the node in a Linux container or virtual machine; for tests of your own"
-                    + " code, annulus-testkit keeps its nodes in memory.");
+            throw new StorageOpenException("Annulus stores data only on Linux, and this system is " + name
+                    + ". Nothing was written. Run the node in a Linux container or virtual machine. For development and"
+                    + " tests, set in.memory = true in annulus.node.cfg or with AnnulusConfig.with, or"
+                    + " annulus.node.in-memory=true in Spring Boot. Such a node loses all data when it stops.");
         }
     }
 }

@@ -13,6 +13,11 @@ public interface Directory {
     /** Where it is, for messages. */
     String path();
 
+    /** Whether its files outlast the process. */
+    default boolean isDurable() {
+        return true;
+    }
+
     /** Names of the files and directories in it, sorted; empty when the directory does not exist. */
     List<String> list() throws IOException;
 

@@ -34,7 +34,11 @@ final class FrameFormat {
     private final long segment;
     private final byte[] prefix;
     private final CRC32C crc = new CRC32C();
-    private final Lz4 lz4 = new Lz4(LZ4Factory.fastestInstance());
+
+    /** Loads the native library on the first read of a compressed record, which a node in memory never does. */
+    private static final class Decompression {
+        static final Lz4 LZ4 = new Lz4(LZ4Factory.fastestInstance());
+    }
 
     /**
      * The format of a segment.
@@ -138,7 +142,7 @@ final class FrameFormat {
                 head.table(),
                 new EntryKey(token, key),
                 isPacked
-                        ? PackedRecord.unpack(lz4, from, recordAt, head.recordBytes())
+                        ? PackedRecord.unpack(Decompression.LZ4, from, recordAt, head.recordBytes())
                         : Arrays.copyOfRange(from, recordAt, recordAt + head.recordBytes()));
     }
 

@@ -3,6 +3,8 @@ package io.annulus.storage.osgi;
 import io.annulus.api.runtime.SettingsCheck;
 import io.annulus.storage.StorageOpenException;
 import io.annulus.storage.disk.DiskStorageConfig;
+import io.annulus.storage.disk.MemoryStorage;
+import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.StorageKeys;
 import io.annulus.support.config.system.KarafValues;
 import java.nio.file.Path;
@@ -24,8 +26,9 @@ public final class StorageCheck implements SettingsCheck {
     }
 
     private static void check(Map<String, Object> properties) {
-        DiskStorageConfig config = DiskStorageConfig.of(
-                KarafValues.proposed(StorageKeys.FILE, properties), Path.of("").toAbsolutePath());
+        Values values = KarafValues.proposed(StorageKeys.FILE, properties);
+        MemoryStorage.limitBytes(values);
+        DiskStorageConfig config = DiskStorageConfig.of(values, Path.of("").toAbsolutePath());
         try {
             config.requireFits(Runtime.getRuntime().maxMemory());
         } catch (StorageOpenException e) {

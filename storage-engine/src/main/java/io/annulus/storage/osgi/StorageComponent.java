@@ -8,14 +8,18 @@ import io.annulus.spi.storage.StrayFiles;
 import io.annulus.storage.disk.DiskNames;
 import io.annulus.storage.disk.DiskStorage;
 import io.annulus.storage.disk.DiskStorageConfig;
+import io.annulus.storage.disk.MemoryStorage;
 import io.annulus.support.config.NodeHistory;
 import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.NodeKeys;
 import io.annulus.support.config.keys.StorageKeys;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
 import java.util.Map;
+import java.util.Optional;
 import org.osgi.annotation.bundle.Capability;
+import org.osgi.framework.ServiceReference;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.Reference;
 import org.slf4j.Logger;
@@ -51,10 +55,30 @@ public final class StorageComponent extends NodePart {
 
     @Override
     protected void open(Resources resources, Map<String, Object> properties) {
-        DiskStorage storage = resources.add(openDirectory(KarafValues.read(StorageKeys.FILE, properties)));
+        requireSameMode(resources.context().getServiceReference(NodeSettings.class));
+        Values values = KarafValues.read(StorageKeys.FILE, properties);
+        if (runtime.isInMemory()) {
+            NodeHistory.admit(values, name -> Optional.empty());
+            DiskStorageConfig config = DiskStorageConfig.of(values, node.dataDirectory());
+            resources.offer(
+                    StorageEngine.class,
+                    resources
+                            .add(MemoryStorage.open(config, values, node.node(), runtime))
+                            .engine());
+            return;
+        }
+        DiskStorage storage = resources.add(openDirectory(values));
         storage.expireBy(runtime.loop(), runtime.clock());
         resources.offer(StrayFiles.class, storage);
         resources.offer(StorageEngine.class, storage);
+    }
+
+    /** The settings and the runtime restart one after the other. Between the two, a disk could get a ring of one from outdated seeds. */
+    private void requireSameMode(ServiceReference<NodeSettings> settings) {
+        if (settings == null
+                || runtime.isInMemory() != Boolean.TRUE.equals(settings.getProperty(NodeKeys.IN_MEMORY.key()))) {
+            throw new IllegalStateException("The storage opens once the change of annulus.node has been applied.");
+        }
     }
 
     private DiskStorage openDirectory(Values values) {

@@ -15,5 +15,6 @@ class SupportedSystemTest {
         StorageOpenException refusal = assertThrows(StorageOpenException.class, () -> SupportedSystem.require(name));
 
         assertTrue(refusal.getMessage().contains("only on Linux, and this system is " + name), refusal.getMessage());
+        assertTrue(refusal.getMessage().contains("in.memory = true"), refusal.getMessage());
     }
 }

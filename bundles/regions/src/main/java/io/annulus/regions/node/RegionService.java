@@ -109,6 +109,10 @@ final class RegionService implements Regions {
         RegionLink.checkName(ownName);
         Objects.requireNonNull(link, "link");
         return onLoop(done -> {
+            if (local.runtime().isInMemory()) {
+                throw new IllegalStateException(
+                        "A node with in.memory = true cannot link to another region. Nothing was changed.");
+            }
             if (!link.keyspaceDirections().isEmpty()) {
                 requireThirdLevel("A keyspace with a direction of its own");
             }

@@ -13,6 +13,7 @@ import io.annulus.regions.tls.TlsNetwork;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.InMemoryRules;
 import io.annulus.support.config.keys.RegionsKeys;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.osgi.NodePart;
@@ -62,6 +63,9 @@ public final class RegionsComponent extends NodePart {
     @Override
     protected void open(Resources resources, Map<String, Object> properties) throws IOException {
         Values values = KarafValues.read(RegionsKeys.FILE, properties);
+        if (runtime.isInMemory()) {
+            InMemoryRules.check(values);
+        }
         RegionsConfig config = RegionsConfig.of(values);
         TlsNetwork network = resources.add(TlsNetwork.open(
                 values,

@@ -13,6 +13,7 @@ import io.annulus.repair.backup.disk.Surroundings;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.BackupKeys;
+import io.annulus.support.config.keys.InMemoryRules;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
@@ -62,7 +63,11 @@ public final class BackupComponent extends NodePart {
 
     private BackupConfig read(Resources resources, Map<String, Object> properties) {
         try {
-            return BackupConfig.of(KarafValues.read(BackupKeys.FILE, properties));
+            Values values = KarafValues.read(BackupKeys.FILE, properties);
+            if (runtime.isInMemory()) {
+                InMemoryRules.check(values);
+            }
+            return BackupConfig.of(values);
         } catch (IllegalArgumentException e) {
             Problem problem = Problem.degraded(Problem.BACKUP, "This node takes no backups. " + e.getMessage());
             resources.onClose(runtime.problems().add(() -> List.of(problem))::cancel);

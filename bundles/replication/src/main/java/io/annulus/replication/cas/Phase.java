@@ -9,6 +9,7 @@ import io.annulus.api.message.TimeLeft;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.storage.Durability;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
@@ -113,8 +114,9 @@ final class Phase {
         } else {
             outcome = ReplicaAnswer.Outcome.REFUSED;
         }
+        String durability = node.runtime().isInMemory() && hasVoted(owner) ? Durability.MEMORY.name() : "";
         return new ReplicaAnswer(
-                owner.node().name(), ReplicaAnswer.Role.OWNER, outcome, "", owner.rack(), hasVoted(owner));
+                owner.node().name(), ReplicaAnswer.Role.OWNER, outcome, durability, owner.rack(), hasVoted(owner));
     }
 
     private void onReply(RingMember owner, BallotReply reply) {

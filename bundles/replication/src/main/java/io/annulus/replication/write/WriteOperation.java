@@ -74,7 +74,8 @@ final class WriteOperation extends Underway {
         this.keyspace = keyspace;
         this.command = command;
         this.epochSeen = placement.epoch();
-        this.round = new WriteRound(placement, command, keyspace.isSynced(), this::canBeAsked);
+        boolean syncs = keyspace.isSynced() && !node.runtime().isInMemory();
+        this.round = new WriteRound(placement, command, syncs, this::canBeAsked);
         round.skipUnreachable();
     }
 
@@ -455,7 +456,8 @@ final class WriteOperation extends Underway {
             if (now >= 0) {
                 boolean admitted = local.admitsWrite(
                         keyspace, command.token(), round.placement().epoch());
-                round.quorum().acknowledged(now, durability, admitted);
+                round.quorum()
+                        .acknowledged(now, node.runtime().isInMemory() ? Durability.MEMORY : durability, admitted);
                 decide();
             }
             if (state == WriteState.FINISHED && first && command.writeId().isPresent()) {

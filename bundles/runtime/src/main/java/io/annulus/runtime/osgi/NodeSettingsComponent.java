@@ -49,7 +49,10 @@ public final class NodeSettingsComponent extends NodePart {
         NodeSettingsParser.Result result = parser.read(values);
         KarafValues.warnOfDoubts(values);
         resources.offer(SettingsNotices.class, KarafValues.kept(values, result.notices()));
-        resources.offer(NodeSettings.class, result.settings());
+        resources.offer(
+                NodeSettings.class,
+                result.settings(),
+                Map.of(NodeKeys.IN_MEMORY.key(), values.get(NodeKeys.IN_MEMORY)));
     }
 
     private static Optional<Path> path(BundleContext context, String property) {

@@ -22,6 +22,7 @@ import java.util.concurrent.Executor;
 public final class SystemRuntime implements NodeRuntime, AutoCloseable {
 
     private final TimeSource time;
+    private final boolean isInMemory;
     private final RandomSource random = new SystemRandom();
     private final NodeLoop loop;
     private final HybridClock clock;
@@ -33,6 +34,7 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
 
     private SystemRuntime(RuntimeConfig config, TimeSource time) {
         this.time = time;
+        isInMemory = config.isInMemory();
         loop = new NodeLoop(time, config.queueCapacity());
         clock = new HybridLogicalClock(time, config.clockDriftLimitMillis());
         callbacks = new CallbackExecutor(config.callbackThreads(), loop, watchdog::alert);
@@ -101,6 +103,11 @@ public final class SystemRuntime implements NodeRuntime, AutoCloseable {
     @Override
     public NameResolver names() {
         return names;
+    }
+
+    @Override
+    public boolean isInMemory() {
+        return isInMemory;
     }
 
     /** Stops the loop, then lets the callbacks end. */

@@ -4,6 +4,8 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.support.loop.LoopCall;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.Hashtable;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -66,10 +68,15 @@ public final class Resources implements AutoCloseable {
 
     /** Registers a service. Its users are deactivated before anything that was added earlier is closed. */
     public <T> void offer(Class<T> type, T service) {
+        offer(type, service, Map.of());
+    }
+
+    /** The same with service properties. */
+    public <T> void offer(Class<T> type, T service, Map<String, ?> properties) {
         if (refusesOffers) {
             throw stopping();
         }
-        ServiceRegistration<T> registration = context.registerService(type, service, null);
+        ServiceRegistration<T> registration = context.registerService(type, service, new Hashtable<>(properties));
         onClose(registration::unregister);
     }
 

@@ -59,6 +59,13 @@ public final class NodeKeys {
             "Absolute path of the node's data. If empty, the folder annulus in Karaf's installation. It "
                     + "must not be inside Karaf's data folder, which a clean start deletes.");
 
+    public static final Setting<Boolean> IN_MEMORY = FILE.declare(
+            "in.memory",
+            Types.BOOLEAN,
+            "false",
+            "Runs a single node without files, sockets or native code, for development and tests on any "
+                    + "operating system. All data is lost when the node stops or restarts.");
+
     public static final Setting<Integer> LOOP_QUEUE_CAPACITY = FILE.declare(
             "loop.queue.capacity",
             Types.ints(Unit.COUNT, 2, 1 << 20),
@@ -78,6 +85,10 @@ public final class NodeKeys {
             "Maximum tolerated difference between clocks. Timestamps further ahead are ignored. A node "
                     + "whose clock differs by more from the majority's assigns no timestamps in last-write-wins "
                     + "keyspaces. A larger jump of its own clock is not followed until other nodes confirm it.");
+
+    static {
+        FILE.require(InMemoryRules::checkNode);
+    }
 
     private NodeKeys() {}
 }

@@ -84,5 +84,12 @@ public final class StorageKeys {
             "67108864",
             "Approximate size at which compaction splits an SSTable in two.");
 
+    public static final Setting<Optional<Long>> IN_MEMORY_BYTES = FILE.declare(
+            "in.memory.bytes",
+            Types.autoOr(Types.longs(Unit.BYTES, 16 << 20, 1L << 40)),
+            "auto",
+            "Heap that the storage may use if in.memory is true. Data can fill about 60% of it, and "
+                    + "further writes are rejected. auto is a quarter of the heap.");
+
     private StorageKeys() {}
 }
