@@ -24,6 +24,14 @@ record RestoreTarget(Manifest.Part part, Keyspace keyspace, RecordFormat version
                             + " in the backup",
                     "Drop it with kv:keyspace-drop");
         }
+        String key = KeyspaceKeys.MAX_TTL_MILLIS.key();
+        long limit = Long.parseLong(keyspace.records().configuration().getOrDefault(key, "0"));
+        long backedUp = Long.parseLong(part.settings().getOrDefault(key, "0"));
+        if (limit != 0 && (backedUp == 0 || backedUp > limit)) {
+            throw refusal(
+                    "has " + key + " = " + limit + ", but " + backedUp + " in the backup",
+                    "Drop it with kv:keyspace-drop");
+        }
         return differing;
     }
 
