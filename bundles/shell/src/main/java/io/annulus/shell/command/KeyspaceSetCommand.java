@@ -16,7 +16,7 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
         scope = "kv",
         name = "keyspace-set",
         description =
-                "Changes merge, feed or maxVersionsBehind of a keyspace on every node, or another setting of a keyspace from"
+                "Changes merge, feed, maxVersionsBehind or maxTtlMillis of a keyspace on every node, or another setting of a keyspace from"
                         + " kv:keyspace-create. All members must be up, and the keyspace pauses for a moment.")
 public final class KeyspaceSetCommand extends NodeAction {
 
