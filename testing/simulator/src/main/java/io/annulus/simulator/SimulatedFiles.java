@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -37,6 +38,7 @@ public final class SimulatedFiles {
     private boolean readOnly;
     private boolean outOfDescriptors;
     private long usableBytes = Long.MAX_VALUE;
+    private long capacityBytes = Long.MAX_VALUE;
     private long changes;
     private long changesLeft = Long.MAX_VALUE;
     private Runnable last = () -> {};
@@ -133,7 +135,23 @@ public final class SimulatedFiles {
 
     /** Bytes that may still be written, as far as the disk says. */
     public long usableBytes() {
-        return full ? 0 : usableBytes;
+        return full ? 0 : Math.min(usableBytes, freeBytes());
+    }
+
+    /** The size of all files, each counted once whatever its number of names. */
+    public long usedBytes() {
+        Set<SimulatedFile> all = new HashSet<>();
+        root.forEachFile("", (path, file) -> all.add(file));
+        return all.stream().mapToLong(SimulatedFile::size).sum();
+    }
+
+    /** Writes fail once the files take this many bytes; {@code Long.MAX_VALUE} for no limit. */
+    public void setCapacity(long bytes) {
+        capacityBytes = bytes;
+    }
+
+    private long freeBytes() {
+        return capacityBytes == Long.MAX_VALUE ? capacityBytes : Math.max(0, capacityBytes - usedBytes());
     }
 
     /** Number of changes so far: writes, syncs, and names made, changed or deleted. */
@@ -176,6 +194,7 @@ public final class SimulatedFiles {
     public SimulatedFiles survivors(SimulatedRandom losses) {
         SimulatedFiles other = new SimulatedFiles(losses);
         other.usableBytes = usableBytes;
+        other.capacityBytes = capacityBytes;
         other.root = root.survivor(new Survivors(other, losses));
         return other;
     }
@@ -332,7 +351,7 @@ public final class SimulatedFiles {
     }
 
     void requireRoom() throws IOException {
-        if (full) {
+        if (full || freeBytes() == 0) {
             throw new IOException(NO_ROOM);
         }
     }
