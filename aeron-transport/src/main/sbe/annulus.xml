@@ -680,6 +680,15 @@
     <field name="changes" id="2" type="int32"/>
   </sbe:message>
 
+  <sbe:message name="FoundingRequest" id="114" description="A disposable node without a ring asks who is at an address">
+    <field name="requestId" id="1" type="int64"/>
+  </sbe:message>
+
+  <sbe:message name="FoundingReply" id="115" description="The node would let a ring be founded">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="group" id="2" type="int64"/>
+  </sbe:message>
+
   <sbe:message name="PurgedRequest" id="73" description="A node is told up to when tombstones may be purged; from feature level 3 on">
     <field name="requestId" id="1" type="int64"/>
     <group name="times" id="10" dimensionType="groupSizeEncoding">

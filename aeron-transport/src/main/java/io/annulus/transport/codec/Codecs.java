@@ -80,10 +80,19 @@ final class Codecs {
             case WRITE_BATCH -> new WriteBatchCodec.OfWriteBatch();
             case WRITE_REPLIES -> new WriteBatchCodec.OfWriteReplies();
             case WRITES_CONFIRMED -> new WriteBatchCodec.OfWritesConfirmed();
+            case JOIN_REQUEST, JOIN_REPLY, PLAN_REQUEST, PLAN_REPLY, FOUNDING_REQUEST, FOUNDING_REPLY -> ofJoins(verb);
+        };
+    }
+
+    private static Codec<?> ofJoins(Verb verb) {
+        return switch (verb) {
             case JOIN_REQUEST -> new JoinCodec.OfRequest();
             case JOIN_REPLY -> new JoinCodec.OfReply();
             case PLAN_REQUEST -> new JoinCodec.OfPlanRequest();
             case PLAN_REPLY -> new JoinCodec.OfPlanReply();
+            case FOUNDING_REQUEST -> new FoundingCodec.OfRequest();
+            case FOUNDING_REPLY -> new FoundingCodec.OfReply();
+            default -> throw new IllegalArgumentException(verb + " is not a message of a join");
         };
     }
 }

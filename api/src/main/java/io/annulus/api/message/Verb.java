@@ -142,6 +142,10 @@ public enum Verb {
     PLAN_REPLY(TrafficKind.CONTROL),
     /** A node gives its clock and its confirmed time. */
     CONFIRMED_CLOCK_REPLY(TrafficKind.CONTROL),
+    /** A disposable node without a ring asks who is at an address. */
+    FOUNDING_REQUEST(TrafficKind.CONTROL),
+    /** The node would let a ring be founded. */
+    FOUNDING_REPLY(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

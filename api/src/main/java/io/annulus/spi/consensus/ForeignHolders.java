@@ -26,6 +26,14 @@ public record ForeignHolders(AgreedValues agreed) {
         return agreed.with(PREFIX + ALL, "the voters that kv:recover gave up");
     }
 
+    public boolean includeLostVoters() {
+        return agreed.get(PREFIX + ALL).isPresent();
+    }
+
+    public AgreedValues withoutLostVoters() {
+        return agreed.without(PREFIX + ALL);
+    }
+
     public AgreedValues withoutAny() {
         AgreedValues next = agreed;
         for (String keyspace : agreed.under(PREFIX).keySet()) {

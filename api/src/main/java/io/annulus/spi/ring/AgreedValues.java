@@ -48,6 +48,13 @@ public record AgreedValues(SortedMap<String, String> all) {
         return new AgreedValues(changed);
     }
 
+    /** Without the values whose names begin with a prefix. */
+    public AgreedValues withoutAll(String prefix) {
+        SortedMap<String, String> changed = new TreeMap<>(all);
+        changed.subMap(prefix, prefix + Character.MAX_VALUE).clear();
+        return new AgreedValues(changed);
+    }
+
     public AgreedValues without(String name) {
         SortedMap<String, String> changed = new TreeMap<>(all);
         changed.remove(name);

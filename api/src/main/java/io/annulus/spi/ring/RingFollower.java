@@ -3,6 +3,7 @@ package io.annulus.spi.ring;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.ring.Ring;
+import java.util.List;
 import java.util.Set;
 import org.osgi.annotation.versioning.ProviderType;
 
@@ -11,6 +12,13 @@ import org.osgi.annotation.versioning.ProviderType;
 public interface RingFollower {
 
     void follow(Ring ring);
+
+    /**
+     * Looks the seeds up again, for a node whose seeds list all instances, itself included.
+     *
+     * @return the addresses of the last answers; none while a name is unknown
+     */
+    List<Endpoint> listInstances();
 
     /** Replaces the addresses that may be those of another cluster, of which this one is a clone. */
     void distrust(Set<Endpoint> addresses);

@@ -170,6 +170,11 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
     }
 
     @Override
+    public List<Endpoint> listInstances() {
+        return seeds.listInstances();
+    }
+
+    @Override
     public void distrust(Set<Endpoint> addresses) {
         distrusted = addresses;
     }

@@ -45,6 +45,7 @@ final class SeedList {
     private List<Endpoint> recalled = List.of();
     private List<Endpoint> endpoints;
     private Optional<String> problem;
+    private boolean listsInstances;
 
     SeedList(Endpoint local, List<Endpoint> written, NameResolver names) {
         this.local = local;
@@ -83,6 +84,21 @@ final class SeedList {
         if (!hosts.isEmpty() && round % (failures.isEmpty() ? LOOKUP_ROUNDS : RETRY_ROUNDS) == 1) {
             hosts.forEach(this::lookUp);
         }
+    }
+
+    /** See {@link io.annulus.spi.ring.RingFollower#listInstances}. */
+    List<Endpoint> listInstances() {
+        listsInstances = true;
+        hosts.forEach(this::lookUp);
+        List<Endpoint> listed = new ArrayList<>();
+        for (Endpoint seed : written) {
+            List<String> found = isName(seed.host()) ? addressesOf(seed.host()) : List.of(seed.host());
+            if (found.isEmpty()) {
+                return List.of();
+            }
+            found.forEach(address -> listed.add(new Endpoint(address, seed.port())));
+        }
+        return listed;
     }
 
     private static boolean isName(String host) {
@@ -134,7 +150,9 @@ final class SeedList {
                 .filter(seed -> NOBODY.contains(seed.host()))
                 .forEach(seed -> problems.add(
                         "seed " + seed + " is a wildcard address; use the address at which that node can be reached"));
-        if (!written.equals(List.of(local)) && written.stream().allMatch(this::isSelf)) {
+        if (!listsInstances
+                && !written.equals(List.of(local))
+                && written.stream().allMatch(this::isSelf)) {
             problems.add("the seeds " + written + " all refer to this node (" + local
                     + "), so it cannot discover other nodes; add another member, or leave seeds empty for a"
                     + " single-node cluster");

@@ -35,6 +35,7 @@ public final class Repair implements Repairs {
     private final RepairEnvironment environment;
     private final ServedKeyspaces served;
     private final MissingKeyspaces missing;
+    private final MissingCopies missingCopies;
     private final Asking asking;
     private final DoubtDesk doubts;
     private final LossDesk losses;
@@ -58,6 +59,7 @@ public final class Repair implements Repairs {
         this.environment = environment;
         this.served = new ServedKeyspaces(environment);
         this.missing = new MissingKeyspaces(environment, served);
+        this.missingCopies = new MissingCopies(environment);
         this.source = new CopySource(environment, served);
         this.asking = new Asking(environment);
         KnownShares shares = new KnownShares(environment.self());
@@ -105,6 +107,7 @@ public final class Repair implements Repairs {
         registrations.add(environment.runtime().problems().add(this::problems));
         registrations.add(environment.runtime().problems().add(losses::problems));
         registrations.add(environment.runtime().problems().add(missing::problems));
+        registrations.add(environment.runtime().problems().add(missingCopies::problems));
         newOwner.onRing(environment.rings().state());
         look();
         healer.start();
@@ -200,6 +203,7 @@ public final class Repair implements Repairs {
     private void look() {
         timer = environment.atNextTick(LOOK_NANOS, this::look);
         missing.look(cleaner::hasLeftovers);
+        missingCopies.look();
         environment.ring().ifPresent(trees::follow);
     }
 

@@ -69,6 +69,18 @@ final class Agreement {
         add(new Step(next, true, runtime.time().nanos() + CHANGE_NANOS, completion));
     }
 
+    /** Takes a step that was judged for one ring only. */
+    void takeFrom(EvenRing judged, UnaryOperator<RingValue> next, Completion<RingValue> completion) {
+        take(
+                ring -> {
+                    if (ring.epoch() != judged.epoch()) {
+                        throw new IllegalStateException(judged + " is no longer the current ring");
+                    }
+                    return next.apply(ring);
+                },
+                completion);
+    }
+
     /** See {@link io.annulus.api.ring.RingService#amend}. */
     void change(Function<Ring, Amendment> change, Completion<Ring> completion) {
         take(

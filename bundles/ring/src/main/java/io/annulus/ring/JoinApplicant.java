@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The part of a node with {@code join = auto} that asks the voters to add it, and reports why they do not. Owned by the event loop. */
+/** The part of a node with a {@link JoinReason} that asks the voters to add it, and reports why they do not. Owned by the event loop. */
 final class JoinApplicant {
 
     private static final String PROBLEM = "join";
@@ -27,6 +27,8 @@ final class JoinApplicant {
     private final Peers peers;
     private final RingFormation formation;
     private final MemberMark mark;
+    private final JoinReason reason;
+    private final DisposableSelf disposable;
     private final int settleSeconds;
     private final List<Cancellable> subscriptions = new ArrayList<>();
     private Cancellable timer = () -> {};
@@ -37,12 +39,22 @@ final class JoinApplicant {
     /** Written on the event loop, read by health checks. */
     private volatile List<Problem> problems = List.of();
 
-    /** @param settleSeconds 0 for a node that never asks */
-    JoinApplicant(Peers peers, RingFormation formation, StorageEngine storage, int settleSeconds) {
+    /** Likewise. */
+    private volatile boolean awaitsJoin = true;
+
+    JoinApplicant(
+            Peers peers,
+            RingFormation formation,
+            StorageEngine storage,
+            JoinReason reason,
+            int settleSeconds,
+            DisposableSelf disposable) {
         this.peers = peers;
         this.formation = formation;
         this.mark = new MemberMark(peers.self(), storage);
-        this.settleSeconds = settleSeconds;
+        this.reason = reason;
+        this.settleSeconds = reason == JoinReason.DISPOSABLE ? 1 : settleSeconds;
+        this.disposable = disposable;
     }
 
     void start() {
@@ -50,8 +62,13 @@ final class JoinApplicant {
             reply = ((Joining.Reply) message).obstacle();
             silentSeconds = 0;
         }));
-        if (settleSeconds > 0) {
+        if (reason != JoinReason.NONE) {
             subscriptions.add(peers.runtime().problems().add(() -> problems));
+            subscriptions.add(peers.runtime()
+                    .problems()
+                    .addWaits(() -> awaitsJoin
+                            ? List.of("the node " + reason.text + " and is not a member of the ring")
+                            : List.of()));
             subscriptions.add(formation.listen(state -> noteRing()));
             tick();
         }
@@ -63,29 +80,48 @@ final class JoinApplicant {
     }
 
     private void noteRing() {
-        formation
-                .ring()
-                .ifPresent(ring ->
-                        mark.note(ring.value(), formation.directoryCheck().storeId()));
+        formation.ring().ifPresent(ring -> {
+            mark.note(ring.value(), formation.directoryCheck().storeId());
+            awaitsJoin = ring.targetMembers().stream().noneMatch(peers::isSelf)
+                    && (wantsToJoin(ring)
+                            || Move.newcomersOf(ring.value().waiting()).anyMatch(peers::isSelf));
+        });
     }
 
     /** A node without a ring, or with a conflicting one, already reports its standing. */
     private void tick() {
         timer = peers.loop().schedule(Ticks.untilNext(peers.runtime().time(), TICK_NANOS), this::tick);
         noteRing();
+        if (formation.state().standing() != RingState.Standing.CLIENT) {
+            waitedSeconds = 0;
+            silentSeconds = 0;
+        }
         problems = formation
                 .ring()
                 .filter(ring ->
                         formation.state().standing() == RingState.Standing.CLIENT && !mark.isNamedIn(ring.value()))
                 .flatMap(this::apply)
                 .map(why -> List.of(
-                        Problem.degraded(PROBLEM, peers.self() + " has join = auto, but does not join. " + why)))
+                        Problem.degraded(PROBLEM, peers.self() + " " + reason.text + ", but does not join. " + why)))
                 .orElse(List.of());
+    }
+
+    private boolean wantsToJoin(EvenRing ring) {
+        return reason == JoinReason.DISPOSABLE || !mark.isSet() && ring.featureLevel() >= FeatureLevel.THIRD;
     }
 
     /** Returns what the operator must know. */
     private Optional<String> apply(EvenRing ring) {
-        if (mark.isSet()) {
+        if (reason == JoinReason.SEED && !wantsToJoin(ring)
+                || reason == JoinReason.DISPOSABLE && !disposable.mayJoin(ring)) {
+            return Optional.empty();
+        }
+        if (reason == JoinReason.SEED
+                && !Progress.concerned(ring.value()).stream().allMatch(peers::isReachable)) {
+            return Optional.of("A member is down. Start it, replace it with kv:replace, or add this node with kv:join.")
+                    .filter(any -> ++waitedSeconds > GRACE_SECONDS);
+        }
+        if (reason == JoinReason.AUTO && mark.isSet()) {
             return Optional.of(
                     "It has left the ring or was removed, or its join was cancelled. Stop it, set join = manual, or add it with kv:join.");
         }

@@ -145,7 +145,13 @@ final class JoinLeader {
                             lastFailure = "";
                             isBusy = false;
                         },
-                        failure -> fail(String.valueOf(failure.getMessage()))));
+                        failure -> {
+                            if (formation.latest().orElseThrow().epoch() > ring.epoch()) {
+                                isBusy = false;
+                            } else {
+                                fail(String.valueOf(failure.getMessage()));
+                            }
+                        }));
     }
 
     private RingValue joined(EvenRing ring, RingValue latest, List<RingMember> nodes) {

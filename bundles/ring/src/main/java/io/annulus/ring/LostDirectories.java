@@ -48,6 +48,10 @@ final class LostDirectories {
         return ring.with(values);
     }
 
+    static RingValue withoutAny(RingValue ring) {
+        return ring.with(ring.agreed().withoutAll(PREFIX));
+    }
+
     static boolean include(RingValue ring, long storeId) {
         return ring.agreed().get(name(storeId)).isPresent();
     }

@@ -5,6 +5,8 @@ import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.consensus.AcceptedLosses;
+import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.ArrayList;
@@ -35,15 +37,19 @@ final class MajorityLoss {
         Map<Integer, BitSet> byCopies = new TreeMap<>();
         int most = Math.max(1, Math.min(LostArcs.MOST_RANGES, MOST_RANGES / Math.max(1, keyspaces.size())));
         AgreedValues agreed = ring.agreed();
+        Set<Long> accepted = new WrittenOff(agreed).storeIds();
         for (KeyspaceQuorum keyspace : keyspaces) {
             BitSet arcs = byCopies.computeIfAbsent(
                     ring.layout().quorumOf(keyspace).copies(), any -> lostArcs(before, keyspace, dead));
-            if (!arcs.isEmpty()) {
-                agreed = new LostArcs(agreed)
-                        .with(
-                                keyspace.keyspace(),
-                                ranges(keyspace.keyspace(), arcs, ring.layout().arcBits(), most));
+            if (arcs.isEmpty()) {
+                continue;
             }
+            List<KeyspaceRange> ranges =
+                    ranges(keyspace.keyspace(), arcs, ring.layout().arcBits(), most);
+            long epoch = ring.epoch() + 1;
+            agreed = !accepted.isEmpty() && arcs.equals(lostArcs(before, keyspace, accepted))
+                    ? new LeaseBreaks(AcceptedLosses.with(agreed, epoch, ranges)).withBreak(epoch, ranges)
+                    : new LostArcs(agreed).with(keyspace.keyspace(), ranges);
         }
         return RingSteps.switched(ring.with(agreed));
     }

@@ -12,6 +12,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.ring.vote.Decided;
 import io.annulus.ring.vote.Election;
 import io.annulus.ring.vote.Elector;
+import java.util.concurrent.CompletableFuture;
 
 /** All that a node does about its ring: finds it, votes on the next, leads movements, takes changes. On the event loop. */
 public final class NodeRing {
@@ -28,6 +29,9 @@ public final class NodeRing {
     private final CopyNote copyNote;
     private final JoinLeader joins;
     private final JoinApplicant applicant;
+    private final DisposableSelf disposable;
+    private final DisposableRemoval removal;
+    private final int handOverSeconds;
 
     /** A ring that does nothing before {@link #start}. */
     public NodeRing(
@@ -54,7 +58,11 @@ public final class NodeRing {
         readmitSeconds = config.readmitSeconds();
         RingPeers peers = new RingPeers(runtime, messenger, membership, settings.node());
         joins = new JoinLeader(peers, formation, mover, agreement, operator);
-        applicant = new JoinApplicant(peers, formation, storage, settings.weight() > 0 ? config.joinAfterSeconds() : 0);
+        disposable = new DisposableSelf(peers, formation, agreement, config.disposable());
+        removal = new DisposableRemoval(peers, formation, mover, agreement);
+        handOverSeconds = config.disposable().stopSeconds() + 1;
+        applicant = new JoinApplicant(
+                peers, formation, storage, JoinReason.of(settings, config), config.joinAfterSeconds(), disposable);
     }
 
     /**
@@ -66,17 +74,38 @@ public final class NodeRing {
         agreement.start();
         elector.start();
         election.start();
+        disposable.start();
         formation.start();
         formation.ring().ifPresent(copyNote::store);
         restore.start(agreement);
-        mover.start();
+        removal.start();
+        mover.start(() -> {
+            disposable.tick();
+            formation.ring().ifPresent(removal::tick);
+        });
         readmission.start(readmitSeconds);
         joins.start();
         applicant.start();
     }
 
+    /**
+     * Takes a disposable node out of the ring for good, while it still serves. Call it from any thread before the node drains.
+     *
+     * @return completes on the event loop with whether all was handed over; at once with false for a lasting node
+     */
+    public CompletableFuture<Boolean> handOver() {
+        return disposable.handOver();
+    }
+
+    /** The time within which {@link #handOver} ends, if the event loop runs. */
+    public int handOverSeconds() {
+        return handOverSeconds;
+    }
+
     /** Stops; what waits for agreement fails. */
     public void close() {
+        disposable.close();
+        removal.close();
         applicant.close();
         joins.close();
         readmission.close();

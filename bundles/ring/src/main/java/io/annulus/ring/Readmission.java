@@ -80,7 +80,7 @@ final class Readmission {
                 .orElseThrow(
                         () -> new IllegalStateException(settings.node() + " needs no readmission or is not a member"));
         Optional<RingMember> other = ring.last().members().stream()
-                .filter(member -> !member.node().equals(settings.node()))
+                .filter(member -> member.weight() > 0 && !member.node().equals(settings.node()))
                 .filter(this::runsOnAnotherDirectory)
                 .findFirst();
         if (other.isPresent()) {

@@ -11,7 +11,10 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.ring.vote.Electorate;
+import io.annulus.spi.consensus.ForeignHolders;
+import io.annulus.spi.ring.Disposables;
 import io.annulus.support.loop.Completions;
+import io.annulus.support.peer.Majority;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
@@ -21,7 +24,8 @@ import java.util.TreeSet;
 /**
  * The way out when a majority of the voters is lost for good, so that no ring change can be voted on. One node declares the lost
  * voters dead without a vote; from then on they have no vote, and an ordinary job copies their arcs. Only the running member with the
- * least name may do so, so that two operators cannot make two rings. On the event loop.
+ * least name may do so, so that two operators cannot make two rings. The loss of disposable members is also accepted here, and by a
+ * vote if only arcs have lost their majority. On the event loop.
  */
 record Recovery(Membership membership, RingFormation formation, Agreement agreement, Upgrade upgrade) {
 
@@ -46,8 +50,17 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
     void carryOut(RecoveryPlan plan, Completion<RingValue> completion) {
         RingValue now = formation.latest().orElseThrow();
         requireCurrent(plan, now);
+        if (canVote(now)) {
+            agreement.take(
+                    ring -> {
+                        requireCurrent(plan, ring);
+                        return DisposalSteps.committed(withLossAccepted(ring), plan.changes());
+                    },
+                    completion);
+            return;
+        }
         upgrade.whenAllSupport(
-                RingSteps.recovered(now, plan.changes()),
+                RingSteps.recovered(withLossAccepted(now), plan.changes()),
                 Completions.then(
                         completion,
                         recovered -> agreement.impose(
@@ -66,7 +79,51 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
         }
     }
 
+    private boolean canVote(RingValue ring) {
+        return Majority.among(ring.voters().electors(), formation.whereabouts()::isPresent);
+    }
+
+    /** The absent owners, present and future, if all of them are disposable. */
+    private List<RingMember> lostDisposables(RingValue ring) {
+        List<RingMember> absent = Progress.concerned(ring).stream()
+                .filter(member -> !formation.whereabouts().isPresent(member))
+                .toList();
+        Disposables disposables = new Disposables(ring.agreed());
+        return absent.stream().allMatch(member -> disposables.include(member.storeId())) ? absent : List.of();
+    }
+
+    /** Only an operator can vouch for lasting voters that this or an earlier recovery gives up. */
+    private RingValue withLossAccepted(RingValue ring) {
+        WrittenOff earlier = new WrittenOff(ring.agreed());
+        List<RingMember> lost = lostDisposables(ring);
+        if (lost.isEmpty()
+                || new ForeignHolders(ring.agreed()).includeLostVoters()
+                        && earlier.storeIds().isEmpty()) {
+            return ring.with(earlier.withoutAny());
+        }
+        Set<Long> dead = ring.dead();
+        return ring.with(earlier.with(DisposalSteps.named(ring)
+                .filter(member -> lost.contains(member) || dead.contains(member.storeId()))
+                .toList()));
+    }
+
     private List<RingChange> changes(RingValue ring) {
+        List<RingMember> lost = lostDisposables(ring);
+        if (lost.isEmpty()
+                || canVote(ring)
+                        && DisposalSteps.withoutMajority(new EvenRing(ring), formation.whereabouts()::isPresent)
+                                .isEmpty()) {
+            return votersGivenUp(ring);
+        }
+        if (!canVote(ring)) {
+            requireLeastSurvivor(ring);
+        }
+        return lost.stream()
+                .<RingChange>map(member -> new RingChange.Remove(member.node()))
+                .toList();
+    }
+
+    private List<RingChange> votersGivenUp(RingValue ring) {
         Electorate voters = ring.voters();
         List<RingMember> lost = voters.electors().stream()
                 .filter(voter -> !formation.whereabouts().isPresent(voter))

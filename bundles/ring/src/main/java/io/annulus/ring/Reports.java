@@ -27,6 +27,10 @@ final class Reports {
         reports.put(from.node(), new Report(from.storeId(), reply, nowNanos));
     }
 
+    void dropOld(long nowNanos) {
+        reports.values().removeIf(report -> nowNanos - report.nanos() >= FRESH_NANOS);
+    }
+
     /** What a member said lately of a movement; not what was said by another directory of its name. */
     Optional<MoveReply> of(RingMember member, long movement, long nowNanos) {
         return Optional.ofNullable(reports.get(member.node()))

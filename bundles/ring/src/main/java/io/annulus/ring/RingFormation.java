@@ -45,6 +45,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.function.UnaryOperator;
 
 /**
  * Finds the ring of this node: the stored one, that of others, or, for the first founder, a new one of epoch 1. A ring is
@@ -92,6 +93,7 @@ final class RingFormation implements RingService {
     private List<MemberView> judgedViews = List.of();
     private Optional<String> trouble = Optional.empty();
 
+    private Optional<String> disposables = Optional.empty();
     private final ForeignRings foreign = new ForeignRings();
 
     private Supplier<Optional<String>> voting = Optional::empty;
@@ -328,19 +330,30 @@ final class RingFormation implements RingService {
         if (persistingEpoch > 0) {
             return;
         }
-        FoundersCheck.Outcome outcome = founders.judge(membership.members());
+        FoundersCheck.Outcome outcome =
+                disposables.map(FoundersCheck.Outcome::wait).orElseGet(() -> founders.judge(membership.members()));
         String told = trouble.map(text -> outcome.explanation() + " " + text).orElse(outcome.explanation());
         publish(new RingState(Optional.empty(), Standing.FORMING, told));
-        outcome.members().ifPresent(this::form);
+        outcome.members().ifPresent(members -> form(members, values -> values));
+    }
+
+    /** Leaves the first ring to the {@link DisposableFounder}. */
+    void awaitDisposables(String obstacle) {
+        disposables = Optional.of(obstacle);
+    }
+
+    Optional<String> foreignWarning() {
+        return foreign.warning(time.nanos());
     }
 
     /** At the highest level that all founders support. One that has not said so yet is asked, and the next look tries again. */
-    private void form(List<RingMember> members) {
+    void form(List<RingMember> members, UnaryOperator<AgreedValues> more) {
         List<RingMember> others = members.stream()
                 .filter(member -> !member.node().equals(settings.node()))
                 .toList();
         levels.commonTo(others)
-                .ifPresent(level -> adopt(RingValue.first(RingBuilder.build(members), level, founding.get())));
+                .ifPresent(
+                        level -> adopt(RingValue.first(RingBuilder.build(members), level, more.apply(founding.get()))));
     }
 
     /** Stores a ring that was agreed on, and then uses it, unless it is an old one. */
@@ -461,7 +474,7 @@ final class RingFormation implements RingService {
         }
         RingState judged = StandingCheck.judge(
                 settings, directory.verdict(), used, judgedViews, foreign.hashes(), foreign.rivals());
-        publish(trouble.or(() -> foreign.warning(time.nanos()))
+        publish(trouble.or(this::foreignWarning)
                 .or(() -> voting.get().map(text -> "A vote on the next ring could not be stored: " + text))
                 .map(text -> new RingState(judged.ring(), judged.standing(), judged.explanation() + " " + text))
                 .orElse(judged));

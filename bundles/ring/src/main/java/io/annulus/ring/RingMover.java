@@ -44,6 +44,7 @@ final class RingMover {
     private Cancellable reporting = () -> {};
     private Cancellable listening = () -> {};
     private Cancellable timer = () -> {};
+    private Runnable eachSecond = () -> {};
     private boolean stepping;
 
     /** The ring that {@link #voters} belongs to. Both are null before the first ring. */
@@ -66,7 +67,9 @@ final class RingMover {
         this.health = new RingHealth(messenger, membership, this);
     }
 
-    void start() {
+    /** @param eachSecond shares the wake-up of this class */
+    void start(Runnable eachSecond) {
+        this.eachSecond = eachSecond;
         listening = messenger.listen(Set.of(Verb.MOVE_REPLY), this::onMessage);
         reporting = runtime.problems().add(health::problems);
         tick();
@@ -136,6 +139,8 @@ final class RingMover {
         if (ring.isPresent() && !stepping && leads(ring.get())) {
             lead(ring.get());
         }
+        reports.dropOld(runtime.time().nanos());
+        eachSecond.run();
     }
 
     /** Choosing the voters hashes and sorts all members, which is too expensive to repeat every second. */
@@ -194,12 +199,6 @@ final class RingMover {
     /** What was judged holds for this ring alone; a later one is judged anew. */
     private void step(EvenRing judged, UnaryOperator<RingValue> next) {
         stepping = true;
-        UnaryOperator<RingValue> ifUnchanged = ring -> {
-            if (ring.epoch() != judged.epoch()) {
-                throw new IllegalStateException(judged + " is no longer the current ring");
-            }
-            return next.apply(ring);
-        };
-        agreement.take(ifUnchanged, Completion.of(ring -> stepping = false, failure -> stepping = false));
+        agreement.takeFrom(judged, next, Completion.of(ring -> stepping = false, failure -> stepping = false));
     }
 }

@@ -104,8 +104,15 @@ final class RingSteps {
         }
         List<RingChange> all = new ArrayList<>(move.changes());
         all.addAll(ring.waiting());
-        List<EndedMove> ended = ended(ring, new EndedMove(move.job(), true, move.changes()));
-        RingValue next = ring.next().with(Optional.empty(), all, ended);
+        return begunInstead(ring, all);
+    }
+
+    /** Begins changes in place of those that wait, and of a movement that has not switched. */
+    static RingValue begunInstead(RingValue ring, List<RingChange> changes) {
+        List<EndedMove> ended = ring.move()
+                .map(move -> ended(ring, new EndedMove(move.job(), true, move.changes())))
+                .orElse(ring.ended());
+        RingValue next = ring.next().with(Optional.empty(), changes, ended);
         return begun(next, next.epoch());
     }
 
@@ -238,7 +245,7 @@ final class RingSteps {
             skipped = skipped.with(new ForeignHolders(ring.agreed()).withLostVoters());
         }
         skipped = LostDirectories.with(skipped, Move.deadOf(changes));
-        return changes.isEmpty() ? skipped : committed(skipped, changes);
+        return changes.isEmpty() ? skipped : DisposalSteps.committed(skipped, changes);
     }
 
     private static Move moveOf(RingValue ring) {

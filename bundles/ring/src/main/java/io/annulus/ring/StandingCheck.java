@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Tells a node's standing in its ring, and what the operator should know about it. Pure.
@@ -77,6 +78,11 @@ record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
         Optional<RingMember> named = value.layout().member(settings.node());
         Optional<RingMember> own = named.filter(this::isThisDirectory);
         Optional<RingMember> next = value.move().flatMap(move -> move.target().member(settings.node()));
+        if (named.isPresent()
+                && Stream.concat(named.stream(), next.stream()).allMatch(member -> member.weight() == 0)) {
+            // Nothing relies on the directory of such a node.
+            return state(ring, Standing.CLIENT, "This node has weight 0 in " + ring + " and owns no data.");
+        }
         if (own.isEmpty()
                 && next.filter(this::isThisDirectory).isEmpty()
                 && named.or(() -> next).isPresent()) {
@@ -101,14 +107,15 @@ record StandingCheck(NodeSettings settings, long storeId, Set<Long> rivals) {
                     ring,
                     Standing.OWNER,
                     "This node owns its share of " + ring + "." + leaving
+                            + EmptyStart.notice(ring.agreed())
+                                    .map(text -> " " + text)
+                                    .orElse("")
                             + differences(ring, own.or(() -> next).get()));
         }
         return state(
                 ring,
                 Standing.CLIENT,
-                own.isPresent()
-                        ? "This node has weight 0 in " + ring + " and owns no data."
-                        : "This node is not a member of " + ring + "." + handover(ring) + sameEndpoint(ring));
+                "This node is not a member of " + ring + "." + handover(ring) + sameEndpoint(ring));
     }
 
     private String handover(EvenRing ring) {

@@ -1,13 +1,17 @@
 package io.annulus.ring;
 
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.Membership;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.ring.vote.Electorate;
+import io.annulus.spi.ring.RingFollower;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Finds members of a ring through gossip: a node is its name and data directory, and its address may have changed. On the event loop. */
 record Whereabouts(Membership membership) {
@@ -22,8 +26,27 @@ record Whereabouts(Membership membership) {
 
     /** Whether a member is not marked down and runs on the data directory that the ring knows. */
     boolean isPresent(RingMember member) {
-        return membership.statusOf(member.node()) != MemberStatus.DOWN
-                && heard(member).isPresent();
+        return isPresent(member.node(), member.storeId());
+    }
+
+    boolean isPresent(NodeId node, long storeId) {
+        return membership
+                .member(node)
+                .filter(view ->
+                        view.status() != MemberStatus.DOWN && view.member().storeId() == storeId)
+                .isPresent();
+    }
+
+    /** The nodes that are not marked down. */
+    Stream<Member> running() {
+        return membership.members().stream()
+                .filter(view -> view.status() != MemberStatus.DOWN)
+                .map(MemberView::member);
+    }
+
+    /** See {@link RingFollower#listInstances}. */
+    List<Endpoint> listInstances() {
+        return membership instanceof RingFollower follower ? follower.listInstances() : List.of();
     }
 
     /** The voters on the successor of a ring, at their current addresses. */

@@ -36,6 +36,8 @@ public final class SimulatedNode implements NodeRuntime {
     private Runnable beforeStop = () -> {};
     private Optional<Supplier<CompletionStage<?>>> drain = Optional.empty();
     private Consumer<SimulatedNode> program = node -> {};
+    private Supplier<CompletionStage<?>> handover;
+    private Duration stopLimit;
     private int lives;
     private boolean dead;
     private SimulatedLoop loop;
@@ -89,18 +91,24 @@ public final class SimulatedNode implements NodeRuntime {
         drain = Optional.of(newDrain);
     }
 
+    /** Sets what a clean stop of this life waits for before it drains, and how much longer the stop may take for that. */
+    public void handOverWith(Supplier<CompletionStage<?>> newHandover, Duration limit) {
+        handover = newHandover;
+        stopLimit = DRAIN_LIMIT.plus(limit);
+    }
+
     /**
      * Starts the drain of a clean stop. An event uses this, and calls {@link #stop} later.
      *
-     * @return completes outside of every node when the drain has ended or after ten seconds, even if the node has crashed meanwhile
+     * @return completes outside of every node when the drain has ended or after ten seconds and the limit of a handover, even if the node has crashed meanwhile
      */
     public CompletionStage<Void> drain() {
         requireRunning();
         CompletableFuture<Void> drained = new CompletableFuture<>();
-        drain.map(Supplier::get)
-                .orElseGet(() -> CompletableFuture.completedFuture(null))
+        handover.get()
+                .thenCompose(any -> drain.map(Supplier::get).orElseGet(() -> CompletableFuture.completedFuture(null)))
                 .whenComplete((result, failure) -> world.after(Duration.ZERO, () -> drained.complete(null)));
-        world.after(DRAIN_LIMIT, () -> drained.complete(null));
+        world.after(stopLimit, () -> drained.complete(null));
         return drained;
     }
 
@@ -113,7 +121,7 @@ public final class SimulatedNode implements NodeRuntime {
     public void stop() {
         requireRunning();
         if (drain.isPresent() && !world.isInEvent()) {
-            world.runUntil(drain().toCompletableFuture()::isDone, DRAIN_LIMIT);
+            world.runUntil(drain().toCompletableFuture()::isDone, stopLimit);
             if (!isRunning()) {
                 return;
             }
@@ -318,6 +326,7 @@ public final class SimulatedNode implements NodeRuntime {
         world.trace("start", this, storage.identity().origin());
         beforeStop = () -> {};
         drain = Optional.empty();
+        handOverWith(() -> CompletableFuture.completedFuture(null), Duration.ZERO);
         run(() -> program.accept(this));
     }
 

@@ -68,6 +68,7 @@ public final class NodeLeases {
     private final BreakWait breakWait;
     private final CopiedDirectory copy;
     private final TokenReserve tokens;
+    private final GoneHolders goneHolders;
     private final ClockTokens clockTokens;
     private final Observations observations = new Observations();
     private final LeaseCalls calls;
@@ -103,6 +104,7 @@ public final class NodeLeases {
         this.breakWait = new BreakWait(node, contact);
         this.copy = new CopiedDirectory(node, storage, vote);
         this.tokens = new TokenReserve(node, storage.system(), vote);
+        this.goneHolders = new GoneHolders(node, vote);
         this.clockTokens = new ClockTokens(node, rings, vote, contact, breakWait);
     }
 
@@ -341,6 +343,7 @@ public final class NodeLeases {
                 contact.askVoters(ring);
             }
             tokens.tick(ring);
+            goneHolders.tick(ring);
             clear(ring);
             Optional<Obstacle> obstacle = heldBack.flatMap(name -> earlierHolder(ring, name));
             heldBack = heldBack.filter(any -> obstacle.isPresent());

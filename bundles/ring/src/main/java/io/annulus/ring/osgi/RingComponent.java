@@ -13,10 +13,14 @@ import io.annulus.ring.NodeRing;
 import io.annulus.ring.RingConfig;
 import io.annulus.support.config.keys.RingKeys;
 import io.annulus.support.config.system.KarafValues;
+import io.annulus.support.loop.LoopCall;
 import io.annulus.support.osgi.NodePart;
 import io.annulus.support.osgi.Resources;
 import java.util.Map;
 import org.osgi.annotation.bundle.Capability;
+import org.osgi.framework.BundleEvent;
+import org.osgi.framework.Constants;
+import org.osgi.framework.SynchronousBundleListener;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
@@ -63,6 +67,17 @@ public final class RingComponent extends NodePart {
         resources.startOn(runtime.loop(), () -> ring, NodeRing::start, NodeRing::close);
         resources.offer(RingService.class, ring.service());
         resources.offer(Topology.class, ring.topology());
+        // The framework announces its stop while all bundles still run. The restart of a bundle hands nothing over.
+        SynchronousBundleListener shutdown = event -> {
+            if (event.getType() == BundleEvent.STOPPING
+                    && event.getBundle().getBundleId() == Constants.SYSTEM_BUNDLE_ID) {
+                LoopCall.awaitBriefly(runtime.loop(), ring.handOver(), ring.handOverSeconds(), "The handover");
+            }
+        };
+        if (config.disposable().isOn()) {
+            resources.context().addBundleListener(shutdown);
+            resources.onClose(() -> resources.context().removeBundleListener(shutdown));
+        }
     }
 
     private static void log(RingState state, MovementNews news) {

@@ -132,6 +132,12 @@ final class Region {
         return nodes.stream().filter(node -> idOf(node).equals(id)).findFirst().orElseThrow();
     }
 
+    boolean reports(String kind) {
+        return present()
+                .flatMap(node -> node.annulus().orElseThrow().diagnose().stream())
+                .anyMatch(problem -> problem.kind().equals(kind));
+    }
+
     boolean isAt(int featureLevel) {
         return ring().filter(ring -> ring.featureLevel() >= featureLevel).isPresent();
     }

@@ -156,6 +156,9 @@ final class RingWork {
                 .jobs().keySet().stream()
                         .filter(node -> region.node(node).node().isDead())
                         .forEach(node -> commit(region, true, List.of(new RingChange.Remove(node))));
+        if (open.filter(List::isEmpty).isPresent() && region.reports("copies")) {
+            free(region).ifPresent(node -> commit(region, true, List.of(new RingChange.Join(node))));
+        }
         return lost.isEmpty()
                 && open.filter(List::isEmpty).isPresent()
                 && region.present().allMatch(node -> Region.ringOf(node).epoch() == ring.epoch());

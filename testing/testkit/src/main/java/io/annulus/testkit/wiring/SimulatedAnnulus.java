@@ -125,8 +125,13 @@ public final class SimulatedAnnulus {
                         ringFile.requestIntervalMillis(),
                         care.readmitSeconds(),
                         seams.featureLevel(self, FeatureLevel.highest()),
-                        ringFile.joinAfterSeconds()));
+                        ringFile.joinAfterSeconds(),
+                        ringFile.joinsOnlyAsSeed(),
+                        ringFile.disposable()));
         rings.start();
+        if (ringFile.disposable().isOn()) {
+            self.handOverWith(rings::handOver, Duration.ofSeconds(rings.handOverSeconds()));
+        }
         self.beforeStop(() -> {
             regions.ifPresent(RegionNode::close);
             repairs.ifPresent(Repair::close);

@@ -26,12 +26,14 @@ public final class RingKeys {
             "Time that a node which lost its data waits before it takes its place again and streams its "
                     + "arcs from other replicas. 0 leaves that to kv:replace.");
 
+    public static final String JOIN_SEEDS = "seeds";
+
     public static final Setting<String> JOIN = FILE.declare(
             "join",
-            Types.choice(new String[] {"manual", Types.AUTO}, name -> name),
-            "manual",
+            Types.choice(new String[] {"manual", JOIN_SEEDS, Types.AUTO}, name -> name),
+            JOIN_SEEDS,
             "With auto, this node becomes a member without kv:join, unless it has weight 0 or was a member before. "
-                    + "Needs feature level 3.");
+                    + "With seeds, it does so only if it lists its own address as a seed. Needs feature level 3.");
 
     public static final Setting<Integer> JOIN_SETTLE_SECONDS = FILE.declare(
             "join.settle.seconds",
@@ -39,6 +41,26 @@ public final class RingKeys {
             "30",
             "Time that this node must be up before it joins automatically. Nodes that start within this time "
                     + "join in one job.");
+
+    public static final Setting<Integer> DISPOSABLE_MEMBERS = FILE.declare(
+            "disposable.members",
+            Types.ints(Unit.COUNT, 0, 256),
+            "0",
+            "Above 0, this node is disposable: it joins when it starts and hands over its data when it stops. The "
+                    + "value is the number of nodes needed to found a ring. The seeds must list all running instances. "
+                    + "Needs feature level 4.");
+
+    public static final Setting<Integer> DISPOSABLE_GRACE_SECONDS = FILE.declare(
+            "disposable.grace.seconds",
+            Types.ints(Unit.SECONDS, 5, 86_400),
+            "20",
+            "Time that this disposable node may be down before the other members remove it.");
+
+    public static final Setting<Integer> DISPOSABLE_STOP_SECONDS = FILE.declare(
+            "disposable.stop.seconds",
+            Types.ints(Unit.SECONDS, 1, 86_400),
+            "25",
+            "Maximum time that the stop of this disposable node waits for the handover of its data.");
 
     private RingKeys() {}
 }

@@ -1,0 +1,79 @@
+package io.annulus.ring;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.RingMember;
+import io.annulus.ring.witness.RingFacts;
+import io.annulus.spi.consensus.LeaseBreaks;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Disposables;
+import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.Leavers;
+import io.annulus.spi.ring.RingKeyspaces;
+import java.time.Instant;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
+
+/**
+ * The ring with which disposable nodes start without data. Pure.
+ *
+ * <p>Agreed value {@value #NAME}: the wall time of that start in milliseconds.
+ */
+record EmptyStart(List<RingMember> members, int graceSeconds, long millis) {
+
+    private static final String NAME = "started-empty";
+
+    /** Says when the cluster last started empty, if disposable nodes founded it. */
+    static Optional<String> notice(AgreedValues agreed) {
+        return agreed.get(NAME)
+                .map(text -> "The cluster started empty at " + Instant.ofEpochMilli(Long.parseLong(text))
+                        + ", because no earlier member was running.");
+    }
+
+    AgreedValues addTo(AgreedValues agreed) {
+        AgreedValues values = agreed.with(NAME, Long.toString(millis));
+        for (RingMember member : members) {
+            values = new Disposables(values).with(new Disposables.Entry(member.node(), member.storeId(), graceSeconds));
+        }
+        return values;
+    }
+
+    /** The successor of a ring that has lost all owners: a recovery and a truncation of every keyspace, which the nodes that hold that ring can follow. */
+    RingValue after(EvenRing lost) {
+        RingValue old = lost.value();
+        long epoch = old.epoch() + RingFacts.RECOVERY_EPOCHS + 1;
+        Set<NodeId> owners = old.layout().members().stream()
+                .filter(member -> member.weight() > 0)
+                .map(RingMember::node)
+                .collect(Collectors.toSet());
+        AgreedValues values = LostDirectories.with(LostDirectories.withoutAny(old.at(epoch, old.level())), owners)
+                .agreed();
+        for (KeyspaceSettings keyspace : RingKeyspaces.of(lost)) {
+            values = new Generation(epoch, millis, Generation.Cause.TRUNCATED).addTo(values, keyspace.name());
+        }
+        for (NodeId leaver : new Leavers(values).jobs().keySet()) {
+            values = new Leavers(values).without(leaver);
+        }
+        Layout fresh = RingBuilder.build(members);
+        // Arcs are never merged.
+        int bits = Math.max(fresh.arcBits(), lost.finestArcBits());
+        Layout layout = new Layout(
+                bits,
+                fresh.members(),
+                Rebalance.fresh(bits, fresh.members()),
+                old.layout().quorums());
+        return new RingValue(
+                epoch,
+                old.origin(),
+                old.level(),
+                epoch,
+                epoch,
+                layout,
+                Optional.empty(),
+                List.of(),
+                List.of(),
+                addTo(new LeaseBreaks(values).withStopped(epoch)));
+    }
+}

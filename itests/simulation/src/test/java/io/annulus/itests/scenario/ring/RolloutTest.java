@@ -1,0 +1,144 @@
+package io.annulus.itests.scenario.ring;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ring.RingState;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Instances are replaced by others on empty disks, without any command. */
+class RolloutTest {
+
+    private static final int REPLACEMENTS = 3 * Integer.getInteger("annulus.rollouts", 1);
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 2})
+    void aRolloutFailsNoCall(int sizeInBetween) {
+        Deployment app = Deployment.of(3);
+        for (int i = 0; i < REPLACEMENTS; i++) {
+            app.scaleTo(sizeInBetween);
+            app.scaleTo(3);
+        }
+        app.assertIntact();
+        assertEquals(List.of(), app.failures);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {4, 2})
+    void aRolloutSurvivesAKillInEachRound(int sizeInBetween) {
+        Deployment app = Deployment.of(3);
+        for (int i = 0; i < REPLACEMENTS; i++) {
+            if (i % 3 == 0) {
+                app.scaleTo(Math.max(3, sizeInBetween));
+                app.kill(app.instances.get(0));
+            } else {
+                app.scaleTo(sizeInBetween);
+            }
+            app.scaleTo(3);
+        }
+        app.assertIntact();
+    }
+
+    @Test
+    void scalingLosesNothingBeforeZeroAndTokensRiseAfterIt() {
+        Deployment app = Deployment.of(3);
+        for (int size : List.of(1, 6)) {
+            app.scaleTo(size);
+            assertEquals(size, app.ring.ring(app.instances.get(0)).owningMembers());
+            app.assertIntact();
+        }
+        app.scaleTo(0);
+        assertStartsEmpty(app);
+    }
+
+    @Test
+    void aClientAndANewcomerThatOutliveAllMembersFollowTheEmptyStart() {
+        Deployment app = Deployment.of(3);
+        app.start(0);
+        int newcomer = app.start();
+        app.ring.until(() -> app.ring.serves(newcomer) && app.ring.standing(newcomer) == RingState.Standing.JOINING);
+        app.ring.world.runFor(Duration.ofMillis(300));
+        List.of(1, 2, 3).forEach(app::kill);
+        app.ring.seconds(10);
+        assertTrue(app.ring.hasProblem(newcomer, "disposable"));
+        assertStartsEmpty(app);
+    }
+
+    private static void assertStartsEmpty(Deployment app) {
+        List<String> lost = app.acceptLoss();
+        app.scaleTo(app.instances.size() + 3);
+        app.assertIntact();
+        int last = app.ring.nodes().size();
+        assertTrue(app.ring.explanation(last).contains("started empty"));
+        lost.forEach(key ->
+                assertTrue(app.ring.get(last, key, ReadOptions.all()).value().isEmpty(), key));
+    }
+
+    @Test
+    void allAreReplacedAtOnce() {
+        Deployment app = Deployment.of(3);
+        IntStream.range(0, 3).forEach(any -> app.start());
+        app.scaleTo(3);
+        app.assertIntact();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 3})
+    void membersReturnUnderTheirNames(int disposableMembers) {
+        Deployment app = new Deployment(Deployment.lasting(3)
+                .set("disposable.members", disposableMembers)
+                .set("readmit.seconds", 10));
+        app.awaitReady();
+        app.work();
+        for (int i = 1; i <= 3; i++) {
+            app.ring.seconds(2);
+            app.ring.loseDisk(i);
+            app.awaitReady();
+        }
+        app.ring.stopAndStart(1);
+        app.awaitReady();
+        app.awaitOwners(3);
+        app.assertIntact();
+    }
+
+    @Test
+    void clientsComeAndGoBesideLastingMembers() {
+        Deployment app = new Deployment(Deployment.lasting(3));
+        app.work();
+        for (int i = 0; i < REPLACEMENTS; i++) {
+            int client = app.start(0);
+            app.awaitReady();
+            app.ring
+                    .await(app.locks(client).leases().acquire("own" + i, "client", Deployment.LEASE, Deployment.LEASE))
+                    .orElseThrow();
+            app.ring.loseDisk(client);
+            app.awaitReady();
+            app.ring.seconds(2);
+            app.kill(client);
+        }
+        app.ring.until(
+                "the ring to forget the clients",
+                () -> app.ring.ring(1).agreed().get("leases/holders").equals(Optional.of("n1 n2 n3")));
+        app.assertIntact();
+        assertEquals(List.of(), app.failures);
+    }
+
+    @Test
+    void aMemberOfWeightZeroIsReadyOnAnEmptyDisk() {
+        Deployment app = new Deployment(Deployment.lasting(3));
+        int client = app.start(0);
+        app.awaitReady();
+        app.ring.change(app.ring.joining(client));
+        app.work();
+        app.ring.loseDisk(client);
+        app.awaitReady();
+        app.assertIntact();
+    }
+}
