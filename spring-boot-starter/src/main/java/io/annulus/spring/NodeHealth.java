@@ -3,18 +3,21 @@ package io.annulus.spring;
 import io.annulus.api.Annulus;
 import io.annulus.api.NodeStatus;
 import io.annulus.api.admin.Problem;
+import io.annulus.api.watch.NodeWatch;
+import io.annulus.embedded.NodeMonitor;
 import java.util.List;
 import org.springframework.boot.health.contributor.Health;
 import org.springframework.boot.health.contributor.HealthIndicator;
 
-/** Reports the node as down while it does not serve. It never waits for the node. */
-record NodeHealth(Annulus annulus) implements HealthIndicator {
+/** Reports the node as down while it is not ready. It waits up to 5 seconds for a stalled event loop. */
+record NodeHealth(Annulus annulus, NodeMonitor monitor) implements HealthIndicator {
     @Override
     public Health health() {
         NodeStatus status = annulus.status();
         List<Problem> problems = annulus.diagnose();
+        List<String> objections = monitor.objections(NodeWatch.Question.READY);
         Health.Builder health =
-                status.serving() && problems.stream().noneMatch(Problem::stopsService) ? Health.up() : Health.down();
+                objections.isEmpty() ? Health.up() : Health.down().withDetail("notReady", objections);
         if (status.ring().ring().filter(ring -> ring.owningMembers() == 2).isPresent()) {
             health.withDetail("warning", "A cluster of two nodes tolerates no failure. Add a third node.");
         }
@@ -22,6 +25,7 @@ record NodeHealth(Annulus annulus) implements HealthIndicator {
                 .withDetail("members", status.members())
                 .withDetail("membersUp", status.membersUp())
                 .withDetail("problems", problems.stream().map(Problem::message).toList())
+                .withDetail("stoppable", monitor.stopObjections().isEmpty())
                 .build();
     }
 }
