@@ -137,13 +137,18 @@ public final class LocalCluster implements AutoCloseable {
         }
     }
 
-    /** Waits until all started nodes serve, and those in this JVM see as many members up. */
+    /** Waits until all started nodes serve and see as many members up. */
     public void awaitServing() throws IOException, InterruptedException {
         List<LocalNode> started = nodes.stream().filter(LocalNode::isStarted).toList();
         for (LocalNode node : started) {
             node.awaitServing();
         }
         embedded().forEach(node -> node.awaitMembersUp(started.size(), NodeProgram.START_SECONDS));
+        for (LocalNode node : started) {
+            if (!node.isEmbedded()) {
+                node.ask(NodeProgram.AWAIT_MEMBERS, started.size());
+            }
+        }
     }
 
     public LocalNode node(int number) {

@@ -22,6 +22,7 @@ public final class NodeProgram {
     public static final String READY = "The node is ready.";
 
     static final String NEXT_NODE = "--";
+    static final String AWAIT_MEMBERS = "rig-await-members";
     static final int START_SECONDS = 600;
 
     /** What runs beside a node. */
@@ -60,9 +61,15 @@ public final class NodeProgram {
             nodes.forEach(node -> node.awaitServing(START_SECONDS));
             ChildProgram.Commands commands = application.start(nodes.get(0));
             System.out.println(READY);
-            ChildProgram.serve(commands);
+            ChildProgram.serve(request ->
+                    request.startsWith(AWAIT_MEMBERS) ? awaitMembers(nodes.get(0), request) : commands.answer(request));
             return 0;
         });
+    }
+
+    private static String awaitMembers(AnnulusNode node, String request) {
+        node.awaitMembersUp(Integer.parseInt(request.split(" ")[1]), START_SECONDS);
+        return "up";
     }
 
     /** Starts a node that stops cleanly when this JVM exits. Unlike {@link #config}, it works with the jars of every release. */
