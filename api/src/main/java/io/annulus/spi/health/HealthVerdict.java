@@ -38,6 +38,11 @@ public final class HealthVerdict {
         return fenced(annulus.status().storage()).stream().toList();
     }
 
+    /** Whether a problem only states what the operator has chosen, so that no check fails for it. */
+    public static boolean isIntended(Problem problem) {
+        return problem.kind().equals("in-memory");
+    }
+
     /** The objection to a storage engine whose commit log has failed. */
     public static Optional<String> fenced(StorageStatus storage) {
         return storage.state() == StorageStatus.State.FENCED

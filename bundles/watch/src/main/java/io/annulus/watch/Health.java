@@ -48,8 +48,11 @@ public final class Health {
     /** Also every problem that the storage check does not show, so that none is missing from all checks. */
     private static List<String> ringAndRest(Annulus annulus) {
         Set<String> found = new LinkedHashSet<>(HealthVerdict.notServing(annulus, 0));
-        found.addAll(messages(annulus, problem -> !Set.of(Problem.STORAGE, Problem.CORRUPTION, Problem.DRAIN)
-                .contains(problem.kind())));
+        found.addAll(messages(
+                annulus,
+                problem -> !HealthVerdict.isIntended(problem)
+                        && !Set.of(Problem.STORAGE, Problem.CORRUPTION, Problem.DRAIN)
+                                .contains(problem.kind())));
         return List.copyOf(found);
     }
 

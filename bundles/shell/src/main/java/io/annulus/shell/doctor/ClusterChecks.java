@@ -83,8 +83,11 @@ final class ClusterChecks {
         return of(patient)
                 .flatMap(annulus -> annulus.diagnose().stream())
                 .filter(problem -> !hasOwnCheck(problem))
-                .flatMap(problem -> Fault.error(
-                        problem.message(), consequence(problem), "Follow the advice in the message above."));
+                .flatMap(problem -> HealthVerdict.isIntended(problem)
+                        ? Fault.note(
+                                problem.message(), "The node is configured this way.", "Nothing, if that is intended.")
+                        : Fault.error(
+                                problem.message(), consequence(problem), "Follow the advice in the message above."));
     }
 
     private static boolean hasOwnCheck(Problem problem) {
