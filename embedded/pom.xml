@@ -81,6 +81,24 @@
       <artifactId>annulus-watch</artifactId>
       <optional>true</optional>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-shell</artifactId>
+      <optional>true</optional>
+    </dependency>
+    <!-- Only for its option parser and tables, so that commands behave as in Karaf. -->
+    <dependency>
+      <groupId>org.apache.karaf.shell</groupId>
+      <artifactId>org.apache.karaf.shell.core</artifactId>
+      <scope>compile</scope>
+      <optional>true</optional>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- Not relocated, because its native library is bound to its class names. -->
     <dependency>
       <groupId>at.yawk.lz4</groupId>
@@ -121,11 +139,12 @@
         <configuration>
           <excludes>
             <exclude>**/StoredDataTest.java</exclude>
+            <exclude>**/TerminalCommandsTest.java</exclude>
           </excludes>
         </configuration>
       </plugin>
       <plugin>
-        <!-- Failsafe puts the packaged jar first on the class path, so the samples are opened with the artifact that users get. -->
+        <!-- Failsafe puts the packaged jar first on the class path, so samples and commands are tested with the artifact that users get. -->
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
         <executions>
@@ -142,6 +161,7 @@
               <useModulePath>false</useModulePath>
               <includes>
                 <include>**/StoredDataTest.java</include>
+                <include>**/TerminalCommandsTest.java</include>
               </includes>
             </configuration>
           </execution>
@@ -156,6 +176,7 @@
           <archive>
             <manifestEntries>
               <Automatic-Module-Name>annulus.embedded</Automatic-Module-Name>
+              <Implementation-Version>${project.version}</Implementation-Version>
             </manifestEntries>
           </archive>
         </configuration>
@@ -174,6 +195,7 @@
               <artifactSet>
                 <includes>
                   <include>io.annulus:*</include>
+                  <include>org.apache.karaf.shell:*</include>
                 </includes>
                 <excludes>
                   <exclude>io.annulus:annulus-api</exclude>
@@ -188,12 +210,53 @@
                     <exclude>META-INF/maven/io.annulus/**</exclude>
                   </excludes>
                 </filter>
+                <filter>
+                  <artifact>io.annulus:annulus-shell</artifact>
+                  <excludes>
+                    <exclude>**/*Completer.class</exclude>
+                  </excludes>
+                </filter>
+                <filter>
+                  <artifact>org.apache.karaf.shell:*</artifact>
+                  <includes>
+                    <include>META-INF/NOTICE</include>
+                    <include>META-INF/maven/org.apache.karaf.shell/*/pom.properties</include>
+                    <include>org/apache/felix/gogo/runtime/Token.class</include>
+                    <include>org/apache/karaf/shell/api/action/Action.class</include>
+                    <include>org/apache/karaf/shell/api/action/Argument.class</include>
+                    <include>org/apache/karaf/shell/api/action/Command.class</include>
+                    <include>org/apache/karaf/shell/api/action/Option.class</include>
+                    <include>org/apache/karaf/shell/api/console/Session.class</include>
+                    <include>org/apache/karaf/shell/impl/action/command/DefaultActionPreparator*</include>
+                    <include>org/apache/karaf/shell/impl/action/command/HelpOption*</include>
+                    <include>org/apache/karaf/shell/support/CommandException.class</include>
+                    <include>org/apache/karaf/shell/support/ansi/*</include>
+                    <include>org/apache/karaf/shell/support/converter/*</include>
+                    <include>org/apache/karaf/shell/support/table/*</include>
+                  </includes>
+                </filter>
               </filters>
               <relocations>
                 <relocation>
                   <!-- An application's own Chronicle reads its version from there. -->
                   <pattern>META-INF/maven/</pattern>
                   <shadedPattern>META-INF/annulus/bundled/</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>io.annulus.shell</pattern>
+                  <shadedPattern>io.annulus.commands.shaded.shell</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.karaf.shell</pattern>
+                  <shadedPattern>io.annulus.commands.shaded.karaf</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>org.apache.felix.gogo</pattern>
+                  <shadedPattern>io.annulus.commands.shaded.gogo</shadedPattern>
+                </relocation>
+                <relocation>
+                  <pattern>com.fasterxml.jackson</pattern>
+                  <shadedPattern>io.annulus.commands.shaded.jackson</shadedPattern>
                 </relocation>
               </relocations>
               <transformers combine.children="append">

@@ -12,6 +12,7 @@ import io.annulus.api.region.Regions;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.ring.Topology;
+import io.annulus.api.runtime.JvmAccess;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Stage;
 import io.annulus.api.runtime.TimeSource;
@@ -92,8 +93,6 @@ public final class AnnulusNode implements AutoCloseable {
 
     private static final Logger LOG = LoggerFactory.getLogger(AnnulusNode.class);
 
-    private static final long LOOK_NANOS = 20_000_000L;
-
     /** For operations under way, and then for what is kept for others. */
     private static final int DRAIN_MILLIS = 5_000;
 
@@ -105,6 +104,7 @@ public final class AnnulusNode implements AutoCloseable {
 
     private final Deque<AutoCloseable> parts = new ArrayDeque<>();
     private final Configuration keys;
+    private final JvmAccess access;
     private final SystemRuntime runtime;
     private final LoopThread loop;
     private Network traffic;
@@ -121,7 +121,7 @@ public final class AnnulusNode implements AutoCloseable {
     private AnnulusNode(Configuration keys, TimeSource time) {
         this.keys = keys;
         RequiredModules.check();
-        new PackageOpener(new RunningJvm()).open();
+        access = new PackageOpener(new RunningJvm()).open();
         if (!keys.values(NodeKeys.FILE).get(NodeKeys.IN_MEMORY)) {
             // Beside what comes before the data directory is opened.
             Thread loading = new Thread(AnnulusNode::prepareCode, "kv-storage-code");
@@ -249,6 +249,9 @@ public final class AnnulusNode implements AutoCloseable {
             parts.push(watch);
         });
         startCores(config, settings, storage, messenger);
+        List<Object> services =
+                List.of(annulus(), topology(), regions(), repair, backups, storage, messenger, runtime, access);
+        parts.push(CommandServer.start(config, keys, settings, services));
     }
 
     private void startCores(AnnulusConfig config, NodeSettings settings, StorageEngine storage, Messenger messenger)
@@ -438,11 +441,8 @@ public final class AnnulusNode implements AutoCloseable {
     /** What has not happened in time shows as a problem, and does not keep the node from serving otherwise. */
     private void awaitBriefly(int seconds, BooleanSupplier condition) {
         long endNanos = runtime.time().nanos() + TimeUnit.SECONDS.toNanos(seconds);
-        CompletableFuture<String> met = new CompletableFuture<>();
-        runtime.loop()
-                .execute(() -> lookAgain(
-                        () -> condition.getAsBoolean() || runtime.time().nanos() - endNanos >= 0, met));
-        LoopThread.await(met);
+        LoopThread.await(
+                loop.when(() -> condition.getAsBoolean() || runtime.time().nanos() - endNanos >= 0));
     }
 
     /** Waits until the given number of members, including this one, are up and have announced a ring. */
@@ -458,8 +458,7 @@ public final class AnnulusNode implements AutoCloseable {
     }
 
     private void awaitThat(String otherwise, int seconds, BooleanSupplier condition) {
-        CompletableFuture<String> met = new CompletableFuture<>();
-        runtime.loop().execute(() -> lookAgain(condition, met));
+        CompletableFuture<String> met = loop.when(condition);
         try {
             LoopThread.await(met, seconds, "the node " + otherwise + " within " + seconds + " s");
         } catch (IllegalStateException e) {
@@ -468,14 +467,6 @@ public final class AnnulusNode implements AutoCloseable {
                     e);
         } finally {
             met.cancel(false);
-        }
-    }
-
-    private void lookAgain(BooleanSupplier condition, CompletableFuture<String> met) {
-        if (condition.getAsBoolean()) {
-            met.complete("met");
-        } else if (!met.isDone()) {
-            runtime.loop().schedule(LOOK_NANOS, () -> lookAgain(condition, met));
         }
     }
 

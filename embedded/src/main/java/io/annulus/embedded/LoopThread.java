@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 
@@ -15,6 +16,7 @@ import java.util.function.Supplier;
 final class LoopThread {
 
     private static final int LIMIT_SECONDS = 30;
+    private static final long POLL_NANOS = 20_000_000L;
 
     private final EventLoop loop;
 
@@ -49,6 +51,21 @@ final class LoopThread {
         CompletableFuture<T> done = new CompletableFuture<>();
         run(() -> task.accept(Completion.of(done::complete, done::completeExceptionally)));
         return LoopCall.await(loop, done);
+    }
+
+    /** Checks a condition on the loop until it holds or the result is cancelled. */
+    CompletableFuture<String> when(BooleanSupplier condition) {
+        CompletableFuture<String> met = new CompletableFuture<>();
+        loop.execute(() -> poll(condition, met));
+        return met;
+    }
+
+    private void poll(BooleanSupplier condition, CompletableFuture<String> met) {
+        if (condition.getAsBoolean()) {
+            met.complete("met");
+        } else if (!met.isDone()) {
+            loop.schedule(POLL_NANOS, () -> poll(condition, met));
+        }
     }
 
     static <T> T await(CompletableFuture<T> done) {

@@ -89,9 +89,22 @@ public record NodeLimits(
 
     ReplicationConfig replication(Values values) {
         return ReplicationConfig.of(
-                values.with(ReplicationKeys.MAX_IN_FLIGHT, Integer.toString(maxInFlight))
-                        .with(ReplicationKeys.MAX_IN_FLIGHT_BYTES, Long.toString(maxInFlightBytes))
-                        .with(ReplicationKeys.MAX_HINT_BYTES, Long.toString(maxHintBytes)),
-                Runtime.getRuntime().maxMemory());
+                withRequestLimits(values), Runtime.getRuntime().maxMemory());
+    }
+
+    /** The settings with these limits, for the doctor. */
+    Configuration addTo(Configuration keys) {
+        Values storage = keys.values(StorageKeys.FILE)
+                .with(StorageKeys.MEMTABLE_BYTES, Long.toString(memtableBytes))
+                .with(StorageKeys.BLOCK_CACHE_BYTES, Long.toString(blockCacheBytes))
+                .with(StorageKeys.RESERVE_BYTES, Long.toString(reserveBytes));
+        return keys.with(StorageKeys.FILE.pid(), storage)
+                .with(ReplicationKeys.FILE.pid(), withRequestLimits(keys.values(ReplicationKeys.FILE)));
+    }
+
+    private Values withRequestLimits(Values values) {
+        return values.with(ReplicationKeys.MAX_IN_FLIGHT, Integer.toString(maxInFlight))
+                .with(ReplicationKeys.MAX_IN_FLIGHT_BYTES, Long.toString(maxInFlightBytes))
+                .with(ReplicationKeys.MAX_HINT_BYTES, Long.toString(maxHintBytes));
     }
 }

@@ -31,6 +31,8 @@ final class StrayFileReport implements StrayFiles {
     public List<String> foreignEntries() {
         List<String> found = new ArrayList<>();
         addForeign(root, "", found);
+        // The command client of an embedded node.
+        found.remove("kv.jar");
         return found.stream().limit(MOST_LISTED).toList();
     }
 

@@ -4,6 +4,7 @@ import io.annulus.api.cluster.ClusterKeys;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.NodeAction;
+import io.annulus.support.config.keys.TransportKeys;
 import java.io.PrintStream;
 import java.util.List;
 import org.apache.karaf.shell.api.action.Command;
@@ -41,6 +42,12 @@ public final class ClusterKeyCommand extends NodeAction {
                             ? "Copy the file to all nodes, make it readable only by its owner, and restart the nodes."
                             : "Copy the file to all nodes. They load it within seconds. Then remove key " + names.get(1)
                                     + " with kv:cluster-key --forget-old and copy the file again.");
+            if (node.host()
+                    .embeddedSettings()
+                    .filter(settings -> !settings.values(TransportKeys.FILE).isSet(TransportKeys.KEY_FILE))
+                    .isPresent()) {
+                out.println("An embedded node uses the file only if key.file of annulus.transport names it.");
+            }
         } else if (forgetOld) {
             out.println("Only key " + keys.forgetOld().get(0) + " remains in " + keys.file()
                     + ". Copy the file to all nodes.");

@@ -1,6 +1,7 @@
 package io.annulus.shell.doctor;
 
 import io.annulus.support.config.ConfigFile;
+import io.annulus.support.config.Configuration;
 import io.annulus.support.config.Environment;
 import io.annulus.support.config.Schema;
 import io.annulus.support.config.Setting;
@@ -16,8 +17,9 @@ import java.util.stream.Stream;
  * A file of Karaf's configuration, read as the node reads it.
  *
  * @param values empty if nothing reads a file of that name
+ * @param isEmbedded whether the values come from an application, which has no etc directory
  */
-record ConfigurationFile(ConfigFile file, Optional<Values> values) {
+record ConfigurationFile(ConfigFile file, Optional<Values> values, boolean isEmbedded) {
 
     static final String SUFFIX = ConfigFile.SUFFIX;
 
@@ -25,15 +27,30 @@ record ConfigurationFile(ConfigFile file, Optional<Values> values) {
 
     /** Reads a file in Karaf's etc; a missing file has no keys. */
     static ConfigurationFile read(Host host, String name) {
+        Optional<Configuration> embedded = host.embeddedSettings();
+        if (embedded.isPresent()) {
+            ConfigFile none = ConfigFile.missing(name);
+            return new ConfigurationFile(
+                    none,
+                    Schemas.of(none.pid())
+                            .map(schema -> embedded.get().files().getOrDefault(none.pid(), Values.defaults(schema))),
+                    true);
+        }
         ConfigFile file = host.bytes(host.property("karaf.etc") + "/" + name)
                 .map(bytes -> ConfigFile.parse(name, bytes, host::variable))
                 .orElse(ConfigFile.missing(name));
-        return new ConfigurationFile(file, Schemas.of(file.pid()).map(schema -> new Environment(host::variable)
-                .apply(schema, file.pid(), file, resolved(host, schema, file))));
+        return new ConfigurationFile(
+                file,
+                Schemas.of(file.pid()).map(schema -> new Environment(host::variable)
+                        .apply(schema, file.pid(), file, resolved(host, schema, file))),
+                false);
     }
 
     /** The files in Karaf's etc, and the missing ones whose keys are set by variables. */
     static List<ConfigurationFile> readAll(Host host) {
+        if (host.embeddedSettings().isPresent()) {
+            return List.of();
+        }
         List<String> present = host.files(host.property("karaf.etc"));
         Stream<String> singles =
                 Schemas.ALL.stream().filter(schema -> !schema.isFactory()).map(schema -> schema.pid() + SUFFIX);
@@ -101,6 +118,9 @@ record ConfigurationFile(ConfigFile file, Optional<Values> values) {
 
     /** Where a key stands, for the operator who fixes it. */
     String place(String key) {
+        if (isEmbedded) {
+            return key + " of " + pid();
+        }
         Optional<Environment.Variable> variable =
                 setting(key).flatMap(setting -> values.orElseThrow().variable(setting));
         if (variable.isPresent()) {

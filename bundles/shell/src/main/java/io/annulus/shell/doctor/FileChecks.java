@@ -82,6 +82,10 @@ final class FileChecks {
 
     /** Only names that are close to a setting count, because Kubernetes also defines variables with the name of a service. */
     private static Stream<Fault> mistypedVariables(Patient patient) {
+        if (patient.host().embeddedSettings().isPresent()) {
+            // The application decides how variables are spelled.
+            return Stream.empty();
+        }
         List<String> applied = patient.files().stream()
                 .flatMap(file -> file.variables().stream())
                 .map(Environment.Variable::name)

@@ -1,11 +1,17 @@
 package io.annulus.shell.doctor;
 
 import io.annulus.spi.config.SettingsNotices;
+import io.annulus.support.config.Configuration;
 import java.util.List;
 import java.util.Optional;
 
 /** The machine and the JVM, as far as checks look at them. A command's own thread; each call may touch a disk. */
 public interface Host {
+
+    /** The settings that an embedded node was started with. Empty in Karaf, where they are read from the files. */
+    default Optional<Configuration> embeddedSettings() {
+        return Optional.empty();
+    }
 
     /** A system property; empty when there is none. */
     String property(String name);

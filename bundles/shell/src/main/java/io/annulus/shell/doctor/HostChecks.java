@@ -33,7 +33,9 @@ final class HostChecks {
     private static Stream<Fault> jdk(Patient patient) {
         String version = patient.host().property("java.specification.version");
         int number = version.matches("[0-9]{1,3}") ? Integer.parseInt(version) : 0;
-        return number >= LEAST_JDK && number <= MOST_JDK_OF_KARAF
+        return number >= LEAST_JDK
+                        && (number <= MOST_JDK_OF_KARAF
+                                || patient.host().embeddedSettings().isPresent())
                 ? Stream.empty()
                 : Fault.error(
                         "Java " + version + " is not supported",
@@ -84,7 +86,7 @@ final class HostChecks {
                 : Fault.warning(
                         "the open file limit is " + most.getAsLong(),
                         "SSTables, connections and other bundles share this limit. Writes stall when it is reached.",
-                        "Set LimitNOFILE=65536 in the systemd unit, or run ulimit -n 65536 before starting Karaf.");
+                        "Set LimitNOFILE=65536 in the systemd unit, or run ulimit -n 65536 before starting the JVM.");
     }
 
     private static Stream<Fault> memoryMaps(Patient patient) {

@@ -4,6 +4,7 @@ import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.TerminalStream;
 import java.io.PrintStream;
+import java.util.List;
 import org.apache.karaf.shell.api.action.Action;
 import org.apache.karaf.shell.api.action.lifecycle.Reference;
 import org.apache.karaf.shell.api.console.Session;
@@ -15,10 +16,11 @@ import org.osgi.framework.BundleContext;
  */
 public abstract class NodeAction implements Action {
 
-    private static final Integer ANSWER_IS_NO = 2;
+    private static final int ANSWER_IS_NO = 2;
 
+    /** Has one element. A field of the plain type would make the option parser load OSGi, which an embedded node lacks. */
     @Reference
-    private BundleContext context;
+    private List<BundleContext> contexts;
 
     @Reference
     private Session session;
@@ -32,14 +34,23 @@ public abstract class NodeAction implements Action {
      */
     @Override
     public final Object execute() throws Exception {
+        BundleContext context = contexts.get(0);
         CommandGuard.check(context, this);
         try (ServiceNode node = new ServiceNode(context, session)) {
-            runThroughRestarts(
-                    node, new SessionConsole(session).isTerminal() ? new TerminalStream(System.out) : System.out);
+            int exitCode =
+                    runOn(node, new SessionConsole(session).isTerminal() ? new TerminalStream(System.out) : System.out);
+            return exitCode == 0 ? null : exitCode;
+        }
+    }
+
+    /** Runs the command in any host, for a user who may run it, and returns its exit code. */
+    public final int runOn(WaitingNode node, PrintStream out) throws Exception {
+        try {
+            runThroughRestarts(node, out);
         } catch (Exception e) {
             throw escaped(e);
         }
-        return isAnswerNo ? ANSWER_IS_NO : null;
+        return isAnswerNo ? ANSWER_IS_NO : 0;
     }
 
     /** Karaf prints the message on the console even if the command's output is redirected, so it is always escaped. */
@@ -49,7 +60,7 @@ public abstract class NodeAction implements Action {
         return escaped.equals(message) ? failure : new CommandException(escaped, failure);
     }
 
-    private void runThroughRestarts(ServiceNode node, PrintStream out) throws Exception {
+    private void runThroughRestarts(WaitingNode node, PrintStream out) throws Exception {
         while (true) {
             try {
                 run(node, out);

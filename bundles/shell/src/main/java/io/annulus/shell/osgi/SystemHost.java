@@ -3,6 +3,7 @@ package io.annulus.shell.osgi;
 import io.annulus.shell.doctor.Host;
 import io.annulus.spi.config.SettingsNotices;
 import io.annulus.support.config.ConfigFile;
+import io.annulus.support.config.Configuration;
 import io.annulus.support.config.system.DiskFiles;
 import java.io.IOException;
 import java.io.InputStream;
@@ -25,7 +26,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** The machine that Karaf runs on. What it does not tell, such as on other systems than Linux, is not known. */
+/** The machine that the node runs on. What it does not tell, such as on other systems than Linux, is not known. */
 public final class SystemHost implements Host {
 
     private static final int SYNCS = 5;
@@ -36,9 +37,22 @@ public final class SystemHost implements Host {
             PosixFilePermission.GROUP_WRITE, PosixFilePermission.OTHERS_READ, PosixFilePermission.OTHERS_WRITE);
 
     private final Supplier<List<SettingsNotices>> notices;
+    private final Optional<Configuration> embeddedSettings;
 
     public SystemHost(Supplier<List<SettingsNotices>> notices) {
         this.notices = notices;
+        this.embeddedSettings = Optional.empty();
+    }
+
+    /** The host of an embedded node. */
+    public SystemHost(Configuration settings) {
+        this.notices = List::of;
+        this.embeddedSettings = Optional.of(settings);
+    }
+
+    @Override
+    public Optional<Configuration> embeddedSettings() {
+        return embeddedSettings;
     }
 
     @Override

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.InputStream;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
+import java.util.List;
 import java.util.Optional;
 import org.apache.felix.gogo.runtime.CommandProcessorImpl;
 import org.apache.felix.gogo.runtime.threadio.ThreadIOImpl;
@@ -53,7 +54,7 @@ public final class GogoConsole {
         CommandProcessorImpl gogo = new CommandProcessorImpl(io);
         io.start();
         try (CommandSession session = gogo.createSession(InputStream.nullInputStream(), out, out)) {
-            inject(action, "context", context());
+            inject(action, "contexts", List.of(context()));
             inject(action, "session", karafSession(session));
             session.put("command", (Function) (same, arguments) -> action.execute());
             session.put("cat", (Function) (same, arguments) -> System.in.transferTo(System.out));

@@ -8,6 +8,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.lang.reflect.Field;
+import java.lang.reflect.ParameterizedType;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -67,7 +68,11 @@ final class Console {
         for (Field field : fields(type)) {
             if (field.isAnnotationPresent(Reference.class)) {
                 field.setAccessible(true);
-                field.set(action, container.find(field.getType()).orElse(null));
+                field.set(
+                        action,
+                        field.getGenericType() instanceof ParameterizedType list
+                                ? List.of(container.get((Class<?>) list.getActualTypeArguments()[0]))
+                                : container.find(field.getType()).orElse(null));
             }
         }
         PrintStream original = System.out;

@@ -46,6 +46,9 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.beans.factory.DisposableBean;
 import org.springframework.boot.Banner;
 import org.springframework.boot.autoconfigure.EnableAutoConfiguration;
+import org.springframework.boot.availability.ApplicationAvailability;
+import org.springframework.boot.availability.LivenessState;
+import org.springframework.boot.availability.ReadinessState;
 import org.springframework.boot.builder.SpringApplicationBuilder;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.boot.health.contributor.Status;
@@ -130,11 +133,15 @@ class StarterTest {
                             == 1);
             HealthIndicator health = context.getBean("annulusHealthIndicator", HealthIndicator.class);
             assertEquals(Status.UP, health.health().getStatus());
+            ApplicationAvailability probes = context.getBean(ApplicationAvailability.class);
+            assertEquals(ReadinessState.ACCEPTING_TRAFFIC, probes.getReadinessState());
             threadsTakeTurns(context.getBean(Locks.class).get("a"));
 
             Annulus annulus = context.getBean(AnnulusNode.class).annulus();
             drainWaitsForTheHolder(annulus, context.getBean(Locks.class).get("a"));
             assertEquals(Status.DOWN, health.health().getStatus());
+            assertEquals(ReadinessState.REFUSING_TRAFFIC, probes.getReadinessState());
+            assertEquals(LivenessState.CORRECT, probes.getLivenessState());
             annulus.undoDrain();
             Await.until("the node serves", () -> annulus.status().serving());
         }

@@ -1,0 +1,75 @@
+package io.annulus.embedded;
+
+import io.annulus.shell.Console;
+import io.annulus.shell.Installation;
+import io.annulus.shell.doctor.Host;
+import io.annulus.shell.osgi.NodeAction;
+import io.annulus.shell.osgi.SystemHost;
+import io.annulus.shell.osgi.WaitingNode;
+import io.annulus.support.config.Configuration;
+import java.io.PrintStream;
+import java.lang.management.ManagementFactory;
+import java.lang.management.MemoryUsage;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+
+/** An embedded node as one call of a command sees it. That command's thread. */
+final class CommandTarget extends WaitingNode {
+
+    private final Configuration settings;
+    private final List<Object> services;
+
+    /** @param columns the width of the client's terminal, or 0 */
+    CommandTarget(Configuration settings, List<Object> services, int columns) {
+        super(new ClientConsole(columns), WAIT_SECONDS);
+        this.settings = settings;
+        this.services = services;
+    }
+
+    /** Runs a command line and returns its exit code. */
+    int run(List<String> words, PrintStream out) throws Exception {
+        if (words.isEmpty() || Set.of("help", "--help").contains(words.get(0))) {
+            if (words.size() > 1) {
+                return run(List.of(words.get(1), "--help"), out);
+            }
+            CommandTable.printHelp(out);
+            return 0;
+        }
+        NodeAction command = CommandTable.create(words.get(0));
+        return CommandParser.parse(command, words.subList(1, words.size()), out) ? command.runOn(this, out) : 0;
+    }
+
+    @Override
+    public <T> Optional<T> now(Class<T> service) {
+        return services.stream().filter(service::isInstance).map(service::cast).findFirst();
+    }
+
+    @Override
+    public Host host() {
+        return new SystemHost(settings);
+    }
+
+    @Override
+    public Installation installation() {
+        MemoryUsage heap = ManagementFactory.getMemoryMXBean().getHeapMemoryUsage();
+        String version =
+                Objects.requireNonNullElse(getClass().getPackage().getImplementationVersion(), "(unknown version)");
+        return new Installation(
+                Map.of("io.annulus.embedded", version),
+                "Java " + Runtime.version() + ", embedded",
+                ManagementFactory.getRuntimeMXBean().getUptime(),
+                heap.getUsed(),
+                heap.getMax());
+    }
+
+    private record ClientConsole(int columns) implements Console {
+        @Override
+        public void pause(long millis) throws InterruptedException {
+            TimeUnit.MILLISECONDS.sleep(millis);
+        }
+    }
+}
