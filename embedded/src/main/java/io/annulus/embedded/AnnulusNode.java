@@ -62,6 +62,7 @@ import io.annulus.support.config.keys.ReplicationKeys;
 import io.annulus.support.config.keys.RingKeys;
 import io.annulus.support.config.keys.StorageKeys;
 import io.annulus.support.config.keys.TransportKeys;
+import io.annulus.support.loop.LoopCall;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.aeron.AeronMessenger;
@@ -338,6 +339,7 @@ public final class AnnulusNode implements AutoCloseable {
 
     /** What does not end in time is told so when the request path closes; what is in memory then is in the log, too. */
     private void drain() {
+        LoopCall.awaitBriefly(runtime.loop(), rings.handOver(), rings.handOverSeconds(), "The handover");
         replication
                 .drainToStop(DRAIN_MILLIS)
                 .toCompletableFuture()

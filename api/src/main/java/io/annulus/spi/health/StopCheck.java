@@ -8,6 +8,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Leavers;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ final class StopCheck {
     private final NodeId self;
     private final List<KeyspaceSettings> keyspaces;
     private final boolean isAdmitted;
+    private final boolean isDisposable;
 
     /** The other members that are down, suspect, in maintenance or without their data. */
     private final Set<NodeId> unavailable = new TreeSet<>();
@@ -33,6 +35,8 @@ final class StopCheck {
     StopCheck(Annulus annulus, Ring ring) {
         this.ring = ring;
         this.self = annulus.status().self().node();
+        this.isDisposable =
+                new Disposables(ring.agreed()).include(annulus.status().self().storeId());
         this.keyspaces = annulus.keyspaces();
         List<MemberView> views = annulus.members();
         Owners owners = Owners.of(ring, views);
@@ -58,7 +62,11 @@ final class StopCheck {
                 .filter(job -> !job.paused() && participants().contains(self))
                 .ifPresent(job -> found.add(
                         "job " + job.id() + " is changing the ring; wait for it with kv:job --follow " + job.id()));
-        if (isAdmitted && ring.owningMembers() > 0) {
+        if (isDisposable && ring.owningMembers() > 1) {
+            if (!unavailable.isEmpty()) {
+                found.add("the node cannot hand over its data" + advice());
+            }
+        } else if (isAdmitted && ring.owningMembers() > 0) {
             keyspaces.stream()
                     .filter(this::needsThisNode)
                     .forEach(keyspace -> found.add(
