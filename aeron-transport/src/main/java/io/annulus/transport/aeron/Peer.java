@@ -28,6 +28,9 @@ final class Peer {
     private static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final int BATCH = 64;
 
+    /** An unused stream whose receiver has gone is closed after this long, however long the idle time is. */
+    private static final long GONE_NANOS = TimeUnit.SECONDS.toNanos(15);
+
     /** A long frame may take long, as long as its parts go on going. */
     private static final long PROGRESS_NANOS = TimeUnit.SECONDS.toNanos(5);
 
@@ -441,7 +444,8 @@ final class Peer {
 
     /** Whether nothing was sent for so long, and nothing waits. */
     boolean isIdle(long nowNanos, long idleNanos) {
-        return !hasWork() && nowNanos - usedNanos > idleNanos;
+        boolean isConnected = publication != null && publication.isConnected();
+        return !hasWork() && nowNanos - usedNanos > (isConnected ? idleNanos : Math.min(idleNanos, GONE_NANOS));
     }
 
     private void closePublication() {

@@ -1,8 +1,11 @@
 package io.annulus.transport.aeron;
 
 import io.aeron.driver.NameResolverAgent;
+import io.annulus.support.config.keys.TransportKeys;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
+import java.util.Collections;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
@@ -37,7 +40,9 @@ final class PeerNames implements NameResolverAgent, AutoCloseable {
     private final Directory directory;
     private final ThreadPoolExecutor threads;
     private final Map<String, Future<InetAddress>> asking = new ConcurrentHashMap<>();
-    private final Map<String, InetAddress> known = new ConcurrentHashMap<>();
+
+    /** The least recently used first. Peers come and go under new names, so it keeps no more than a node can reach. */
+    private final Map<String, InetAddress> known = Collections.synchronizedMap(new LinkedHashMap<>(16, 0.75f, true));
 
     /** @param owner tells its threads apart from those of others */
     PeerNames(Directory directory, String owner) {
@@ -53,7 +58,12 @@ final class PeerNames implements NameResolverAgent, AutoCloseable {
 
     /** Takes note of an address that was found otherwise. */
     void know(String name, InetAddress address) {
-        known.put(name, address);
+        synchronized (known) {
+            known.put(name, address);
+            if (known.size() > TransportKeys.MAX_PEERS) {
+                known.remove(known.keySet().iterator().next());
+            }
+        }
     }
 
     /** Null when it is not known, which the driver takes for a peer that cannot be reached now. */
@@ -75,7 +85,7 @@ final class PeerNames implements NameResolverAgent, AutoCloseable {
 
     private InetAddress ask(String name) {
         try {
-            found(name).ifPresent(address -> known.put(name, address));
+            found(name).ifPresent(address -> know(name, address));
             return known.get(name);
         } finally {
             asking.remove(name);

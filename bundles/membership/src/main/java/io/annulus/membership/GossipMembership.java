@@ -161,6 +161,7 @@ public final class GossipMembership implements Membership, Presence, RingFollowe
     public void follow(Ring ring) {
         if (!closed) {
             timePoll.onRing(ring);
+            protocol.peers().follow(ring);
             seeds.alsoSeek(() -> ring.members().stream()
                     .filter(owner -> member(owner.node()).isEmpty())
                     .map(RingMember::endpoint)

@@ -45,6 +45,7 @@ final class GossipProtocol {
     private final SelfState self;
     private final NameDispute dispute;
     private final TableHash hash = new TableHash();
+
     private final PeerTable peers;
     private final Composer composer;
     private final SeedList seeds;
@@ -151,6 +152,7 @@ final class GossipProtocol {
         tables = 0;
         health.round(round, missedRounds);
         seeds.round(round);
+        peers.forgetDeparted(now()).forEach(watches::forget);
         surroundings.refresh();
         if (watched != surroundings.watched()) {
             watched = surroundings.watched();

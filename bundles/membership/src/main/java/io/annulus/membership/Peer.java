@@ -18,6 +18,7 @@ final class Peer {
     private MemberStatus agreed;
     private MemberStatus presumed = MemberStatus.UP;
     private long aliveNanos;
+    private boolean wasAlive;
     private MemberView upView;
 
     Peer(Member member, MemberStatus agreed, long nowNanos) {
@@ -45,6 +46,11 @@ final class Peer {
         return agreed;
     }
 
+    /** Whether this node has ever listed it as up or suspect. */
+    boolean wasAlive() {
+        return wasAlive;
+    }
+
     boolean isPresumed() {
         return presumed != MemberStatus.UP;
     }
@@ -57,6 +63,7 @@ final class Peer {
     void become(Member state, MemberStatus status) {
         member = state;
         agreed = status;
+        wasAlive |= status != MemberStatus.DOWN;
         upView = new MemberView(state, MemberStatus.UP, 0);
     }
 

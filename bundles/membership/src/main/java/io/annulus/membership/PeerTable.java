@@ -7,6 +7,7 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.MembershipListener;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.Gossip;
+import io.annulus.api.ring.Ring;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -55,6 +56,7 @@ final class PeerTable {
     private final MembershipListener changes;
     private final TableHash hash;
     private final Roster roster = new Roster();
+    private final Departed departed = new Departed();
     private final Map<NodeId, Peer> byName = new HashMap<>();
     private final Map<Endpoint, Peer> byEndpoint = new HashMap<>();
     private Optional<Peer> lastArranged = Optional.empty();
@@ -83,7 +85,8 @@ final class PeerTable {
     Learned learn(Member state, MemberStatus claimed, Source source, long nowNanos) {
         Peer peer = byName.get(state.node());
         if (peer == null) {
-            return add(state, claimed, source, nowNanos);
+            boolean isGone = claimed == MemberStatus.DOWN && !departed.isNeeded(state);
+            return isGone ? Learned.NOTHING : add(state, claimed, source, nowNanos);
         }
         if (state.equals(peer.member())) {
             return compare(peer, claimed, source, nowNanos);
@@ -180,6 +183,22 @@ final class PeerTable {
                 .max(Comparator.comparing(peer -> peer.view(nowNanos).silentMillis()));
         dead.ifPresent(peer -> forget(peer, nowNanos));
         return dead.isPresent();
+    }
+
+    void follow(Ring ring) {
+        departed.follow(ring);
+    }
+
+    /** Removes and returns the peers that have gone for good. */
+    List<Peer> forgetDeparted(long nowNanos) {
+        if (roster.notUp().isEmpty()) {
+            return List.of();
+        }
+        List<Peer> gone = roster.notUp().stream()
+                .filter(peer -> departed.includes(peer, nowNanos))
+                .toList();
+        gone.forEach(peer -> forget(peer, nowNanos));
+        return gone;
     }
 
     private void forget(Peer peer, long nowNanos) {

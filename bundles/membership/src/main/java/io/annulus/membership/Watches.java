@@ -104,6 +104,10 @@ final class Watches {
         }
     }
 
+    void forget(Peer peer) {
+        watches.remove(peer.node());
+    }
+
     /** A member was suspected, and lived. */
     void refuted(NodeId node) {
         Watch watch = watches.get(node);

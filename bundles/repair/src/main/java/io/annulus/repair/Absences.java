@@ -6,6 +6,7 @@ import io.annulus.support.peer.Peers;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /**
  * Which members have been believed down for so long that nothing is expected of them. One that is silent for a moment, or was not
@@ -26,6 +27,11 @@ final class Absences {
     /** Looks at the members of the ring, which must happen often. */
     void look(List<RingMember> members, long nanos) {
         nowNanos = nanos;
+        if (!downSinceNanos.isEmpty()) {
+            downSinceNanos
+                    .keySet()
+                    .retainAll(members.stream().map(RingMember::node).collect(Collectors.toSet()));
+        }
         for (RingMember member : members) {
             if (peers.isReachable(member)) {
                 downSinceNanos.remove(member.node());

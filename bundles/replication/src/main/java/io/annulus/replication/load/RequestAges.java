@@ -30,6 +30,7 @@ public final class RequestAges {
     }
 
     private final Map<NodeId, Base> senders = new HashMap<>();
+    private long prunedNanos;
 
     /**
      * The milliseconds that are left for a request, by this node's knowledge; 0 or less when nobody waits for its answer.
@@ -39,6 +40,10 @@ public final class RequestAges {
     public long leftMillis(NodeId from, long requestId, TimeLeft left, long nowNanos) {
         if (!left.isLimited()) {
             return left.millis();
+        }
+        if (Math.abs(nowNanos - prunedNanos) > 2 * WINDOW_NANOS) {
+            prunedNanos = nowNanos;
+            senders.values().removeIf(old -> nowNanos - old.beginNanos > 2 * WINDOW_NANOS);
         }
         Base base = senders.get(from);
         if (base == null) {

@@ -5,7 +5,6 @@ import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
-import io.annulus.api.message.Gossip;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.support.loop.Backoff;
@@ -62,7 +61,7 @@ final class Restarts {
         } else if (hasReturned) {
             node.loop().schedule(0, () -> resend(member.node(), 0));
         }
-        if (known.size() > Gossip.MAX_MEMBERS) {
+        if (known.size() > node.membership().members().size()) {
             known.keySet().removeIf(other -> node.membership().member(other).isEmpty());
         }
     }

@@ -46,6 +46,10 @@ final class HintClearance {
         Set<NodeId> missing = node.hintHolders();
         // From the switch on, a new member relies on being waited for.
         node.ring().current().ifPresent(ring -> ring.targetMembers().forEach(member -> missing.add(member.node())));
+        clearNanos
+                .keySet()
+                .removeIf(holder -> !missing.contains(holder)
+                        && node.membership().member(holder).isEmpty());
         missing.removeIf(holder -> clearNanos.containsKey(holder) && clearNanos.get(holder) - nanos >= 0);
         return missing;
     }
