@@ -213,9 +213,14 @@ public final class AeronMessenger implements Messenger, Network, AutoCloseable {
         return capacity.shortagesFor(members);
     }
 
-    /** Reports a messenger that can no longer send or receive. Any thread. */
+    /** Reports a messenger that can no longer send or receive, and paths that are too narrow. Any thread. */
     public List<Problem> problems() {
-        return closed || failed ? List.of(STOPPED) : List.of();
+        return closed || failed ? List.of(STOPPED) : aeron.sockets().mtus().problems();
+    }
+
+    @Override
+    public Map<Endpoint, Integer> pathMtus() {
+        return aeron.sockets().mtus().snapshot();
     }
 
     /** What was sent, received and dropped. */

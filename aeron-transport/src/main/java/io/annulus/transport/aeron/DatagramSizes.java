@@ -1,6 +1,5 @@
 package io.annulus.transport.aeron;
 
-import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
 import io.annulus.transport.seal.Sealing;
 import io.annulus.transport.seal.Segments;
@@ -13,12 +12,12 @@ import org.slf4j.LoggerFactory;
 /**
  * The lengths of a node's datagrams before encryption.
  *
- * @param controlBytes the limit of the control stream, which must pass even where jumbo frames were configured by mistake
- * @param shortBytes the limit of an ordinary datagram, and of each of Aeron's frames
- * @param longBytes the limit of a long datagram; equal to {@code shortBytes} if the node sends none
- * @param isSegmented whether a long datagram travels as segments, and not as one packet
+ * @param frameBytes the limit of each of Aeron's frames, of the control stream's datagrams, and of all datagrams until the path is probed
+ * @param shortBytes the limit of an ordinary datagram on the widest path
+ * @param isSegmented whether long datagrams travel as segments
+ * @param isLoopback whether long datagrams travel as one packet, and paths are not probed
  */
-record DatagramSizes(int controlBytes, int shortBytes, int longBytes, boolean isSegmented) {
+record DatagramSizes(int frameBytes, int shortBytes, boolean isSegmented, boolean isLoopback) {
 
     /** The tag on the status messages of a node that joins segments and acknowledges sparse streams. Earlier releases send no tag and ignore it. */
     static final long JOINS_SEGMENTS = 1;
@@ -26,21 +25,24 @@ record DatagramSizes(int controlBytes, int shortBytes, int longBytes, boolean is
     private static final Logger LOG = LoggerFactory.getLogger(DatagramSizes.class);
     private static final int LOOPBACK_BYTES = 8 << 10;
 
+    /** Fits an MTU of 1,280 with IPv6 and encryption. A frame cannot be cut once it is in a stream, so a longer one would block that when its path shrinks. */
+    private static final int FRAME_BYTES = 1_184;
+
     /** Chooses the sizes for a bound address and the configured {@code datagram.bytes}. */
     static DatagramSizes choose(InetAddress address, int configured, boolean isSealed) {
         if (address.isLoopbackAddress() && configured == TransportConfig.USUAL_DATAGRAM) {
-            return new DatagramSizes(LOOPBACK_BYTES, LOOPBACK_BYTES, Segments.MAX_PLAIN_BYTES, false);
+            return new DatagramSizes(LOOPBACK_BYTES, LOOPBACK_BYTES, false, true);
         }
-        int control = Math.min(configured, TransportConfig.USUAL_DATAGRAM);
-        int packet = configured + Sealing.overhead();
-        return isSealed && canSegment(packet)
-                ? new DatagramSizes(control, configured, Segments.maxPlainBytes(packet), true)
-                : new DatagramSizes(control, configured, configured, false);
+        return new DatagramSizes(
+                Math.min(configured, FRAME_BYTES),
+                configured,
+                isSealed && canSegment(configured + Sealing.overhead()),
+                false);
     }
 
     private static boolean canSegment(int packetBytes) {
         try (DatagramChannel probe = DatagramChannel.open()) {
-            UdpOffload.UDP_SEGMENT.set(probe, packetBytes);
+            UdpOption.UDP_SEGMENT.set(probe, packetBytes);
             return true;
         } catch (IOException e) {
             LOG.info("UDP segmentation is off, so each packet takes a system call: {}.", e.getMessage());
@@ -48,12 +50,11 @@ record DatagramSizes(int controlBytes, int shortBytes, int longBytes, boolean is
         }
     }
 
-    int frameBytes(TrafficClass traffic) {
-        return traffic == TrafficClass.CONTROL ? controlBytes : shortBytes;
-    }
-
-    /** The longest UDP payload on the wire. */
-    int packetBytes() {
-        return (isSegmented ? shortBytes : longBytes) + Sealing.overhead();
+    /** The limit of a long datagram on a path that carries ordinary ones of the given length; that length if the node sends none. */
+    int longBytes(int pathBytes) {
+        if (isLoopback) {
+            return Segments.MAX_PLAIN_BYTES;
+        }
+        return isSegmented ? Segments.maxPlainBytes(pathBytes + Sealing.overhead()) : pathBytes;
     }
 }

@@ -125,8 +125,14 @@ final class EmbeddedAeron implements AutoCloseable {
                 LocalAddress.check(endpoint, identity.endpoint(), sealed.isPresent() || config.allowUnsealed());
         String name = "annulus-aeron-" + endpoint.port() + "-" + Long.toHexString(identity.storeId());
         Path directory = config.directory().toAbsolutePath().resolve(name);
-        EmbeddedAeron embedded =
-                new EmbeddedAeron(directory, endpoint, address, config.lengths(), sealed, new Sockets(time), stats);
+        EmbeddedAeron embedded = new EmbeddedAeron(
+                directory,
+                LocalAddress.listening(endpoint, address, sealed.isPresent()),
+                address,
+                config.lengths(),
+                sealed,
+                new Sockets(time),
+                stats);
         embedded.names.know(endpoint.host(), address);
         try {
             embedded.start(config.expectedPeers(), time, errors);
@@ -184,7 +190,7 @@ final class EmbeddedAeron implements AutoCloseable {
                 .performStorageChecks(true)
                 .lowStorageWarningThreshold(0)
                 .socketRcvbufLength(Math.max(socketBufferBytes, context.initialWindowLength()))
-                .mtuLength(sizes.controlBytes())
+                .mtuLength(sizes.frameBytes())
                 .receiverGroupTag(DatagramSizes.JOINS_SEGMENTS)
                 .errorBufferLength(ERRORS_BYTES)
                 .driverTimeoutMs(LIVENESS_MILLIS)
@@ -321,7 +327,7 @@ final class EmbeddedAeron implements AutoCloseable {
 
     /** The channel by which a peer is reached. */
     String channelTo(Endpoint peer, TrafficClass traffic, int termBytes) {
-        int mtu = Math.min(sizes.frameBytes(traffic), FrameDescriptor.computeMaxMessageLength(termBytes));
+        int mtu = Math.min(sizes.frameBytes(), FrameDescriptor.computeMaxMessageLength(termBytes));
         return "aeron:udp?endpoint=" + peer + "|term-length=" + termBytes + "|mtu=" + mtu + channelSuffix;
     }
 

@@ -4,9 +4,11 @@ import io.annulus.api.cluster.Endpoint;
 import java.io.IOException;
 import java.net.BindException;
 import java.net.DatagramSocket;
+import java.net.Inet4Address;
 import java.net.Inet6Address;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.NetworkInterface;
 import java.net.SocketException;
 import java.net.UnknownHostException;
 
@@ -40,6 +42,23 @@ final class LocalAddress {
         }
         tryToBind(endpoint, address);
         return address;
+    }
+
+    /**
+     * The address for Aeron, which takes 0.0.0.0 for IPv4 only. The IPv6 wildcard covers both families. A node without a cluster key gets it only
+     * on a host without IPv4, because its IPv6 network may not be trusted.
+     */
+    static Endpoint listening(Endpoint endpoint, InetAddress address, boolean isSealed) throws SocketException {
+        boolean isWidened = address.isAnyLocalAddress()
+                && hasRoutable(Inet6Address.class)
+                && (isSealed || !hasRoutable(Inet4Address.class));
+        return isWidened ? Endpoint.parse("[::]:" + endpoint.port()) : endpoint;
+    }
+
+    private static boolean hasRoutable(Class<? extends InetAddress> family) throws SocketException {
+        return NetworkInterface.networkInterfaces()
+                .flatMap(NetworkInterface::inetAddresses)
+                .anyMatch(own -> family.isInstance(own) && !own.isLoopbackAddress() && !own.isLinkLocalAddress());
     }
 
     /** The exception for a port or address that cannot be had. */

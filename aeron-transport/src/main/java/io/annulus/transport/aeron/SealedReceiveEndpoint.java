@@ -44,7 +44,7 @@ final class SealedReceiveEndpoint extends ReceiveEndpoint {
         super.openChannel();
         if (coalesces) {
             try {
-                UdpOffload.UDP_GRO.set(receiveDatagramChannel, 1);
+                UdpOption.UDP_GRO.set(receiveDatagramChannel, 1);
             } catch (IOException e) {
                 LOG.info(
                         "UDP receive offload is off, so each received packet takes a system call: {}.", e.getMessage());

@@ -4,6 +4,7 @@ import io.aeron.driver.MediaDriver;
 import io.aeron.driver.media.UdpChannel;
 import io.annulus.transport.frame.DroppedFrameException;
 import io.annulus.transport.seal.OutgoingSeal;
+import io.annulus.transport.seal.Sealing;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.Optional;
@@ -14,7 +15,6 @@ final class SealedSendEndpoint extends SendEndpoint {
 
     private final SealedChannels channels;
     private final OutgoingSeal seal;
-    private final int packetBytes;
 
     SealedSendEndpoint(
             UdpChannel channel,
@@ -24,7 +24,7 @@ final class SealedSendEndpoint extends SendEndpoint {
             DatagramSizes sizes,
             SealedChannels channels) {
         super(channel, status, context, sockets, sizes, channels.stats());
-        this.packetBytes = sizes.packetBytes();
+
         this.channels = channels;
         this.seal = new OutgoingSeal(channels.sealing(), channels.nanos());
     }
@@ -35,7 +35,7 @@ final class SealedSendEndpoint extends SendEndpoint {
         int length = buffer.remaining();
         long now = channels.nanos();
         seal.call(now).ifPresent(this::write);
-        Optional<ByteBuffer> sealed = seal.seal(buffer, packetBytes, now);
+        Optional<ByteBuffer> sealed = seal.seal(buffer, packetBytes(), now);
         if (sealed.isEmpty()) {
             buffer.position(buffer.limit());
             return length;
@@ -47,6 +47,11 @@ final class SealedSendEndpoint extends SendEndpoint {
     @Override
     void expectSilence() {
         seal.expectSilence();
+    }
+
+    @Override
+    int overheadBytes() {
+        return Sealing.overhead();
     }
 
     @Override

@@ -8,16 +8,19 @@ import io.aeron.driver.media.UdpChannel;
 import io.aeron.protocol.DataHeaderFlyweight;
 import io.aeron.protocol.HeaderFlyweight;
 import io.aeron.protocol.NakFlyweight;
+import io.aeron.protocol.RttMeasurementFlyweight;
 import io.aeron.protocol.SetupFlyweight;
 import io.aeron.protocol.StatusMessageFlyweight;
 import io.annulus.transport.TransportCounter;
 import io.annulus.transport.TransportStats;
-import io.annulus.transport.seal.Sealing;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
+import java.net.NoRouteToHostException;
 import java.net.PortUnreachableException;
 import java.net.StandardSocketOptions;
 import java.nio.ByteBuffer;
+import java.util.Optional;
 import org.agrona.collections.Int2ObjectHashMap;
 import org.agrona.concurrent.NanoClock;
 import org.agrona.concurrent.UnsafeBuffer;
@@ -36,11 +39,15 @@ class SendEndpoint extends SendChannelEndpoint {
     /** Holds the windows of a nearby peer, because segmented sends fill the buffer faster than a device drains it. */
     private static final int SEND_BUFFER_BYTES = 512 << 10;
 
+    /** Every path carries this UDP payload. */
+    private static final int SAFE_BYTES = 512;
+
     private final Sockets sockets;
     private final DatagramSizes sizes;
     private final TransportStats stats;
     private final DatagramLimit limit;
     private final LossBackoff backoff;
+    private final PathSearch path;
     private final NanoClock clock;
     private final Sockets.Readiness readiness = new Sockets.Readiness();
 
@@ -50,8 +57,14 @@ class SendEndpoint extends SendChannelEndpoint {
     /** Setup frames have their session and stream ids at the same offsets as data frames. */
     private final DataHeaderFlyweight header = new DataHeaderFlyweight();
 
-    /** Whether the socket has sent a long datagram since its last error, and so has the options for that. */
-    private boolean isPrepared;
+    /** Empty on loopback, and until the socket is open. */
+    private Optional<PathProbes> probes = Optional.empty();
+
+    /** The length at which the socket cuts what it sends, or 0. */
+    private int segmentBytes;
+
+    private boolean isSendingProbe;
+    private boolean peerTakesLong;
 
     private boolean hasLoggedRefusal;
 
@@ -68,7 +81,8 @@ class SendEndpoint extends SendChannelEndpoint {
         this.clock = context.senderCachedNanoClock();
         this.sizes = sizes;
         this.stats = stats;
-        this.limit = new DatagramLimit(sizes.shortBytes());
+        this.limit = new DatagramLimit(sizes.frameBytes());
+        this.path = new PathSearch(sizes.frameBytes(), sizes.shortBytes(), clock.nanoTime());
         this.backoff = new LossBackoff(clock.nanoTime());
     }
 
@@ -77,6 +91,15 @@ class SendEndpoint extends SendChannelEndpoint {
         super.openChannel();
         readiness.isOfPeer = true;
         sockets.register(receiveDatagramChannel, readiness);
+        if (!sizes.isLoopback()) {
+            probes = Optional.of(new PathProbes(this, sendDatagramChannel, path, sockets.mtus()));
+        }
+    }
+
+    @Override
+    public void close() {
+        probes.ifPresent(PathProbes::close);
+        super.close();
     }
 
     @Override
@@ -116,9 +139,10 @@ class SendEndpoint extends SendChannelEndpoint {
         if (header.headerType() == HeaderFlyweight.HDR_TYPE_SETUP) {
             // Aeron announces the current datagram limit, and a receiver refuses one above its window.
             SetupFlyweight setup = new SetupFlyweight(header);
-            setup.mtuLength(Math.min(setup.mtuLength(), sizes.shortBytes()));
+            setup.mtuLength(Math.min(setup.mtuLength(), sizes.frameBytes()));
         }
         outflow.onActivity(clock.nanoTime());
+        path.onSent(length);
         int sent = transmit(buffer);
         if (sent != length) {
             sockets.retrySoon();
@@ -151,31 +175,69 @@ class SendEndpoint extends SendChannelEndpoint {
         return write(buffer);
     }
 
+    /** What {@link #transmit} adds to a datagram. */
+    int overheadBytes() {
+        return 0;
+    }
+
+    /** The UDP payload above which the current datagram must be cut into segments. */
+    final int packetBytes() {
+        return sizes.isSegmented() && !isSendingProbe ? path.bytes() + overheadBytes() : Integer.MAX_VALUE;
+    }
+
+    /** Sends a datagram as one packet, even if the path may be too narrow for it. */
+    final void sendProbe(ByteBuffer probe) {
+        isSendingProbe = true;
+        try {
+            transmit(probe);
+        } finally {
+            isSendingProbe = false;
+        }
+    }
+
     /** Writes bytes to the socket unchanged. */
     final int write(ByteBuffer buffer) {
-        boolean isLong = buffer.remaining() > sizes.shortBytes() + Sealing.overhead();
-        if (!isLong && !isPrepared || !sendDatagramChannel.isConnected()) {
-            return super.send(buffer);
+        if (!sendDatagramChannel.isConnected()) {
+            return 0;
         }
+        int length = buffer.remaining();
+        boolean isLong = !isSendingProbe && length > path.bytes() + overheadBytes();
         try {
+            if (!isLong && length > segmentBytes) {
+                segmentAt(0);
+            }
             return isLong ? writeLong(buffer) : sendDatagramChannel.write(buffer);
         } catch (PortUnreachableException e) {
             // The peer is down, and may return with another release.
-            limit.set(sizes.shortBytes());
+            peerTakesLong = false;
+            limit.set(path.bytes());
             return 0;
         } catch (IOException e) {
-            onRefusal(e);
-            return isLong ? 0 : super.send(buffer);
+            if (!isSendingProbe && length > SAFE_BYTES) {
+                path.onLoss();
+            }
+            if (isLong || segmentBytes > 0) {
+                onRefusal(e);
+            }
+            // The error may be the ICMP reply to an earlier packet. Aeron reports one that a short datagram meets
+            // again.
+            return length > SAFE_BYTES ? 0 : super.send(buffer);
+        }
+    }
+
+    private void segmentAt(int bytes) throws IOException {
+        if (bytes != segmentBytes) {
+            sendDatagramChannel.setOption(StandardSocketOptions.SO_SNDBUF, SEND_BUFFER_BYTES);
+            UdpOption.UDP_SEGMENT.set(sendDatagramChannel, bytes);
+            segmentBytes = bytes;
         }
     }
 
     private int writeLong(ByteBuffer buffer) throws IOException {
         backoff.onLongDatagram();
-        if (!isPrepared && sizes.isSegmented()) {
-            sendDatagramChannel.setOption(StandardSocketOptions.SO_SNDBUF, SEND_BUFFER_BYTES);
-            UdpOffload.UDP_SEGMENT.set(sendDatagramChannel, sizes.packetBytes());
+        if (sizes.isSegmented()) {
+            segmentAt(packetBytes());
         }
-        isPrepared = true;
         int sent = sendDatagramChannel.write(buffer);
         if (sent == 0) {
             // The link is the bottleneck, and each further attempt would encrypt the whole datagram again.
@@ -194,10 +256,7 @@ class SendEndpoint extends SendChannelEndpoint {
             LOG.info("Long datagrams to {} are paused, because a send failed: {}.", connectAddress, cause.getMessage());
         }
         try {
-            if (isPrepared && sizes.isSegmented()) {
-                UdpOffload.UDP_SEGMENT.set(sendDatagramChannel, 0);
-            }
-            isPrepared = false;
+            segmentAt(0);
         } catch (IOException e) {
             errorHandler.onError(e);
         }
@@ -205,7 +264,7 @@ class SendEndpoint extends SendChannelEndpoint {
 
     private void pause(TransportCounter reason) {
         backoff.onLoss(clock.nanoTime());
-        if (limit.set(sizes.shortBytes())) {
+        if (limit.set(path.bytes())) {
             stats.count(reason);
         }
     }
@@ -217,7 +276,17 @@ class SendEndpoint extends SendChannelEndpoint {
             return null;
         }
         readiness.isReadable = false;
-        return super.receive(buffer);
+        try {
+            return receiveDatagramChannel.isOpen()
+                    ? (InetSocketAddress) receiveDatagramChannel.receive(buffer.clear())
+                    : null;
+        } catch (NoRouteToHostException e) {
+            throw new UncheckedIOException(e);
+        } catch (IOException e) {
+            // An ICMP reply: the port is closed, or a packet was too long. The peer's silence or its NAK follows.
+            LOG.debug("A packet to {} was rejected.", connectAddress, e);
+            return null;
+        }
     }
 
     @Override
@@ -232,9 +301,29 @@ class SendEndpoint extends SendChannelEndpoint {
             outflow.onStatusMessage(message, clock.nanoTime());
         }
         onHeard();
-        boolean peerTakesLong = !sizes.isSegmented() || message.groupTag() == DatagramSizes.JOINS_SEGMENTS;
-        limit.set(peerTakesLong && backoff.allowsLong(clock.nanoTime()) ? sizes.longBytes() : sizes.shortBytes());
+        peerTakesLong = !sizes.isSegmented() || message.groupTag() == DatagramSizes.JOINS_SEGMENTS;
+        updateLimit();
         super.onStatusMessage(message, buffer, length, from, conductor);
+        // Flags mark a stream that the peer has lost or ended.
+        if (probes.isPresent() && message.flags() == 0) {
+            probes.get().onHeard(message.sessionId(), message.streamId(), clock.nanoTime());
+        }
+    }
+
+    @Override
+    public void onRttMeasurement(
+            RttMeasurementFlyweight message, UnsafeBuffer buffer, int length, InetSocketAddress from) {
+        if (probes.isPresent() && (message.flags() & RttMeasurementFlyweight.REPLY_FLAG) == 0) {
+            onHeard();
+            probes.get().onAnswer(message.echoTimestampNs(), clock.nanoTime());
+            updateLimit();
+        } else {
+            super.onRttMeasurement(message, buffer, length, from);
+        }
+    }
+
+    private void updateLimit() {
+        limit.set(peerTakesLong && backoff.allowsLong(clock.nanoTime()) ? sizes.longBytes(path.bytes()) : path.bytes());
     }
 
     /** Pauses first, so that the retransmission already uses short datagrams. */
@@ -246,6 +335,8 @@ class SendEndpoint extends SendChannelEndpoint {
             outflow.beforeNak(clock.nanoTime());
         }
         super.onNakMessage(message, buffer, length, from);
+        path.onLoss();
+        probes.ifPresent(prober -> prober.onHeard(message.sessionId(), message.streamId(), clock.nanoTime()));
     }
 
     @Override

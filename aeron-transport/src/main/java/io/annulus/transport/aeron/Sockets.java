@@ -46,6 +46,7 @@ final class Sockets implements AutoCloseable {
     private final Selector selector;
     private final ResolverIdle resolver = new ResolverIdle(this::onResolved);
     private final Flows flows;
+    private final PathMtus mtus = new PathMtus();
     private long selectedNanos;
     private long turnNanos;
     private long sleepLimitNanos;
@@ -99,6 +100,11 @@ final class Sockets implements AutoCloseable {
 
     Flows flows() {
         return flows;
+    }
+
+    /** Any thread. */
+    PathMtus mtus() {
+        return mtus;
     }
 
     ResolverIdle resolver() {

@@ -12,6 +12,7 @@ import io.annulus.transport.seal.ClusterKey;
 import io.annulus.transport.seal.Keyring;
 import io.annulus.transport.seal.Sealing;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +33,7 @@ class SegmentationTest extends OnTwoNodes {
     private final Random values = new Random(1);
 
     private Wire wire;
+    private boolean isSealed = true;
 
     @Test
     void theMessagesOfATurnTakeOneSend() throws Exception {
@@ -48,6 +50,8 @@ class SegmentationTest extends OnTwoNodes {
     @Test
     void jumboPacketsHaveTheConfiguredLength() throws Exception {
         start(8_928, 1 << 20);
+        awaitMtu(8_988);
+        wire.seen.clear();
 
         transfer(wire.endpoint(), BATCH, 1_000);
 
@@ -118,6 +122,38 @@ class SegmentationTest extends OnTwoNodes {
         assertEquals(0, two.count(TransportCounter.AERON_ERRORS));
     }
 
+    @Test
+    void encryptedMessagesInFlightPassAPathThatShrinksInSilence() throws Exception {
+        assertFollowsThePath(1_436, 1_276);
+    }
+
+    @Test
+    void unencryptedMessagesInFlightPassAPathThatShrinksInSilence() throws Exception {
+        isSealed = false;
+        assertFollowsThePath(1_404, 1_276);
+    }
+
+    private void assertFollowsThePath(int wide, int narrow) throws Exception {
+        start(DATAGRAM, 1 << 20);
+        awaitMtu(wide);
+
+        wire.change(packet -> packet.length > 1_280 - 28 ? List.of() : List.of(packet));
+        time.moveOn(TimeUnit.SECONDS.toNanos(1));
+        transfer(wire.endpoint(), 100, 10);
+        transfer(wire.endpoint(), 5, 4_000);
+
+        awaitMtu(narrow);
+        assertEquals(List.of(), one.messenger.problems());
+    }
+
+    private void awaitMtu(int bytes) throws Exception {
+        Map<Endpoint, Integer> expected = Map.of(wire.endpoint(), bytes);
+        for (int i = 0; i < 20_000 && !expected.equals(one.messenger.pathMtus()); i++) {
+            transfer(wire.endpoint(), 1, 10);
+        }
+        assertEquals(expected, one.messenger.pathMtus());
+    }
+
     private long segmentedSent() throws Exception {
         return one.loop.call(() -> one.count(TransportCounter.SEGMENTED_SENT));
     }
@@ -149,7 +185,8 @@ class SegmentationTest extends OnTwoNodes {
         TestNode node = new TestNode(
                 TestNode.config("test", directory, lengths, 64 << 20, 30_000, false),
                 TestNode.identity(name, port),
-                Optional.of(new Keyring(List.of(new ClusterKey(new byte[ClusterKey.BYTES])))),
+                Optional.of(new Keyring(List.of(new ClusterKey(new byte[ClusterKey.BYTES]))))
+                        .filter(keys -> isSealed),
                 time);
         open.add(node);
         return node;

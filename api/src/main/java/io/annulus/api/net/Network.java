@@ -1,5 +1,6 @@
 package io.annulus.api.net;
 
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.runtime.Stage;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +15,11 @@ public interface Network {
 
     /** The traffic of each recently active peer, by traffic class. Call it on the event loop. */
     List<PeerTraffic> peers();
+
+    /** The longest IP packet in use for each connected peer whose path has been probed, in bytes. Loopback is not probed. Any thread may call. */
+    default Map<Endpoint, Integer> pathMtus() {
+        return Map.of();
+    }
 
     /** The send queues of each traffic class. Call it on the event loop. */
     default List<Stage> stages() {

@@ -1,5 +1,6 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.net.Network;
 import io.annulus.api.net.PeerTraffic;
 import io.annulus.shell.Answers;
@@ -9,6 +10,7 @@ import java.io.PrintStream;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Option;
 import org.apache.karaf.shell.api.action.lifecycle.Service;
@@ -36,15 +38,16 @@ public final class NetCommand extends ListAction {
             return;
         }
         List<PeerTraffic> peers = Answers.ask(node.loop(), network::peers, PATIENCE_MILLIS);
+        Map<Endpoint, Integer> mtus = network.pathMtus();
         printList(
                 out,
                 peers,
-                NetCommand::fields,
-                List.of("Peer", "Kind", "Sent", "Received", "Queued", "Rejected", "Round trip"),
-                NetCommand::row);
+                peer -> fields(peer, mtus),
+                List.of("Peer", "Kind", "Sent", "Received", "Queued", "Rejected", "Round trip", "MTU"),
+                peer -> row(peer, mtus));
     }
 
-    private static List<Object> row(PeerTraffic peer) {
+    private static List<Object> row(PeerTraffic peer, Map<Endpoint, Integer> mtus) {
         return List.of(
                 peer.peer(),
                 peer.kind(),
@@ -52,14 +55,18 @@ public final class NetCommand extends ListAction {
                 peer.receivedMessages() + ", " + Spans.size(peer.receivedBytes()),
                 Spans.size(peer.waitingBytes()),
                 peer.refused(),
-                peer.roundTripMicros() < 0 ? "" : peer.roundTripMicros() + " us");
+                peer.roundTripMicros() < 0 ? "" : peer.roundTripMicros() + " us",
+                Objects.toString(mtus.get(peer.peer()), ""));
     }
 
-    private static Map<String, Object> fields(PeerTraffic peer) {
+    private static Map<String, Object> fields(PeerTraffic peer, Map<Endpoint, Integer> mtus) {
         Map<String, Object> fields = new LinkedHashMap<>();
         fields.put("peer", peer.peer().toString());
         fields.put("kind", peer.kind());
         fields.putAll(peer.figures());
+        if (mtus.containsKey(peer.peer())) {
+            fields.put("pathMtuBytes", mtus.get(peer.peer()));
+        }
         return fields;
     }
 }

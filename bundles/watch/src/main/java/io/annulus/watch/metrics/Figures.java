@@ -10,6 +10,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -53,6 +54,10 @@ public record Figures(
             Optional<StorageEngine> storage,
             Optional<Network> network,
             Optional<Regions> regions) {
+        Map<String, Long> reported =
+                new HashMap<>(runtime.map(node -> node.problems().metrics()).orElse(Map.of()));
+        network.flatMap(transport -> transport.pathMtus().values().stream().min(Integer::compare))
+                .ifPresent(least -> reported.put(TransportMetrics.PATH_MTU, (long) least));
         return new Figures(
                 annulus,
                 network.map(Network::clusterName).orElse(""),
@@ -62,7 +67,7 @@ public record Figures(
                 runtime.flatMap(node -> network.flatMap(transport -> LoopProbe.ask(node.loop(), transport::peers)))
                         .orElse(List.of()),
                 regions.map(Regions::links).orElse(List.of()),
-                runtime.map(node -> node.problems().metrics()).orElse(Map.of()));
+                reported);
     }
 
     /** The name of the node's own region; empty while its ring has no link. */

@@ -17,6 +17,8 @@ final class TransportMetrics {
     /** Each peer is a time series of its own, and clusters may have a thousand. */
     private static final int MOST_PEERS = 50;
 
+    static final String PATH_MTU = "path.mtu.bytes";
+
     static final List<Metric> ALL = List.of(
             gauge(
                     "annulus_peer_round_trip_seconds",
@@ -25,6 +27,10 @@ final class TransportMetrics {
                             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
                             .limit(MOST_PEERS)
                             .map(entry -> Sample.of(entry.getValue() / 1e6, "peer", entry.getKey()))),
+            gauge(
+                    "annulus_path_mtu_bytes",
+                    "Longest IP packet in use on the narrowest path to a peer, as found by probing.",
+                    Metric.reported(PATH_MTU)),
             gauge(
                     "annulus_waiting_bytes",
                     "Bytes queued for sending to peers, by message kind.",

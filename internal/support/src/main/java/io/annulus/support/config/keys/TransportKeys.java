@@ -44,8 +44,8 @@ public final class TransportKeys {
             "datagram.bytes",
             Types.where(Types.ints(Unit.BYTES, 512, 8928), "a multiple of 32", bytes -> bytes % 32 == 0),
             "1408",
-            "Maximum payload of a datagram. Keep it at least 60 bytes below the network's MTU, which is "
-                    + "1500 on Ethernet, 9000 with jumbo frames, and less in tunnels.");
+            "Maximum payload of a datagram. Probing lowers it for each peer to fit path MTUs from 1280 on. "
+                    + "Raise it for jumbo frames. On a narrower path, keep it at least 80 bytes below the MTU.");
 
     public static final Setting<Integer> MAX_MESSAGE_BYTES = FILE.declare(
             "max.message.bytes",

@@ -7,18 +7,28 @@ import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.nio.channels.DatagramChannel;
 
-/** Linux's socket options for UDP segmentation. The JDK has no names for them, so they are set through {@code sun.nio.ch}. */
-enum UdpOffload {
+/** Linux's socket options for UDP segmentation and IP fragmentation. The JDK has no names for them, so they are set through {@code sun.nio.ch}. */
+enum UdpOption {
     /** The kernel or the device cuts each send into packets of this length; 0 turns that off. Since Linux 4.18. */
-    UDP_SEGMENT(103),
+    UDP_SEGMENT(17, 103),
     /** With 1, a read may return several packets of one sender. Since Linux 5.0. */
-    UDP_GRO(104);
+    UDP_GRO(17, 104),
+    /** What happens to an IPv4 packet above the MTU that the kernel knows for its route. */
+    IP_MTU_DISCOVER(0, 10),
+    /** The same for IPv6. */
+    IPV6_MTU_DISCOVER(41, 23);
 
-    private static final int SOL_UDP = 17;
+    /** {@code IP_PMTUDISC_WANT}, the default: the kernel fragments it. */
+    static final int MAY_FRAGMENT = 1;
 
+    /** {@code IP_PMTUDISC_DO}: the send fails. */
+    static final int NEVER_FRAGMENT = 2;
+
+    private final int level;
     private final int number;
 
-    UdpOffload(int number) {
+    UdpOption(int level, int number) {
+        this.level = level;
         this.number = number;
     }
 
@@ -39,7 +49,7 @@ enum UdpOffload {
                             boolean.class);
             setter.setAccessible(true);
             Object descriptor = internal("SelChImpl").getMethod("getFD").invoke(socket);
-            setter.invoke(null, descriptor, false, SOL_UDP, number, value, false);
+            setter.invoke(null, descriptor, false, level, number, value, false);
         } catch (InvocationTargetException e) {
             throw new IOException("the kernel refuses " + this + ": " + e.getCause(), e);
         } catch (ReflectiveOperationException
