@@ -718,4 +718,8 @@
     </group>
     <data name="note" id="16" type="Text"/>
   </sbe:message>
+
+  <sbe:message name="SlowDisk" id="190" description="The sender's disk is slow or hung">
+    <field name="validMillis" id="1" type="int32"/>
+  </sbe:message>
 </sbe:messageSchema>

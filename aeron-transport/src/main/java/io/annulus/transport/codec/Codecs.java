@@ -55,6 +55,7 @@ final class Codecs {
             case ECHO_REPLY -> new ReportCodec.OfEchoReply();
             case WITNESS_REQUEST -> new WitnessCodec.OfWitnessRequest();
             case WITNESS_REPLY -> new WitnessCodec.OfWitnessReply();
+            case SLOW_DISK -> new SlowDiskCodec();
             case DOUBT_REQUEST -> new RangeCodec.OfDoubtRequest();
             case DOUBT_REPLY -> new RangeCodec.OfDoubtReply();
             case HANDOVER_REQUEST -> new RangeCodec.OfHandoverRequest();

@@ -13,7 +13,7 @@ public record Problem(String kind, Impact impact, String message) {
 
     /** The event loop has died, or has been in one task for seconds. */
     public static final String LOOP = "loop";
-    /** The transport has stopped, so the node cannot send or receive. */
+    /** The transport has stopped, so the node cannot send or receive, or the path to a peer is too narrow for its packets. */
     public static final String TRANSPORT = "transport";
     /** A component or bundle of the node in Karaf is starting, has failed or is missing. */
     public static final String COMPONENT = "component";
@@ -29,6 +29,9 @@ public record Problem(String kind, Impact impact, String message) {
     public static final String READS = "reads";
     /** The storage rejects writes or lacks a resource, such as disk space. */
     public static final String STORAGE = "storage";
+
+    /** The disk syncs slowly or not at all. */
+    public static final String SLOW_DISK = "slow-disk";
     /** Ranges of the disk are corrupt and not yet repaired. */
     public static final String CORRUPTION = "corruption";
     /** Hinted handoff makes no progress for an owner. */

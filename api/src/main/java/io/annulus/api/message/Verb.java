@@ -146,6 +146,8 @@ public enum Verb {
     FOUNDING_REQUEST(TrafficKind.CONTROL),
     /** The node would let a ring be founded. */
     FOUNDING_REPLY(TrafficKind.CONTROL),
+    /** A node announces that its disk is slow or hung. */
+    SLOW_DISK(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

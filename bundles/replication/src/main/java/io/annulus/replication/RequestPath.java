@@ -35,6 +35,7 @@ import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.handoff.HintedHandoff;
 import io.annulus.replication.handoff.LeaveReport;
 import io.annulus.replication.handoff.Leftovers;
+import io.annulus.replication.health.DiskWatch;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintSpace;
 import io.annulus.replication.hint.HintStore;
@@ -312,6 +313,7 @@ final class RequestPath {
         catchUp.register(routes);
         forgetter.register(routes);
         purged.register(routes);
+        new DiskWatch(node, environment.storage().system(), localReads::revoke).register(routes);
         routes.add(environment.rings().listen(this::onRing));
         routes.add(environment.storage().integrity().listen(this::onDamage));
         routes.add(node.membership().listen(this::onMember));

@@ -34,6 +34,9 @@ final class Phase {
     /** After one owner has refused, the others get this long to form a majority. */
     private static final int PATIENCE_MILLIS = 10;
 
+    /** A read asks an owner with a slow disk only after this long. Its state lags, and a difference would cost a round of writes. */
+    private static final int DEFERRAL_MILLIS = 50;
+
     private final NodeContext node;
     private final Underway proposer;
     private final Placement placement;
@@ -41,6 +44,8 @@ final class Phase {
     private final List<Long> requests = new ArrayList<>();
     private final Map<NodeId, BallotReply> replies = new LinkedHashMap<>();
     private final Set<NodeId> asked = new HashSet<>();
+    private final List<RingMember> deferred = new ArrayList<>();
+    private Cancellable deferral = () -> {};
     private long deadlineNanos;
     private long highestRefusal;
     private boolean isGranted;
@@ -62,14 +67,30 @@ final class Phase {
     void start(String keyspace, byte[] key, byte[] record, long timeoutMillis) {
         deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         TimeLeft left = TimeLeft.until(deadlineNanos, node.now());
-        for (RingMember owner : placement.writers()) {
-            if (node.isReachable(owner)) {
-                long id = node.requests().register(owner.node(), reply -> onReply(owner, (BallotReply) reply));
-                requests.add(id);
-                if (node.send(owner, new BallotRequest(id, placement.epoch(), left, keyspace, key, record))) {
-                    asked.add(owner.node());
-                }
+        Consumer<RingMember> ask = owner -> {
+            long id = node.requests().register(owner.node(), reply -> onReply(owner, (BallotReply) reply));
+            requests.add(id);
+            if (node.send(owner, new BallotRequest(id, placement.epoch(), left, keyspace, key, record))) {
+                asked.add(owner.node());
             }
+        };
+        for (RingMember owner : placement.writers()) {
+            if (!node.isReachable(owner)) {
+                continue;
+            }
+            if (record.length == 0
+                    && node.slowDisks().include(owner.node())
+                    && isMajority(placement, node::isResponsive)) {
+                deferred.add(owner);
+            } else {
+                ask.accept(owner);
+            }
+        }
+        if (!deferred.isEmpty()) {
+            deferral = node.after(DEFERRAL_MILLIS, () -> {
+                deferred.forEach(ask);
+                deferred.clear();
+            });
         }
         timer = node.after(isMajority(placement, this::mayStillVote) ? timeoutMillis : 0, this::end);
     }
@@ -100,6 +121,7 @@ final class Phase {
     }
 
     void close() {
+        deferral.cancel();
         timer.cancel();
         requests.forEach(node.requests()::forget);
     }
@@ -152,7 +174,9 @@ final class Phase {
     }
 
     private boolean mayStillVote(RingMember owner) {
-        return hasVoted(owner) || asked.contains(owner.node()) && !replies.containsKey(owner.node());
+        return hasVoted(owner)
+                || deferred.contains(owner)
+                || asked.contains(owner.node()) && !replies.containsKey(owner.node());
     }
 
     private static boolean isVote(BallotReply reply) {

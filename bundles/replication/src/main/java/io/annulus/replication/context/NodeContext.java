@@ -20,6 +20,7 @@ import io.annulus.api.runtime.Sender;
 import io.annulus.replication.load.Pressure;
 import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.load.RequestAges;
+import io.annulus.replication.load.SlowDisks;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.region.OtherRegions;
 import io.annulus.spi.ring.RingFollower;
@@ -73,6 +74,7 @@ public final class NodeContext implements Peers {
     private final ServedKeyspaces keyspaces = new ServedKeyspaces();
     private final RequestAges ages = new RequestAges();
     private final Pressure pressure = new Pressure();
+    private final SlowDisks slowDisks = new SlowDisks();
     private final UnderwayList underway = new UnderwayList();
     private final List<Outbox<?, ?>> outboxes = new ArrayList<>();
     private Optional<OtherRegions> otherRegions = Optional.empty();
@@ -316,6 +318,15 @@ public final class NodeContext implements Peers {
     /** Whether this node's clients, or the requests of other nodes, have recently had to wait. */
     public Pressure pressure() {
         return pressure;
+    }
+
+    public SlowDisks slowDisks() {
+        return slowDisks;
+    }
+
+    /** Whether a member is up, not suspect, and has not announced a slow disk. */
+    public boolean isResponsive(RingMember member) {
+        return !slowDisks.include(member.node()) && membership.statusOf(member.node()) == MemberStatus.UP;
     }
 
     /** Registers an operation, unless it is registered already. */

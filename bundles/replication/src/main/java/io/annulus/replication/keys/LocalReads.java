@@ -105,6 +105,7 @@ public final class LocalReads {
                 && !local.isChecking()
                 && !local.isOutdated()
                 && !maintenance.isCatchingUp(node.self())
+                && !node.slowDisks().include(node.self())
                 && node.membership().isCurrent()) {
             long wall = time.wallMillis();
             Lease last = leases.get(keyspace.name());

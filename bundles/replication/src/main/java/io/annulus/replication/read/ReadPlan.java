@@ -11,7 +11,8 @@ import java.util.Arrays;
 import java.util.List;
 
 /**
- * Orders the owners of a key for a read: this node, the other fast owners, slow owners, owners that are catching up, then suspects and owners that are starting. Owners of one
+ * Orders the owners of a key for a read: this node, the other fast owners, slow owners, owners with a slow disk, owners that are catching up,
+ * then suspects and owners that are starting. Owners of one
  * rank keep ring order, so that a key is cached on few nodes; reads of a hot key start at a random position.
  *
  * <p>An owner is slow if it is in maintenance or takes more than twice as long as the fastest other owner, plus a
@@ -88,14 +89,17 @@ record ReadPlan(
 
     /** Whether an owner is asked only if too few others reply. */
     boolean isLastResort(RingMember owner) {
-        return maintenance.isCatchingUp(owner.node());
+        return maintenance.isCatchingUp(owner.node()) || node.slowDisks().include(owner.node());
     }
 
     private int rank(RingMember owner, MemberStatus status, boolean isSelf, boolean isSlow) {
         if (starting.isStarting(owner) || status != MemberStatus.UP) {
-            return 5;
+            return 7;
         }
-        if (isLastResort(owner)) {
+        if (maintenance.isCatchingUp(owner.node())) {
+            return isSelf ? 5 : 6;
+        }
+        if (node.slowDisks().include(owner.node())) {
             return isSelf ? 3 : 4;
         }
         if (isSlow || !isSelf && maintenance.isIn(owner.node())) {

@@ -82,7 +82,7 @@ public final class Writes {
             placement.check("W", command.acks());
             Put put = new Put(keyspace, command, left -> put(keyspace, left, completion), completion);
             boolean here = coordinatesHere(keyspace, placement);
-            if (here && command.isFor(local, placement)) {
+            if (here && command.isFor(local, placement) && !yieldsToFasterOwner(placement)) {
                 coordinate(put, placement);
                 return;
             }
@@ -136,6 +136,12 @@ public final class Writes {
         return keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS
                 ? node.clock().isTrusted()
                 : !local.isFenced() && placement.isReader(node.self());
+    }
+
+    /** A coordinator waits for its own disk to read the record, reserve dots and store hints. */
+    private boolean yieldsToFasterOwner(Placement placement) {
+        return node.slowDisks().include(node.self())
+                && placement.readers().stream().anyMatch(owner -> node.isResponsive(owner) && !reads.isStarting(owner));
     }
 
     private void coordinate(Put put, Placement placement) {

@@ -32,6 +32,12 @@ final class StorageMetrics {
                             Sample.of(storage.disk().obsolete(), "kind", "obsolete"),
                             Sample.of(storage.disk().log(), "kind", "log"),
                             Sample.of(storage.disk().snapshots(), "kind", "snapshots")))),
+            gauge("annulus_disk_slow", "1 while the disk is slow or hung.", Metric.reported("disk.slow")),
+            gauge(
+                    "annulus_disk_probe_seconds",
+                    "Duration of the last small synced write with which the node probes its disk.",
+                    figures -> Stream.ofNullable(figures.reported().get("disk.probe.millis"))
+                            .map(millis -> Sample.of(millis / 1e3))),
             gauge("annulus_disk_usable_bytes", "Free disk space.", single(storage -> storage.disk()
                     .usable())),
             gauge(

@@ -41,6 +41,7 @@ final class Weather {
     private final Stage stage;
     private final Set<SimulatedLoop> failedDisks = new HashSet<>();
     private Optional<RandomFaults> storm = Optional.empty();
+    private Optional<SickDisk> sickDisk = Optional.empty();
     private boolean takesNodesDown;
     private boolean hasEnded;
     private int storms;
@@ -75,8 +76,16 @@ final class Weather {
 
     /** Begins a storm of some of the seed's faults, or at times ends the one that is running. */
     void change() {
+        if (stage.plan.has(Ingredient.DISK_FAULTS) && storm.isEmpty() && sickDisk.isEmpty() && stage.oneIn(3)) {
+            sickDisk = stage.oneOf(stage.anyOf(stage.regions)
+                            .serving()
+                            .filter(node -> !hasDiskFailed(node.node())
+                                    && !node.node().loop().isPaused()))
+                    .map(node -> new SickDisk(stage, node));
+            stage.pause(0, 12_000);
+        }
         if (storm.isPresent() && stage.oneIn(4)) {
-            calm();
+            endStorm();
         } else if (storm.isEmpty() && !stage.oneIn(4)) {
             begin(stage.anyOf(stage.regions));
         }
@@ -85,7 +94,7 @@ final class Weather {
     /** Ends a storm that would start and stop nodes behind the operator's back. */
     void leaveNodesAlone() {
         if (takesNodesDown) {
-            calm();
+            endStorm();
         }
     }
 
@@ -95,6 +104,11 @@ final class Weather {
     }
 
     void calm() {
+        sickDisk.ifPresent(SickDisk::end);
+        endStorm();
+    }
+
+    private void endStorm() {
         storm.ifPresent(RandomFaults::end);
         storm = Optional.empty();
         takesNodesDown = false;
@@ -134,6 +148,7 @@ final class Weather {
 
     private void strike(Region region, Incident incident) {
         stage.note("FAULT " + incident.kind() + " " + incident.node());
+        sickDisk.ifPresent(disk -> disk.onFault(incident));
         stage.expiries.readClocks();
         KINDS.forEach((group, kinds) -> kinds.stream()
                 .filter(fault -> incident.kind().startsWith(fault.toString()))

@@ -13,6 +13,7 @@ import java.util.Set;
 public final class OldVersion implements Seams {
 
     private static final Set<Verb> NEW = Set.of(
+            Verb.SLOW_DISK,
             Verb.WRITE_BATCH,
             Verb.WRITE_REPLIES,
             Verb.WRITES_CONFIRMED,
