@@ -14,15 +14,22 @@ public final class OwnPath {
 
     private final Namespace router;
     private final Namespace gateway;
+    private final Namespace host;
     private final int number;
 
     OwnPath(Namespace router, Namespace gateway, Namespace host, int number) throws IOException, InterruptedException {
         this.router = router;
         this.gateway = gateway;
+        this.host = host;
         this.number = number;
         link(router, gateway, "10.1." + number);
         link(gateway, host, "10.2." + number);
         router.run("ip route add $1 via 10.1.$2.2", host(), number);
+    }
+
+    /** Makes this node's kernel forget the MTUs that ICMP has taught it, as it does after ten minutes. */
+    public void forgetMtus() throws IOException, InterruptedException {
+        host.run("ip route flush cache");
     }
 
     private void link(Namespace upper, Namespace lower, String network) throws IOException, InterruptedException {
