@@ -35,6 +35,7 @@ import io.annulus.replication.handoff.HeldHints;
 import io.annulus.replication.handoff.HintedHandoff;
 import io.annulus.replication.handoff.LeaveReport;
 import io.annulus.replication.handoff.Leftovers;
+import io.annulus.replication.health.ClockWait;
 import io.annulus.replication.health.DiskWatch;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintSpace;
@@ -135,6 +136,7 @@ final class RequestPath {
     private final HintedHandoff handoff;
     private final CatchUp catchUp;
     private final LeaveReport leaveReport;
+    private final ClockWait clockWait = new ClockWait();
     private Cancellable statusTick = () -> {};
 
     RequestPath(Environment environment) {
@@ -302,6 +304,7 @@ final class RequestPath {
     }
 
     void start() {
+        routes.add(node.runtime().problems().addWaits(() -> clockWait.waits(annulus)));
         local.register(routes, keeper);
         reads.register(routes);
         outcomes.register(routes);
@@ -397,6 +400,7 @@ final class RequestPath {
         if (HintStore.isEmpty(hints.status())) {
             inherited.emptied();
         }
+        clockWait.observe(node.clock());
         annulus.hints(hints.status(), hints.byOwner());
         annulus.reads(reads.operations(), reads.extraRequests());
         statusTick = node.atNextTick(StoreAnnulus.STATUS_MILLIS, this::refreshStatus);
