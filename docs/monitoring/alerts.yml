@@ -89,7 +89,7 @@ groups:
         expr: annulus_disk_usable_bytes < 10e9
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has less than 10 GB of free disk space", mend: "Use a larger disk or add nodes. Writes are refused before the disk is full.", runbook: docs/runbooks/disk-full.md}
+        annotations: {summary: "{{ $labels.instance }} has less than 10 GB of free disk space", mend: "Run kv:storage to see what takes the space. Delete data or snapshots, or add nodes. Writes are refused below reserve.bytes.", runbook: docs/runbooks/disk-full.md}
       - alert: AnnulusDamage
         expr: annulus_quarantined_ranges > 0
         for: 30m

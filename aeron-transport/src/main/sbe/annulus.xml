@@ -586,6 +586,32 @@
     <data name="record" id="5" type="Blob"/>
   </sbe:message>
 
+  <sbe:message name="ReserveWrite" id="170" description="A write that may use the disk reserve; from feature level 4 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="sentNanos" id="3" type="int64" description="Monotonic clock of the sender"/>
+    <field name="leftMillis" id="4" type="int32"/>
+    <data name="keyspace" id="5" type="Text"/>
+    <data name="key" id="6" type="Blob"/>
+    <data name="record" id="7" type="Blob"/>
+  </sbe:message>
+
+  <sbe:message name="ReserveBallot" id="171" description="A step of consensus that may use the disk reserve; from feature level 4 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="sentNanos" id="3" type="int64" description="Monotonic clock of the sender"/>
+    <field name="leftMillis" id="4" type="int32"/>
+    <data name="keyspace" id="5" type="Text"/>
+    <data name="key" id="6" type="Blob"/>
+    <data name="record" id="7" type="Blob"/>
+  </sbe:message>
+
+  <sbe:message name="ReserveRefusal" id="172" description="A replica's disk has no room; from feature level 4 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="isFinal" id="2" type="Flag"/>
+    <data name="reason" id="3" type="Text"/>
+  </sbe:message>
+
   <sbe:message name="OutlineRequest" id="55" description="An owner is asked for a record without its values; from feature level 2 on">
     <field name="requestId" id="1" type="int64"/>
     <field name="ringEpoch" id="2" type="int64"/>

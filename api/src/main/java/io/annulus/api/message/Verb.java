@@ -148,6 +148,12 @@ public enum Verb {
     FOUNDING_REPLY(TrafficKind.CONTROL),
     /** A node announces that its disk is slow or hung. */
     SLOW_DISK(TrafficKind.CONTROL),
+    /** An owner gets a record that may use its disk reserve. */
+    RESERVE_WRITE(TrafficKind.REQUEST),
+    /** An owner is asked for a step of consensus that may use its disk reserve. */
+    RESERVE_BALLOT(TrafficKind.REQUEST),
+    /** A replica's disk has no room for a record. */
+    RESERVE_REFUSAL(TrafficKind.REQUEST),
     ;
 
     private final TrafficKind traffic;

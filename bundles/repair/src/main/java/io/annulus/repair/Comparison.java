@@ -49,6 +49,7 @@ final class Comparison {
     private long beganNanos;
     private long records;
     private String problem = "";
+    private Optional<String> skipped = Optional.empty();
     private boolean isUnserved;
     private boolean closed;
 
@@ -101,7 +102,9 @@ final class Comparison {
 
     /** Why it came to nothing, or not to all; empty when the whole arc was compared. */
     String problem() {
-        return problem;
+        return problem.isEmpty()
+                ? skipped.map(why -> "this node cannot store records: " + why).orElse("")
+                : problem;
     }
 
     /** Whether the other owner does not serve the keyspace. */
@@ -222,6 +225,7 @@ final class Comparison {
         SourceCopy source = new SourceCopy(pair.other(), spans.remove());
         pass = Optional.of(new RangePass(copier, keyspace, source, RangePass.Purpose.COMPARE, end -> {
             records += end.records();
+            skipped = skipped.or(end::skipped);
             if (!source.isEnded()) {
                 problem = pair.other().node() + " " + source.problem();
             }

@@ -5,9 +5,12 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.Table;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.storage.DiskFullException;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Joins the records of a page into a table, and holds on to those that the store refuses until it takes them. Owned by the event
@@ -18,18 +21,25 @@ final class PageWrite {
     private final RepairEnvironment environment;
     private final Table table;
     private final Generation generation;
+    private final SpaceClaim claim;
+    private final boolean waitsForSpace;
+    private Optional<String> skipped = Optional.empty();
     private int failures;
     private String problem = "";
     private Cancellable timer = () -> {};
     private boolean closed;
 
-    PageWrite(RepairEnvironment environment, Table table, Generation generation) {
+    PageWrite(RepairEnvironment environment, Table table, Generation generation, RangePass.Purpose purpose) {
+        // Full nodes would otherwise wait for each other's cleanup.
+        this.claim = purpose == RangePass.Purpose.HANDOVER ? SpaceClaim.DELETE : SpaceClaim.ORDINARY;
+        // A full node must get past the values that it lacks to the tombstones that it lacks.
+        this.waitsForSpace = purpose != RangePass.Purpose.COMPARE;
         this.environment = environment;
         this.table = table;
         this.generation = generation;
     }
 
-    /** Runs {@code done} when all records are durable. Those that were read before a truncation are left out. */
+    /** Runs {@code done} when all records are durable or {@link #skipped}. Those that were read before a truncation are left out. */
     void write(List<Entry> page, Runnable done) {
         List<Entry> entries = environment.isCurrent(table.name(), generation) ? page : List.of();
         List<Entry> refused = new ArrayList<>();
@@ -37,9 +47,17 @@ final class PageWrite {
         for (Entry entry : entries) {
             Runnable ended = appends.add();
             table.append(
-                    entry.token(), entry.key(), entry.record(), Completion.of(durability -> ended.run(), failure -> {
-                        refused.add(entry);
-                        problem = failure.getMessage();
+                    entry.token(),
+                    entry.key(),
+                    entry.record(),
+                    claimOf(entry),
+                    Completion.of(durability -> ended.run(), failure -> {
+                        if (waitsForSpace || !DiskFullException.isCauseOf(failure)) {
+                            refused.add(entry);
+                            problem = failure.getMessage();
+                        } else {
+                            skipped = Optional.of(failure.getMessage());
+                        }
                         ended.run();
                     }));
         }
@@ -51,9 +69,18 @@ final class PageWrite {
         return problem;
     }
 
+    /** Why anti-entropy has left records out, if it has. */
+    Optional<String> skipped() {
+        return skipped;
+    }
+
     void close() {
         closed = true;
         timer.cancel();
+    }
+
+    private SpaceClaim claimOf(Entry entry) {
+        return environment.versioning().isTombstone(entry.record()) ? SpaceClaim.DELETE : claim;
     }
 
     private void ended(List<Entry> refused, Runnable done) {

@@ -50,7 +50,7 @@ final class QuarantineEnd {
         this.range = range;
         this.known = damages();
         this.ended = ended;
-        this.write = new PageWrite(environment, table, generation);
+        this.write = new PageWrite(environment, table, generation, RangePass.Purpose.HEAL);
     }
 
     void start() {

@@ -57,7 +57,8 @@ final class RangePass {
         this.keyspace = keyspace;
         this.source = source;
         this.ended = ended;
-        this.write = new PageWrite(environment, keyspace.table(), keyspace.generation());
+
+        this.write = new PageWrite(environment, keyspace.table(), keyspace.generation(), purpose);
     }
 
     void start() {
@@ -73,6 +74,11 @@ final class RangePass {
     /** Records that came. */
     long records() {
         return records;
+    }
+
+    /** See {@link PageWrite#skipped}. */
+    Optional<String> skipped() {
+        return write.skipped();
     }
 
     void close() {

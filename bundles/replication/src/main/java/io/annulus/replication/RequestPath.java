@@ -282,10 +282,7 @@ final class RequestPath {
     }
 
     private HintSpace limitSpace(HintStore store) {
-        return HintSpace.limit(
-                store,
-                environment.config().optionalHintBytes(),
-                () -> environment.storage().figures().disk().usable());
+        return HintSpace.limit(store, environment.config().optionalHintBytes(), environment.storage()::space);
     }
 
     private CatchUp newCatchUp(Journal journal) {

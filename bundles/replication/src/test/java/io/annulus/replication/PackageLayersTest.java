@@ -29,8 +29,10 @@ class PackageLayersTest {
     private static final List<Set<String>> LAYERS = List.of(
             Set.of("quorum", "load", "fence"),
             Set.of("context", "client"),
+            Set.of("space"),
             Set.of("hint", "health", "journal", "lease", "operation"),
             Set.of("replica", "truncate", "update"),
+            Set.of("expiry"),
             Set.of("read", "tombstone", "cas"),
             Set.of("write", "handoff", "catchup", "scan"),
             Set.of("outcome", "retire", "definition", "bulk"),

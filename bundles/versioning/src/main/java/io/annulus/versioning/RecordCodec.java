@@ -191,6 +191,11 @@ final class RecordCodec {
         return !isCausal(record) ? 1 - record[2] : Bytes.getInt(record, SIBLINGS_AT);
     }
 
+    /** Accepts any bytes, because a write claims disk space before its record is verified. */
+    static boolean isTombstone(byte[] record) {
+        return record.length >= CAUSAL_HEADER_BYTES && values(record) == 0;
+    }
+
     /** The entries and dots in the context of a verified record, without opening it. */
     static int contextSize(byte[] record) {
         return !isCausal(record) ? 0 : Bytes.getInt(record, VECTOR_SIZE_AT) + Bytes.getInt(record, CLOUD_SIZE_AT);

@@ -49,7 +49,7 @@ public final class RecordVersioning implements RecordFormat {
 
     @Override
     public boolean isTombstone(byte[] record) {
-        return RecordCodec.values(record) == 0;
+        return RecordCodec.isTombstone(record);
     }
 
     @Override

@@ -26,6 +26,7 @@ import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import net.jpountz.lz4.LZ4Factory;
@@ -274,6 +275,11 @@ public final class LsmStore implements SimulatedStore, DirectoryHold {
     @Override
     public void setFull(boolean isFull) {
         files.setUsableBytes(isFull ? RESERVE_BYTES / 2 : Long.MAX_VALUE);
+    }
+
+    @Override
+    public void setRoom(OptionalLong bytes) {
+        files.setCapacity(bytes.isPresent() ? files.usedBytes() + RESERVE_BYTES + bytes.getAsLong() : Long.MAX_VALUE);
     }
 
     @Override

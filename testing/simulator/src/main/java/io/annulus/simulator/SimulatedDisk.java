@@ -5,6 +5,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StoreIdentity;
 import io.annulus.spi.identity.Lineage;
 import io.annulus.spi.identity.SnapshotRestore;
+import io.annulus.spi.storage.DiskSpace;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -13,6 +14,7 @@ import java.util.NavigableMap;
 import java.util.NavigableSet;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeMap;
@@ -25,6 +27,8 @@ import java.util.function.BinaryOperator;
  * write. Its faults stay until they are taken back.
  */
 public final class SimulatedDisk implements SimulatedStore {
+
+    private static final long RESERVE_BYTES = 1 << 20;
 
     /** Place of a record in a table: by token, then by the bytes of the key as unsigned numbers. */
     record Slot(Token token, byte[] key) implements Comparable<Slot> {
@@ -66,6 +70,7 @@ public final class SimulatedDisk implements SimulatedStore {
 
     private DiskSettings settings = DiskSettings.FAST;
     private boolean full;
+    private OptionalLong mostBytes = OptionalLong.empty();
     private boolean failsSync;
     private Lineage lineage;
     private long generation;
@@ -86,6 +91,11 @@ public final class SimulatedDisk implements SimulatedStore {
     @Override
     public void setFull(boolean isFull) {
         full = isFull;
+    }
+
+    @Override
+    public void setRoom(OptionalLong bytes) {
+        mostBytes = bytes.isPresent() ? OptionalLong.of(usedBytes() + bytes.getAsLong()) : bytes;
     }
 
     @Override
@@ -320,6 +330,22 @@ public final class SimulatedDisk implements SimulatedStore {
 
     boolean isCorrupt(Slot slot) {
         return corrupt.contains(slot);
+    }
+
+    DiskSpace space() {
+        return mostBytes.isEmpty()
+                ? DiskSpace.UNLIMITED
+                : new DiskSpace("/simulated", RESERVE_BYTES + mostBytes.getAsLong() - usedBytes(), RESERVE_BYTES);
+    }
+
+    /** Counts keyspaces and hints. The other tables shrink only by compaction, which a map lacks. */
+    private long usedBytes() {
+        return tables.entrySet().stream()
+                .filter(table ->
+                        !table.getKey().startsWith("_") || table.getKey().equals("_hints"))
+                .flatMap(table -> table.getValue().values().stream())
+                .mapToLong(record -> record.length)
+                .sum();
     }
 
     boolean isFull() {

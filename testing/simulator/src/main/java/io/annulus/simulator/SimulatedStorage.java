@@ -15,6 +15,7 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.spi.identity.Lineage;
 import io.annulus.spi.repair.Doubts;
+import io.annulus.spi.storage.DiskSpace;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -95,6 +96,11 @@ public final class SimulatedStorage implements StorageEngine {
                 new StorageFigures.Memory(0, 0, 0),
                 new StorageFigures.Reads(0, 0, 0, 0, 0, 0),
                 0);
+    }
+
+    @Override
+    public DiskSpace space() {
+        return disk.space();
     }
 
     @Override

@@ -2,6 +2,7 @@ package io.annulus.simulator;
 
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.StorageEngine;
+import java.util.OptionalLong;
 
 /**
  * What a node keeps its data in, across its lives: a storage engine with the disk below it. Used on the thread of the world.
@@ -89,6 +90,11 @@ public interface SimulatedStore {
 
     /** Makes writes fail as on a full disk, or takes that back. */
     void setFull(boolean isFull);
+
+    /** Sizes the disk so that this many bytes are free above the storage's reserve, which is 1 MiB. Empty gives it unlimited space again. */
+    default void setRoom(OptionalLong bytes) {
+        throw new UnsupportedOperationException(getClass() + " has no disk size.");
+    }
 
     /** Makes syncs fail, or takes that back, which helps only after a restart. */
     void setFailsSync(boolean fails);

@@ -13,7 +13,9 @@ import io.annulus.api.version.RecordJoin;
 import io.annulus.simulator.SimulatedDisk.Slot;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.DeadKeys;
+import io.annulus.spi.storage.DiskFullException;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -53,6 +55,15 @@ final class SimulatedTable implements Table, MerkleLeaves {
 
     @Override
     public void append(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+        append(token, key, record, SpaceClaim.ORDINARY, completion);
+    }
+
+    @Override
+    public void append(Token token, byte[] key, byte[] record, SpaceClaim claim, Completion<Durability> completion) {
+        if (!disk.space().admits(claim)) {
+            completion.onFailure(DiskFullException.refusal(disk.space()));
+            return;
+        }
         try {
             spec.join().verify(record);
         } catch (CorruptRecordException e) {

@@ -23,6 +23,8 @@ import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.LostArcs;
+import io.annulus.spi.storage.Reserve;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
@@ -77,6 +79,23 @@ final class Acceptor {
     }
 
     void onRequest(Sender from, BallotRequest request) {
+        onRequest(from, request, SpaceClaim.ORDINARY);
+    }
+
+    void onReserveRequest(Sender from, Reserve.Ballot ballot) {
+        onRequest(
+                from,
+                new BallotRequest(
+                        ballot.requestId(),
+                        ballot.ringEpoch(),
+                        ballot.left(),
+                        ballot.keyspace(),
+                        ballot.key(),
+                        ballot.record()),
+                SpaceClaim.DELETE);
+    }
+
+    private void onRequest(Sender from, BallotRequest request, SpaceClaim claim) {
         long leftMillis = node.leftMillis(from, request.requestId(), request.left());
         if (leftMillis <= 0) {
             return;
@@ -89,7 +108,8 @@ final class Acceptor {
             return;
         }
         Key key = new Key(request.keyspace(), ByteBuffer.wrap(request.key()));
-        new Step(key, from, request, keyspace.get(), node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis)).arrive();
+        new Step(key, from, request, keyspace.get(), node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis), claim)
+                .arrive();
     }
 
     private void reply(Sender to, BallotRequest request, ReplicaStatus status, long promised, byte[] record) {
@@ -99,7 +119,7 @@ final class Acceptor {
                         request.requestId(), status, node.membership().self().storeId(), promised, record));
     }
 
-    /** One request. Once it is queued, it ends exactly once, through {@link #end}. */
+    /** One request. Once it is queued, it ends exactly once, through {@link #leave}. */
     private final class Step {
         private final Key key;
         private final Sender from;
@@ -107,10 +127,18 @@ final class Acceptor {
         private final KeyspaceState keyspace;
         private final Token token;
         private final long deadlineNanos;
+        private final SpaceClaim claim;
         private AcceptorState asked;
         private long startNanos;
 
-        Step(Key key, Sender from, BallotRequest request, KeyspaceState keyspace, long deadlineNanos) {
+        Step(
+                Key key,
+                Sender from,
+                BallotRequest request,
+                KeyspaceState keyspace,
+                long deadlineNanos,
+                SpaceClaim claim) {
+            this.claim = claim;
             this.key = key;
             this.from = from;
             this.request = request;
@@ -123,6 +151,8 @@ final class Acceptor {
         void arrive() {
             if (!decodeRequest()) {
                 reply(from, request, ReplicaStatus.CORRUPT, 0, NO_RECORD);
+            } else if (request.record().length > 0 && !local.disk().admit(from, request.requestId())) {
+                reply(from, request, ReplicaStatus.OVERLOADED, 0, NO_RECORD);
             } else if (request.record().length == 0
                     || request.ringEpoch() < node.ring().epoch()) {
                 enqueue();
@@ -177,8 +207,12 @@ final class Acceptor {
                         keyspace.name(),
                         asked.promised().number(),
                         Completion.of(stored -> start(), cause -> refuse(LocalReplica.statusOf(cause))));
-            } else if (grant != null && isAcceptOf(grant) && !refusesNewHolders()) {
-                local.append(keyspace, token, request.key(), request.record(), vote(true, NO_RECORD));
+
+            } else if (grant != null
+                    && isAcceptOf(grant)
+                    && !refusesNewHolders()
+                    && local.disk().hasRoomFor(request.record())) {
+                local.append(keyspace, token, request.key(), request.record(), claim, vote(true, NO_RECORD));
             } else {
                 local.read(keyspace, token, request.key(), false, false, request.ringEpoch(), this::onState);
             }
@@ -281,9 +315,11 @@ final class Acceptor {
                     && (isPrepare() || !asked.promised().equals(promised))) {
                 end(answer.status(), highest, NO_RECORD);
             } else if (isPrepare()) {
-                local.appendCopy(keyspace, token, request.key(), request.record(), vote(counts, stored));
+                local.appendCopy(
+                        keyspace, token, request.key(), request.record(), claimOver(state), vote(counts, stored));
             } else {
-                local.append(keyspace, token, request.key(), request.record(), vote(counts, NO_RECORD));
+                local.append(
+                        keyspace, token, request.key(), request.record(), claimOver(state), vote(counts, NO_RECORD));
             }
         }
 
@@ -297,6 +333,15 @@ final class Acceptor {
                         List.of(new Entry(token, request.key(), stored)),
                         rest -> reply.accept(rest.get(0).record()));
             }
+        }
+
+        /** Promises need the proposer's word, or refused puts would fill the reserve with them. Below feature level 4 it cannot be sent. */
+        private SpaceClaim claimOver(AcceptorState state) {
+            boolean addsNothing = isPrepare()
+                    ? node.ring().featureLevel() < FeatureLevel.FOURTH
+                    : asked.value().value().isEmpty()
+                            || asked.value().version() == state.value().version();
+            return addsNothing ? SpaceClaim.DELETE : claim;
         }
 
         private Completion<Durability> vote(boolean counts, byte[] state) {
@@ -317,7 +362,11 @@ final class Acceptor {
                     }),
                     cause -> {
                         local.appendFailed(cause);
-                        refuse(LocalReplica.statusOf(cause));
+                        if (local.disk().refuse(from, request.requestId(), cause)) {
+                            leave(false);
+                        } else {
+                            refuse(LocalReplica.statusOf(cause));
+                        }
                     });
         }
 
@@ -327,6 +376,10 @@ final class Acceptor {
 
         private void end(ReplicaStatus status, long promised, byte[] record) {
             reply(from, request, status, promised, record);
+            leave(status == ReplicaStatus.DONE && promised == 0);
+        }
+
+        private void leave(boolean hasVoted) {
             Deque<Step> queue = queues.get(key);
             queue.remove();
             if (queue.isEmpty()) {
@@ -334,7 +387,7 @@ final class Acceptor {
             } else {
                 node.loop().execute(queue.element()::start);
             }
-            if (isPrepare() && (status != ReplicaStatus.DONE || promised != 0)) {
+            if (isPrepare() && !hasVoted) {
                 Optional.ofNullable(turns.get(key)).ifPresent(open -> open.onRefused(asked.promised()));
             }
         }

@@ -64,6 +64,14 @@ final class Batch {
         return !updates.isEmpty() || commands.stream().anyMatch(pending -> pending.command.writes());
     }
 
+    /** Those that no earlier round has proposed. */
+    List<Pending> unproposed() {
+        List<Pending> all = new ArrayList<>(commands);
+        all.addAll(updates);
+        all.removeIf(Pending::isProposed);
+        return all;
+    }
+
     /** The number of versions that it needs below its ballot. */
     int lowerVersions() {
         return Math.max(0, updates.size() - 1);

@@ -22,6 +22,7 @@ import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.storage.Reserve;
 import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -63,6 +64,7 @@ public final class Consensus {
     public void register(Routes routes) {
         leases.register(routes);
         routes.on(Verb.BALLOT_REQUEST, BallotRequest.class, acceptor::onRequest);
+        routes.on(Verb.RESERVE_BALLOT, Reserve.Ballot.class, acceptor::onReserveRequest);
         routes.on(Verb.BALLOT_REPLY, BallotReply.class, (from, reply) -> {
             // Late replies count too, because in a flood of large ones nearly all are late.
             if (reply.record().length > 0) {

@@ -4,6 +4,7 @@ import io.annulus.api.Guarantee;
 import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.api.ring.ReplicaSet;
@@ -13,8 +14,11 @@ import io.annulus.api.storage.Durability;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
+import io.annulus.replication.space.FullDisks;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.spi.storage.Reserve;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.support.peer.Majority;
 import java.util.ArrayList;
 import java.util.HashSet;
@@ -46,6 +50,7 @@ final class Phase {
     private final Set<NodeId> asked = new HashSet<>();
     private final List<RingMember> deferred = new ArrayList<>();
     private Cancellable deferral = () -> {};
+    private final FullDisks full = new FullDisks();
     private long deadlineNanos;
     private long highestRefusal;
     private boolean isGranted;
@@ -64,13 +69,16 @@ final class Phase {
         return isMajority(placement, node::isReachable);
     }
 
-    void start(String keyspace, byte[] key, byte[] record, long timeoutMillis) {
+    void start(String keyspace, byte[] key, byte[] record, SpaceClaim claim, long timeoutMillis) {
         deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         TimeLeft left = TimeLeft.until(deadlineNanos, node.now());
         Consumer<RingMember> ask = owner -> {
-            long id = node.requests().register(owner.node(), reply -> onReply(owner, (BallotReply) reply));
+            long id = node.requests().register(owner.node(), reply -> onReply(owner, voteIn(owner, reply)));
             requests.add(id);
-            if (node.send(owner, new BallotRequest(id, placement.epoch(), left, keyspace, key, record))) {
+            Message request = claim == SpaceClaim.ORDINARY
+                    ? new BallotRequest(id, placement.epoch(), left, keyspace, key, record)
+                    : new Reserve.Ballot(id, placement.epoch(), left, keyspace, key, record);
+            if (node.send(owner, request)) {
                 asked.add(owner.node());
             }
         };
@@ -97,6 +105,21 @@ final class Phase {
 
     boolean isGranted() {
         return isGranted;
+    }
+
+    FullDisks full() {
+        return full;
+    }
+
+    /** Whether the owners that were asked have no majority without the full ones. */
+    boolean lacksSpace() {
+        return !full.isEmpty()
+                && !isMajority(placement, owner -> asked.contains(owner.node()) && !full.contains(owner.node()));
+    }
+
+    /** Whether no owner has stored the record or ever will. */
+    boolean isRefusedByAll() {
+        return full.haveRefusedAll(asked.size());
     }
 
     /** The highest promise for which an owner refused, or 0. */
@@ -141,6 +164,14 @@ final class Phase {
                 owner.node().name(), ReplicaAnswer.Role.OWNER, outcome, durability, owner.rack(), hasVoted(owner));
     }
 
+    private BallotReply voteIn(RingMember owner, Message reply) {
+        if (reply instanceof Reserve.Refusal refusal) {
+            full.add(owner.node(), refusal.reason(), refusal.isFinal());
+            return new BallotReply(refusal.requestId(), ReplicaStatus.OVERLOADED, 0, 0, new byte[0]);
+        }
+        return (BallotReply) reply;
+    }
+
     private void onReply(RingMember owner, BallotReply reply) {
         // A late vote must not count even if the timer is later still: repair relies on the limit of a phase.
         // Without memory for its record, the round is tried again after a pause.
@@ -155,7 +186,8 @@ final class Phase {
         boolean isFirstRefusal = highestRefusal == 0 && reply.promised() != 0;
         highestRefusal = Math.max(highestRefusal, reply.promised());
         isGranted = isMajority(placement, this::hasVoted);
-        if (isGranted || !isMajority(placement, this::mayStillVote)) {
+        boolean mayBeRefusedByAll = replies.size() < asked.size() && full.haveRefusedAll(replies.size());
+        if (isGranted || !isMajority(placement, this::mayStillVote) && !mayBeRefusedByAll) {
             end();
         } else if (isFirstRefusal) {
             timer.cancel();

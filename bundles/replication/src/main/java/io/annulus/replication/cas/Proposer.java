@@ -96,6 +96,7 @@ final class Proposer extends Underway {
     private final Deque<Pending> waiting = new ArrayDeque<>();
     private final Pace pace = new Pace();
 
+    private final Shortage shortage = new Shortage(waiting);
     private Batch batch;
     private Placement placement;
     private Optional<Phase> phase = Optional.empty();
@@ -172,6 +173,7 @@ final class Proposer extends Underway {
         if (pace.failures() > 0 && !Claims.isLeaseKey(key)) {
             overload.get().ifPresent(this::refuseReads);
         }
+        shortage.beforeRound();
         waiting.removeIf(Pending::isEnded);
         if (waiting.isEmpty()) {
             stop();
@@ -187,7 +189,8 @@ final class Proposer extends Underway {
             }
             if (batch.isEmpty()) {
                 state = state.to(State.PARKED);
-            } else if (batch.writes()) {
+                shortage.end();
+            } else if (batch.writes() && !shortage.exists()) {
                 prepare();
             } else {
                 state = state.to(State.READING);
@@ -212,7 +215,10 @@ final class Proposer extends Underway {
         AcceptorState first = states.get(0);
         boolean isDecided = AcceptorState.showOneValue(states, node.time().millis())
                 && states.stream().allMatch(each -> each.promised().equals(each.accepted()));
-        if (isDecided) {
+        shortage.onStates(states);
+        if (shortage.exists() && waiting.stream().allMatch(Pending::isEnded)) {
+            stop();
+        } else if (isDecided && !batch.writes()) {
             batch.applyTo(first.value(), KeyBallot.NONE);
             finish();
         } else {
@@ -331,7 +337,7 @@ final class Proposer extends Underway {
                 retry();
             } else {
                 state = state.to(State.PROPOSING);
-                AcceptorState proposal = new AcceptorState(ballot, ballot, batch.applyTo(stored, ballot));
+                AcceptorState proposal = new AcceptorState(ballot, ballot, shortage.propose(batch, stored, ballot));
                 ask(records.encode(proposal), states -> finish());
             }
         }
@@ -345,6 +351,9 @@ final class Proposer extends Underway {
     private void ask(byte[] record, long timeoutMillis, Consumer<List<AcceptorState>> granted, Runnable failed) {
         Phase next = new Phase(node, this, placement, ended -> {
             ballots.saw(ended.highestRefusal());
+            if (!ended.isGranted()) {
+                shortage.onFailed(ended, batch);
+            }
             Optional<List<AcceptorState>> states =
                     ended.isGranted() && node.ring().epoch() == placement.epoch() ? statesOf(ended) : Optional.empty();
             // A proposal was built with a confirmed time if it needed one.
@@ -352,7 +361,7 @@ final class Proposer extends Underway {
                     .ifPresentOrElse(granted, failed);
         });
         phase = Optional.of(next);
-        next.start(keyspace.wireName(), key, record, timeoutMillis);
+        next.start(keyspace.wireName(), key, record, shortage.claim(), timeoutMillis);
     }
 
     /** Empty if one arrived corrupt. */
@@ -370,6 +379,7 @@ final class Proposer extends Underway {
         state = state.to(State.CHOOSING);
         Receipt receipt = node.sure(phase.orElseThrow().receipt(Guarantee.ATOMIC));
         pace.decided();
+        shortage.end();
         node.releaseReplies(this);
         decidedNanos = OptionalLong.of(node.now());
         batch.decided(receipt);

@@ -55,7 +55,7 @@ public final class CatchUp {
             Consumer<Boolean> announcer) {
         this.node = node;
         this.sender = new JournalSender(node, versioning, journal, local);
-        this.receiver = new JournalReceiver(node, versioning, journal, local, intake);
+        this.receiver = new JournalReceiver(node, versioning, journal, local, intake, missed);
         this.arrears = new Arrears(node, missed, local.mayHaveBeenAway());
         this.announcer = announcer;
     }

@@ -20,7 +20,10 @@ import io.annulus.spi.journal.JournalOffer.Backlog;
 import io.annulus.spi.journal.JournalOffer.Detail;
 import io.annulus.spi.journal.JournalOffer.Item;
 import io.annulus.spi.journal.JournalReply;
+import io.annulus.spi.repair.MissedWrites;
 import io.annulus.spi.repair.RecordHash;
+import io.annulus.spi.storage.DiskSpace;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.scan.RecordReads;
 import java.util.ArrayList;
@@ -41,17 +44,29 @@ final class JournalReceiver {
     /** Hints bring the same records, so a backlog waits for them, but not for hints that never end. */
     private static final long HINTS_FIRST_NANOS = TimeUnit.MINUTES.toNanos(10);
 
+    /** A disk that is full for longer leaves values to anti-entropy, because they hold up the deletes behind them. */
+    private static final long FULL_NANOS = TimeUnit.SECONDS.toNanos(20);
+
     private final NodeContext node;
     private final Versioning versioning;
     private final Journal journal;
     private final LocalReplica local;
     private final HintIntake intake;
+    private final MissedWrites missed;
+    private OptionalLong fullSinceNanos = OptionalLong.empty();
     private Optional<NodeId> turn = Optional.empty();
     private long turnEndNanos;
     private boolean isBusy;
     private OptionalLong waitingSinceNanos = OptionalLong.empty();
 
-    JournalReceiver(NodeContext node, Versioning versioning, Journal journal, LocalReplica local, HintIntake intake) {
+    JournalReceiver(
+            NodeContext node,
+            Versioning versioning,
+            Journal journal,
+            LocalReplica local,
+            HintIntake intake,
+            MissedWrites missed) {
+        this.missed = missed;
         this.node = node;
         this.versioning = versioning;
         this.journal = journal;
@@ -60,6 +75,9 @@ final class JournalReceiver {
     }
 
     void onOffer(Sender from, JournalOffer offer) {
+        fullSinceNanos = local.disk().space().pressure() == DiskSpace.Pressure.FULL
+                ? OptionalLong.of(fullSinceNanos.orElse(node.now()))
+                : OptionalLong.empty();
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(offer.keyspace());
         if (offer.items().isEmpty() && offer.detail() == Detail.WRITES) {
             reply(from, offer, ReplicaStatus.DONE, List.of());
@@ -134,7 +152,14 @@ final class JournalReceiver {
                 .mapToInt(item -> item.key().length + item.record().length)
                 .sum();
         Steps appends = new Steps();
-        for (Item item : offer.items()) {
+        boolean skipsValues = node.now() - fullSinceNanos.orElse(node.now()) > FULL_NANOS;
+        List<Item> taken = offer.items().stream()
+                .filter(item -> !skipsValues || local.disk().claimOf(item.record()) != SpaceClaim.ORDINARY)
+                .toList();
+        if (taken.size() < offer.items().size()) {
+            missed.report(appends.add(stored -> {}));
+        }
+        for (Item item : taken) {
             Runnable ended = appends.add();
             local.appendCopy(
                     keyspace,

@@ -61,6 +61,8 @@ public final class NodeContext implements Peers {
             Verb.WRITE_BATCH,
             Verb.COORDINATE_REQUEST,
             Verb.BALLOT_REQUEST,
+            Verb.RESERVE_WRITE,
+            Verb.RESERVE_BALLOT,
             Verb.FENCE_REQUEST,
             Verb.FORGET_REQUEST);
 

@@ -9,6 +9,7 @@ import io.annulus.api.storage.SystemStore;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
@@ -62,19 +63,32 @@ public final class Intake {
      * As {@link Table#append}; fails with {@link BarredException}, before any effect and before it returns, when the record has seen a barred
      * version. For who composes records: what others get of them must not rest on one that is not taken here.
      */
+    public void append(
+            Table table, Token token, byte[] key, byte[] record, SpaceClaim claim, Completion<Durability> completion) {
+        append(table, token, key, record, claim, false, completion);
+    }
+
+    /** The same for a record that a purge needs, which may use the disk reserve. */
     public void append(Table table, Token token, byte[] key, byte[] record, Completion<Durability> completion) {
-        append(table, token, key, record, false, completion);
+        append(table, token, key, record, SpaceClaim.DELETE, completion);
     }
 
     /** The same for a record that came from elsewhere: while the fate of a barred version is being found out, it waits. */
-    public void appendInTime(Table table, Token token, byte[] key, byte[] record, Completion<Durability> completion) {
-        append(table, token, key, record, true, completion);
+    public void appendInTime(
+            Table table, Token token, byte[] key, byte[] record, SpaceClaim claim, Completion<Durability> completion) {
+        append(table, token, key, record, claim, true, completion);
     }
 
     private void append(
-            Table table, Token token, byte[] key, byte[] record, boolean waits, Completion<Durability> completion) {
+            Table table,
+            Token token,
+            byte[] key,
+            byte[] record,
+            SpaceClaim claim,
+            boolean waits,
+            Completion<Durability> completion) {
         if (bars.isEmpty()) {
-            appendCounted(table, token, key, record, completion);
+            appendCounted(table, token, key, record, claim, completion);
             return;
         }
         try {
@@ -100,24 +114,30 @@ public final class Intake {
                     resolver.resolve(table, token, key, dot, epoch, () -> goOn(dot));
                 } else {
                     waiting.computeIfAbsent(dot, same -> new ArrayList<>())
-                            .add(() -> appendOnceResolved(table, token, key, dot, record, completion));
+                            .add(() -> appendOnceResolved(table, token, key, dot, record, claim, completion));
                     resolver.resolve(table, token, key, dot, epoch, () -> goOn(dot));
                 }
                 return;
             }
         }
-        appendCounted(table, token, key, record, Completions.then(completion, durability -> {
+        appendCounted(table, token, key, record, claim, Completions.then(completion, durability -> {
             fenced.forEach(dot -> settle(id, dot));
             completion.onResult(durability);
         }));
     }
 
     private void appendOnceResolved(
-            Table table, Token token, byte[] key, Dot dot, byte[] record, Completion<Durability> completion) {
+            Table table,
+            Token token,
+            byte[] key,
+            Dot dot,
+            byte[] record,
+            SpaceClaim claim,
+            Completion<Durability> completion) {
         if (isUndecided(new RecordKey(table.name(), key), dot)) {
             completion.onFailure(undecided(dot));
         } else {
-            append(table, token, key, record, true, completion);
+            append(table, token, key, record, claim, true, completion);
         }
     }
 
@@ -302,12 +322,13 @@ public final class Intake {
         bars.save(Completion.of(name -> {}, cause -> {}));
     }
 
-    private void appendCounted(Table table, Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+    private void appendCounted(
+            Table table, Token token, byte[] key, byte[] record, SpaceClaim claim, Completion<Durability> completion) {
         if (!forgetting.isEmpty()) {
             forgetting.computeIfPresent(new RecordKey(table.name(), key), (id, before) -> true);
         }
         Runnable ended = appends.begin();
-        retirements.append(table, token, key, record, new Completion<>() {
+        retirements.append(table, token, key, record, claim, new Completion<>() {
             @Override
             public void onResult(Durability durability) {
                 completion.onResult(durability);

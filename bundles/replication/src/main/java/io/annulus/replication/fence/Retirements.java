@@ -6,6 +6,8 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Table;
 import io.annulus.api.version.CorruptRecordException;
+import io.annulus.spi.storage.DiskFullException;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
@@ -49,9 +51,10 @@ final class Retirements {
     }
 
     /** As {@link Table#append}. */
-    void append(Table table, Token token, byte[] key, byte[] record, Completion<Durability> completion) {
+    void append(
+            Table table, Token token, byte[] key, byte[] record, SpaceClaim claim, Completion<Durability> completion) {
         if (reading.isEmpty() && filters.isEmpty()) {
-            table.append(token, key, record, completion);
+            table.append(token, key, record, claim, completion);
             return;
         }
         expire();
@@ -59,9 +62,14 @@ final class Retirements {
         byte[] filtered = filtered(id, record);
         List<byte[]> meanwhile = reading.getOrDefault(id, new ArrayList<>());
         meanwhile.add(filtered);
-        table.append(token, key, filtered, Completion.of(completion::onResult, cause -> {
+        boolean isRewriting = reading.containsKey(id);
+        table.append(token, key, filtered, claim, Completion.of(completion::onResult, cause -> {
             meanwhile.remove(filtered);
-            completion.onFailure(cause);
+            boolean mayBeStored = isRewriting && reading.get(id) != meanwhile && DiskFullException.isCauseOf(cause);
+            completion.onFailure(
+                    mayBeStored
+                            ? new IllegalStateException("The record may be stored as part of a rewrite.", cause)
+                            : cause);
         }));
     }
 

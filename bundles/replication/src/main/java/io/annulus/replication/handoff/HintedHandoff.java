@@ -42,7 +42,10 @@ public final class HintedHandoff {
         this.node = node;
         this.intake = new HintIntake(node.loop(), node.runtime().time(), bytesPerSecond);
         this.delivery = new HintDelivery(node, stores, versioning, local, age, reads, intake);
-        this.replayer = new HintReplayer(node.loop(), stores.hints(), delivery);
+        this.replayer = new HintReplayer(
+                node.loop(),
+                stores.hints(),
+                new YieldingHints(node, stores.hints(), delivery, local, reads, versioning));
         this.held = new HeldHints(node.loop(), stores.held(), delivery);
     }
 

@@ -55,6 +55,11 @@ public record HintKeeper(NodeContext node, HintStore hints, HintSpace space, Ver
      * custody of all owners, so any other is optional. So are the hints for the other owners that are down, if one is up.
      */
     public void standInFor(Custody custody, String keyspace, byte[] key, byte[] record, Completion<Durability> done) {
+        Optional<StorageFullException> refusal = space.refusal(record.length);
+        if (refusal.isPresent()) {
+            done.onFailure(refusal.get());
+            return;
+        }
         Missed write = new Missed(keyspace, key, record);
         boolean takesOptional = space.takesOptional(record.length);
         if (!custody.ofAll()) {

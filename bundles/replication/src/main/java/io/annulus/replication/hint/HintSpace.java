@@ -1,6 +1,11 @@
 package io.annulus.replication.hint;
 
-import java.util.function.LongSupplier;
+import io.annulus.api.storage.StorageFullException;
+import io.annulus.replication.space.LocalDisk;
+import io.annulus.spi.storage.DiskFullException;
+import io.annulus.spi.storage.DiskSpace;
+import java.util.Optional;
+import java.util.function.Supplier;
 
 /**
  * Saves most of the space for hints for those that a write needs to reach W. All other hints are optional, because the owners' journals
@@ -8,45 +13,38 @@ import java.util.function.LongSupplier;
  */
 public final class HintSpace {
 
-    private static final long SAMPLE_NANOS = 1_000_000_000L;
+    /** Optional hints take at most this part of the room above the disk reserve. */
+    private static final int ROOM_PARTS = 4;
 
     private final HintStore hints;
     private final long optionalBytes;
-    private final LongSupplier disk;
-    private long freeBytes;
-    private long sampledNanos;
+    private final Supplier<DiskSpace> disk;
 
-    private HintSpace(HintStore hints, long optionalBytes, LongSupplier disk) {
+    private HintSpace(HintStore hints, long optionalBytes, Supplier<DiskSpace> disk) {
         this.hints = hints;
         this.optionalBytes = Math.min(optionalBytes, hints.maxBytes() / 2);
         this.disk = disk;
-        this.sampledNanos = hints.time().nanos() - SAMPLE_NANOS;
     }
 
-    /**
-     * Also makes the store respect the free space of its disk.
-     *
-     * @param disk gives the free bytes, or 0 if they are unknown; a disk that is really full refuses hints by itself
-     */
-    public static HintSpace limit(HintStore hints, long optionalBytes, LongSupplier disk) {
-        HintSpace space = new HintSpace(hints, optionalBytes, disk);
-        hints.limitBy(space::takesNeeded);
-        return space;
+    /** Also makes the store leave as much room as its hints take, so that they cannot stop the writes of the node's own keys. */
+    public static HintSpace limit(HintStore hints, long optionalBytes, Supplier<DiskSpace> disk) {
+        hints.limitBy(bytes -> hints.fits(bytes, LocalDisk.roomIn(disk.get())));
+        return new HintSpace(hints, optionalBytes, disk);
+    }
+
+    /** Whether the disk has filled so far that stored hints should yield. */
+    public static boolean isCrowded(HintStore hints, DiskSpace space) {
+        return space.pressure() != DiskSpace.Pressure.NONE && !hints.fits(0, LocalDisk.roomIn(space) / ROOM_PARTS * 2);
     }
 
     boolean takesOptional(int bytes) {
-        return hints.fits(bytes, optionalBytes);
+        return hints.fits(bytes, Math.min(optionalBytes, LocalDisk.roomIn(disk.get()) / ROOM_PARTS));
     }
 
-    /** Hints leave as much free as they take, so that they cannot stop the writes of the node's own keys. */
-    private boolean takesNeeded(int bytes) {
-        if (takesOptional(bytes)) {
-            return true;
-        }
-        if (hints.time().nanos() - sampledNanos >= SAMPLE_NANOS) {
-            sampledNanos = hints.time().nanos();
-            freeBytes = disk.getAsLong();
-        }
-        return freeBytes == 0 || hints.fits(bytes, freeBytes);
+    /** Present if the disk has no room for so many bytes of any kind. */
+    Optional<StorageFullException> refusal(int bytes) {
+        return Optional.of(disk.get())
+                .filter(space -> LocalDisk.roomIn(space) < bytes)
+                .map(DiskFullException::refusal);
     }
 }

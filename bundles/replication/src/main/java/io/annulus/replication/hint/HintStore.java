@@ -148,7 +148,7 @@ public final class HintStore {
         }
         if (!diskTakes.test(record.length)) {
             completion.onFailure(new StorageFullException(
-                    "This node stores " + counts.bytes() + " bytes of hints, which is as much as its disk has free."
+                    "This node stores " + counts.bytes() + " bytes of hints, which is as much as its disk has room for."
                             + " The hint was not stored. Free disk space, or bring the owners back online."));
             return;
         }

@@ -30,7 +30,12 @@ public final class RecordDelivery extends Underway {
     /** Sends it; {@code request} makes the message for a request id. */
     public void start(Endpoint endpoint, LongFunction<WriteRequest> request) {
         node.begin(this);
-        id = node.requests().register(replica, answer -> onReply(endpoint, ((WriteReply) answer).status()));
+        id = node.requests()
+                .register(
+                        replica,
+                        answer -> onReply(
+                                endpoint,
+                                answer instanceof WriteReply reply ? reply.status() : ReplicaStatus.OVERLOADED));
         if (node.send(endpoint, request.apply(id))) {
             node.begin(this, TIMEOUT_MILLIS, this::abandon);
         } else {

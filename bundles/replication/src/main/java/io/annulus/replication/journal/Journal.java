@@ -13,6 +13,8 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Outbox;
 import io.annulus.replication.context.Routes;
+import io.annulus.replication.space.LocalDisk;
+import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.write.WritesConfirmed;
 import io.annulus.support.loop.Completions;
@@ -28,8 +30,15 @@ import java.util.function.Consumer;
 public final class Journal {
     private static final String TABLE = "_journal";
 
+    /** The journal keeps at most this part of the room above the disk reserve. */
+    private static final int ROOM_PARTS = 4;
+
+    /** It may always keep this part of the reserve, for the latest writes. */
+    private static final int RESERVE_PARTS = 512;
+
     private final NodeContext node;
     private final RecordFormat versioning;
+    private final StorageEngine storage;
     private final KeyLog log;
     private final ChangeLog changes;
     private final RecentHashes recent;
@@ -41,6 +50,7 @@ public final class Journal {
     public Journal(NodeContext node, StorageEngine storage, RecordFormat versioning, long maxBytes, ChangeLog changes) {
         this.changes = changes;
         this.node = node;
+        this.storage = storage;
         this.versioning = versioning;
         this.log = new KeyLog(node.loop(), storage, TABLE);
         this.recent = new RecentHashes(node.runtime().time());
@@ -120,8 +130,10 @@ public final class Journal {
         return log;
     }
 
+    /** How much is kept now. It shrinks as the disk fills, and anti-entropy makes up for the entries that go. */
     public long maxBytes() {
-        return maxBytes;
+        DiskSpace space = storage.space();
+        return Math.min(maxBytes, Math.max(LocalDisk.roomIn(space) / ROOM_PARTS, space.reserveBytes() / RESERVE_PARTS));
     }
 
     /** Owners that adopt level 3 at different times disagree on a few hashes, and compare those keys instead. */

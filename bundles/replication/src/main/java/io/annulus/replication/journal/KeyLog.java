@@ -11,7 +11,9 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
+import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.LaterWins;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.support.loop.Completions;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -41,6 +43,7 @@ public final class KeyLog {
     private static final long RETRY_NANOS = 1_000_000_000;
 
     private final EventLoop loop;
+    private final StorageEngine storage;
     private final Table table;
     private final KeyPage page = new KeyPage();
     private final List<byte[]> early = new ArrayList<>();
@@ -61,6 +64,7 @@ public final class KeyLog {
     /** @param durability what an entry must have reached before it can be read */
     public KeyLog(EventLoop loop, StorageEngine storage, String name, Durability durability) {
         this.loop = loop;
+        this.storage = storage;
         Retention unread = (token, key, record, now) ->
                 token.high() == 0 && token.low() < first ? Optional.empty() : Optional.of(record);
         this.table = storage.openTable(new TableSpec(
@@ -102,6 +106,7 @@ public final class KeyLog {
 
     /**
      * Appends an entry to an open log in a page of its own, so that the commit log has it before anything that is appended later.
+     * It may use the disk reserve, because deletes and truncations depend on it.
      *
      * @return why the storage refused it, in which case it took no position
      */
@@ -111,10 +116,11 @@ public final class KeyLog {
         long at = next;
         long after = at + record.length;
         List<Throwable> refusal = new ArrayList<>(1);
-        table.append(new Token(0, at), KEY, record, Completion.of(stored -> reach(after), failure -> {
-            refusal.add(failure);
-            reach(next >= after ? after : end);
-        }));
+        table.append(
+                new Token(0, at), KEY, record, SpaceClaim.UPKEEP, Completion.of(stored -> reach(after), failure -> {
+                    refusal.add(failure);
+                    reach(next >= after ? after : end);
+                }));
         next = refusal.isEmpty() ? after : at;
         return refusal.stream().findAny();
     }
@@ -187,7 +193,11 @@ public final class KeyLog {
                 .array();
         // After a failure the previous checkpoint holds, and a restart reads some entries again.
         table.append(
-                CHECKPOINT, KEY, record, Completion.of(stored -> ended.accept(true), failure -> ended.accept(false)));
+                CHECKPOINT,
+                KEY,
+                record,
+                SpaceClaim.UPKEEP,
+                Completion.of(stored -> ended.accept(true), failure -> ended.accept(false)));
     }
 
     /** Writes the current page, and nothing after it. */
@@ -243,7 +253,15 @@ public final class KeyLog {
         next += record.length;
         long after = next;
         Runnable passed = () -> end = Math.max(end, after);
-        table.append(token, KEY, record, Completion.of(stored -> passed.run(), lost -> passed.run()));
+        table.append(token, KEY, record, pageClaim(), Completion.of(stored -> passed.run(), lost -> passed.run()));
+    }
+
+    /** A purge needs its pages even when deletes have used up their part of the reserve, and must then still have room for its removals. */
+    private SpaceClaim pageClaim() {
+        DiskSpace space = storage.space();
+        long floors =
+                SpaceClaim.DELETE.floorBytes(space.reserveBytes()) + SpaceClaim.UPKEEP.floorBytes(space.reserveBytes());
+        return space.freeBytes() > floors / 2 ? SpaceClaim.UPKEEP : SpaceClaim.DELETE;
     }
 
     private static long endOf(List<Entry> pages) {

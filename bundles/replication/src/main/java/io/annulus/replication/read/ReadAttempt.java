@@ -409,7 +409,7 @@ final class ReadAttempt {
         hedge.cancel();
         for (RingMember owner : placement.writers()) {
             if (state == State.WRITING_BACK && !holders.contains(owner.node()) && node.isReachable(owner)) {
-                link.writeBack(owner, joined.orElseThrow(), status -> onWrittenBack(owner, status));
+                link.writeNeeded(owner, joined.orElseThrow(), status -> onWrittenBack(owner, status));
             }
         }
     }

@@ -26,7 +26,11 @@ import io.annulus.replication.fence.BarredException;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.journal.Journal;
+import io.annulus.replication.space.LocalDisk;
 import io.annulus.spi.identity.DirectoryCheck;
+import io.annulus.spi.storage.DiskFullException;
+import io.annulus.spi.storage.DiskSpace;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.version.RecordFormat;
 import java.util.Arrays;
 import java.util.Optional;
@@ -49,6 +53,7 @@ public final class LocalReplica {
     private final Custody custody;
 
     private final LaterWrites laterWrites;
+    private final LocalDisk disk;
     private boolean fenced;
 
     public LocalReplica(
@@ -66,6 +71,7 @@ public final class LocalReplica {
         this.intake = intake;
         this.journal = journal;
         this.age = age;
+        this.disk = new LocalDisk(node, storage, versioning);
         this.custody = new Custody(node, storage.system());
         this.laterWrites = new LaterWrites(versioning);
     }
@@ -75,6 +81,11 @@ public final class LocalReplica {
         routes.on(Verb.READ_REQUEST, ReadRequest.class, new ReplicaReadHandler(node, this)::onRequest);
         new ReplicaWriteHandler(node, this, hints).register(routes);
         journal.register(routes);
+        disk.register(routes);
+    }
+
+    public LocalDisk disk() {
+        return disk;
     }
 
     public Journal journal() {
@@ -118,72 +129,103 @@ public final class LocalReplica {
     }
 
     /** Appends a record that this node coordinates; see {@link Intake#append}. */
-    public void append(KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        if (isRefused(keyspace, done)) {
-            return;
+    public void append(
+            KeyspaceState keyspace,
+            Token token,
+            byte[] key,
+            byte[] record,
+            SpaceClaim claim,
+            Completion<Durability> done) {
+        if (!isRefused(keyspace, claim, done)) {
+            journal.write(
+                    keyspace,
+                    token,
+                    key,
+                    record,
+                    false,
+                    done,
+                    noted -> intake.append(keyspace.table(), token, key, record, claim, noted));
         }
-        journal.write(
-                keyspace,
-                token,
-                key,
-                record,
-                false,
-                done,
-                noted -> intake.append(keyspace.table(), token, key, record, noted));
     }
 
     /** Appends a record from another node; see {@link Intake#appendInTime}. */
     public void appendInTime(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        if (!isRefused(keyspace, done)) {
-            appendReceived(keyspace, token, key, record, false, done);
+        appendInTime(keyspace, token, key, record, disk.claimOf(record), done);
+    }
+
+    void appendInTime(
+            KeyspaceState keyspace,
+            Token token,
+            byte[] key,
+            byte[] record,
+            SpaceClaim claim,
+            Completion<Durability> done) {
+        if (!isRefused(keyspace, claim, done)) {
+            journal.write(
+                    keyspace,
+                    token,
+                    key,
+                    record,
+                    false,
+                    done,
+                    noted -> intake.appendInTime(keyspace.table(), token, key, record, claim, noted));
         }
     }
 
     /** Appends a sound record from another region, without an entry in the backlog of the links. */
     public void appendRelayed(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        if (!isRefused(keyspace, done)) {
+        SpaceClaim claim = disk.claimOf(record);
+        if (!isRefused(keyspace, claim, done)) {
             observe(keyspace, record);
-            appendReceived(keyspace, token, key, record, true, done);
+            journal.write(
+                    keyspace,
+                    token,
+                    key,
+                    record,
+                    true,
+                    done,
+                    noted -> intake.appendInTime(keyspace.table(), token, key, record, claim, noted));
         }
-    }
-
-    private void appendReceived(
-            KeyspaceState keyspace,
-            Token token,
-            byte[] key,
-            byte[] record,
-            boolean isRelayed,
-            Completion<Durability> done) {
-        journal.write(
-                keyspace,
-                token,
-                key,
-                record,
-                isRelayed,
-                done,
-                noted -> intake.appendInTime(keyspace.table(), token, key, record, noted));
     }
 
     /** Appends a record from another owner's journal, without an entry in this node's. */
     public void appendCopy(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
-        if (isRefused(keyspace, done)) {
+        appendCopy(keyspace, token, key, record, disk.claimOf(record), done);
+    }
+
+    public void appendCopy(
+            KeyspaceState keyspace,
+            Token token,
+            byte[] key,
+            byte[] record,
+            SpaceClaim claim,
+            Completion<Durability> done) {
+        if (isRefused(keyspace, claim, done)) {
             return;
         }
         if (isSound(record)) {
             observe(keyspace, record);
         }
-        intake.append(keyspace.table(), token, key, record, done);
+        intake.append(keyspace.table(), token, key, record, claim, done);
     }
 
-    /** An operation that began before a truncation must not store anything after it. */
-    private static boolean isRefused(KeyspaceState keyspace, Completion<Durability> done) {
+    /**
+     * An operation that began before a truncation must not store anything after it. Space is checked here too, so that refused writes do
+     * not fill the reserve with entries of the change log.
+     */
+    private boolean isRefused(KeyspaceState keyspace, SpaceClaim claim, Completion<Durability> done) {
         if (keyspace.generation().hasEnded()) {
             done.onFailure(new StorageFullException("keyspace '" + keyspace.name() + "' was truncated meanwhile"));
+            return true;
         }
-        return keyspace.generation().hasEnded();
+        DiskSpace space = disk.space();
+        if (!space.admits(claim)) {
+            done.onFailure(DiskFullException.refusal(space));
+        }
+        return !space.admits(claim);
     }
 
     /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. The record must be sound. */

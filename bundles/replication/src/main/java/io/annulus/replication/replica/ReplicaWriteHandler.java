@@ -19,6 +19,8 @@ import io.annulus.replication.context.Outbox;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintKeeper;
 import io.annulus.replication.hint.HintLimit;
+import io.annulus.spi.storage.Reserve;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.write.WriteBatch;
 import io.annulus.spi.write.WriteReplies;
 import java.util.List;
@@ -51,11 +53,28 @@ final class ReplicaWriteHandler {
     void register(Routes routes) {
         routes.on(Verb.WRITE_REQUEST, WriteRequest.class, this::onRequest);
         routes.on(Verb.WRITE_BATCH, WriteBatch.class, this::onBatch);
+        routes.on(Verb.RESERVE_WRITE, Reserve.Write.class, this::onReserveWrite);
     }
 
     private void onRequest(Sender from, WriteRequest request) {
         if (node.leftMillis(from, request.requestId(), request.left()) > 0) {
-            store(from, request);
+            store(from, request, local.disk().claimOf(request.record()));
+        }
+    }
+
+    private void onReserveWrite(Sender from, Reserve.Write write) {
+        if (node.leftMillis(from, write.requestId(), write.left()) > 0) {
+            store(
+                    from,
+                    new WriteRequest(
+                            write.requestId(),
+                            write.ringEpoch(),
+                            write.left(),
+                            write.keyspace(),
+                            Optional.empty(),
+                            write.key(),
+                            write.record()),
+                    SpaceClaim.DELETE);
         }
     }
 
@@ -74,11 +93,12 @@ final class ReplicaWriteHandler {
                             batch.keyspace(),
                             Optional.empty(),
                             write.key(),
-                            write.record()));
+                            write.record()),
+                    local.disk().claimOf(write.record()));
         }
     }
 
-    private void store(Sender from, WriteRequest request) {
+    private void store(Sender from, WriteRequest request, SpaceClaim claim) {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         Token token = Token.of(request.key());
         long epoch = node.ring().epoch();
@@ -92,7 +112,7 @@ final class ReplicaWriteHandler {
         if (request.hintFor().isPresent()) {
             hints.standInFor(request.hintFor().get(), request.keyspace(), request.key(), request.record(), append);
         } else {
-            local.appendInTime(keyspace.get(), token, request.key(), request.record(), append);
+            local.appendInTime(keyspace.get(), token, request.key(), request.record(), claim, append);
         }
         // An append verifies the record before it returns, so only a refused one needs a check of its own.
         if (!append.hasFailed || local.isSound(request.record())) {
@@ -136,7 +156,9 @@ final class ReplicaWriteHandler {
         public void onFailure(Throwable cause) {
             hasFailed = true;
             local.appendFailed(cause);
-            reply(from, request, statusOf(cause), Durability.MEMORY, false);
+            if (!local.disk().refuse(from, request.requestId(), cause)) {
+                reply(from, request, statusOf(cause), Durability.MEMORY, false);
+            }
         }
 
         private void acknowledge(Durability durability, boolean replaced) {
@@ -175,7 +197,9 @@ final class ReplicaWriteHandler {
         if (request.hintFor().isPresent() && !local.isSound(request.record())) {
             return Optional.of(ReplicaStatus.CORRUPT);
         }
-        return looksTooYoung(keyspace.get(), request) ? Optional.of(ReplicaStatus.OVERLOADED) : Optional.empty();
+        return looksTooYoung(keyspace.get(), request) || !local.disk().admit(from, request.requestId())
+                ? Optional.of(ReplicaStatus.OVERLOADED)
+                : Optional.empty();
     }
 
     /** An earlier release gives a value no bound of its age. If that value reaches no owner, it could return after its delete was purged. */

@@ -5,6 +5,7 @@ import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
+import io.annulus.spi.storage.DiskFullException;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -27,11 +28,19 @@ final class TableWipe {
 
     /** The removal of any key follows all earlier appends through the commit log, and the flush then takes them out of the log. */
     void start() {
-        table.remove(
-                Token.of(ANY_KEY), ANY_KEY, then(removed -> storage.flushNow().onEnd(then(flushed -> storage.integrity()
-                        .prepareDrop(
-                                table.name(),
-                                then(drop -> drop.commit(List.of(all), then(dropped -> endQuarantine()))))))));
+        table.remove(Token.of(ANY_KEY), ANY_KEY, Completion.of(removed -> flushAndDrop(), cause -> {
+            // The flush commits the queued appends too, and needs less space than any write.
+            if (DiskFullException.isCauseOf(cause)) {
+                flushAndDrop();
+            } else {
+                completion.onFailure(cause);
+            }
+        }));
+    }
+
+    private void flushAndDrop() {
+        storage.flushNow().onEnd(then(flushed -> storage.integrity()
+                .prepareDrop(table.name(), then(drop -> drop.commit(List.of(all), then(dropped -> endQuarantine()))))));
     }
 
     private void endQuarantine() {

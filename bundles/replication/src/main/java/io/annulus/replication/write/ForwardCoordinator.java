@@ -9,6 +9,7 @@ import io.annulus.api.OutcomeUnknownException;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.Receipt;
+import io.annulus.api.ReplicaAnswer;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteId;
 import io.annulus.api.message.Change;
@@ -167,8 +168,10 @@ final class ForwardCoordinator extends Underway {
             notOwner();
             return;
         }
-        // Nothing was written. Another owner may reach more replicas, or already serve the keyspace.
-        if ((reply.outcome() == WriteOutcome.UNAVAILABLE || reply.outcome() == WriteOutcome.BEHIND)
+        // Nothing was written. Another owner may reach more replicas, already serve the keyspace, or have disk space.
+        if ((reply.outcome() == WriteOutcome.UNAVAILABLE
+                        || reply.outcome() == WriteOutcome.BEHIND
+                        || isRefusedByStorage(reply))
                 && (askNext() || awaitStarting())) {
             return;
         }
@@ -184,6 +187,12 @@ final class ForwardCoordinator extends Underway {
         } else {
             completion.onFailure(failure(reply));
         }
+    }
+
+    private static boolean isRefusedByStorage(CoordinateReply reply) {
+        return reply.outcome() == WriteOutcome.OVERLOADED
+                && reply.receipt().replicas().stream()
+                        .anyMatch(answer -> answer.outcome() == ReplicaAnswer.Outcome.REFUSED);
     }
 
     private void notOwner() {

@@ -68,6 +68,11 @@ final class KeyChains {
         chains.get(new RecordKey(table.name(), key)).open++;
     }
 
+    /** Whether the key has several open appends, of which each is built on the one before. */
+    boolean hasSeveralAppends(Table table, byte[] key) {
+        return chains.get(new RecordKey(table.name(), key)).open > 1;
+    }
+
     /** That append has ended. */
     void appendEnded(Table table, byte[] key) {
         RecordKey id = new RecordKey(table.name(), key);

@@ -27,6 +27,7 @@ import io.annulus.replication.context.Underway;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.storage.DiskFullException;
 import io.annulus.support.loop.MachineState;
 import java.util.Optional;
 import java.util.function.Function;
@@ -171,8 +172,7 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     private void settle(byte[] record) {
         state = state.to(State.SETTLING);
         int millis = (int) Math.max(1, leftMillis() * 3 / 4);
-        WriteOperation copy =
-                replicator.create(keyspace, placement, PutCommand.toAllOwners(command.token(), command.key(), millis));
+        WriteOperation copy = newOperation(PutCommand.toAllOwners(command.token(), command.key(), millis));
         Completion<Receipt> copied = Completion.of(
                 receipt -> {
                     fetched = Optional.of(composer.versioning().settled(record));
@@ -263,12 +263,20 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
     /** Plans the write. Returns false, after refusing it, if too few replicas are reachable. */
     private boolean prepare(Placement next) {
         placement = next;
-        write = replicator.create(keyspace, placement, command);
+        write = newOperation(command);
         Optional<AnnulusException> refusal = write.refusal();
         if (refusal.isPresent()) {
             refuse(refusal.get());
         }
         return refusal.isEmpty();
+    }
+
+    private WriteOperation newOperation(PutCommand step) {
+        WriteOperation operation = replicator.create(keyspace, placement, step);
+        if (command.value().isEmpty()) {
+            operation.serveDelete();
+        }
+        return operation;
     }
 
     /** Returns false, without any effect, if the client's session has seen more than its context covers. A CRDT's delta needs the record. */
@@ -453,8 +461,12 @@ final class PutCoordinator extends Underway implements KeyChains.Composer, Compl
                 if (accepted[0]) {
                     composer.abandonOrigin();
                 }
+                boolean mayLiveOn = accepted[0]
+                        && DiskFullException.isCauseOf(cause)
+                        && (keyspace.rules().isBounded() || chains.hasSeveralAppends(keyspace.table(), command.key()));
                 chains.appendEnded(keyspace.table(), command.key());
-                done.onFailure(cause);
+                done.onFailure(
+                        mayLiveOn ? new IllegalStateException("A later write may contain the record.", cause) : cause);
             }
         });
         accepted[0] = true;

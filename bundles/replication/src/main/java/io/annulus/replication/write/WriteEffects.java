@@ -1,11 +1,14 @@
 package io.annulus.replication.write;
 
 import io.annulus.replication.quorum.WriteQuorum;
+import io.annulus.replication.space.FullDisks;
+import java.util.stream.IntStream;
 
 /** What is known, over all rounds of a write, about where its record may be. Pure. */
 final class WriteEffects {
 
-    private boolean begun;
+    private final FullDisks full = new FullDisks();
+    private int copies;
     private boolean maybeHeldEarlier;
     private boolean heldByOwner;
     private boolean heldHere;
@@ -16,9 +19,9 @@ final class WriteEffects {
         standInAsked |= target.hintFor().isPresent();
     }
 
-    /** A message has left or local storage has accepted the record, so nothing can prove that it was not applied. */
+    /** A message has left or local storage has accepted the record, so only a final refusal proves that this copy is not stored. */
     void began() {
-        begun = true;
+        copies++;
     }
 
     /** @param replaced whether the replica already held a later last-write-wins value */
@@ -33,11 +36,28 @@ final class WriteEffects {
     }
 
     boolean hasBegun() {
-        return begun;
+        return copies > 0;
+    }
+
+    FullDisks full() {
+        return full;
+    }
+
+    /** Whether no replica holds the record or ever will, for lack of space. */
+    boolean isRefusedForSpace() {
+        return full.haveRefusedAll(copies);
+    }
+
+    /** Whether the awaited replies may still prove {@link #isRefusedForSpace}. */
+    boolean mayBeRefusedForSpace(WriteRound round) {
+        int awaited = (int) IntStream.range(0, round.targets().size())
+                .filter(round.quorum()::isAwaited)
+                .count();
+        return awaited > 0 && full.haveRefusedAll(copies - awaited);
     }
 
     boolean mayBeHeld(WriteQuorum current) {
-        return maybeHeldEarlier || current.mayBeApplied();
+        return !isRefusedForSpace() && (maybeHeldEarlier || current.mayBeApplied());
     }
 
     boolean isHeldByOwner() {

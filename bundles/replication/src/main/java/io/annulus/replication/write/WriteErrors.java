@@ -9,14 +9,23 @@ import io.annulus.api.cluster.Membership;
 import io.annulus.api.storage.StorageFencedException;
 import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceState;
+import io.annulus.replication.space.FullDisks;
 
 /** The errors of a {@link WriteOperation}. */
 final class WriteErrors {
 
     private WriteErrors() {}
 
+    /** Once a message has left, ordinary rejections prove nothing, because a duplicate may still be accepted. */
+    static AnnulusException of(WriteEffects effects, PutCommand command, Receipt receipt, Membership membership) {
+        if (effects.isRefusedForSpace()) {
+            return effects.full().notApplied(receipt);
+        }
+        return effects.hasBegun() ? unknown(command, receipt, effects.full()) : tooFew(command, receipt, membership);
+    }
+
     /** Too few replicas are available, and nothing was sent. */
-    static UnavailableException tooFew(PutCommand command, Receipt receipt, Membership membership) {
+    private static UnavailableException tooFew(PutCommand command, Receipt receipt, Membership membership) {
         return new UnavailableException(
                 "The write requires " + demand(command, receipt) + " but too few of the " + receipt.copies()
                         + " owners are available: " + receipt.summary() + ". The write was not applied. "
@@ -26,11 +35,11 @@ final class WriteErrors {
     }
 
     /** The quorum was not reached, but some replica may hold the record. */
-    static OutcomeUnknownException unknown(PutCommand command, Receipt receipt) {
+    private static OutcomeUnknownException unknown(PutCommand command, Receipt receipt, FullDisks full) {
         return new OutcomeUnknownException(
                 demand(command, receipt) + " was not met: " + receipt.received()
                         + " replicas acknowledged. The write may still be applied."
-                        + " Query its outcome, or retry with the same write id.",
+                        + " Query its outcome, or retry with the same write id." + full.explanation(),
                 receipt,
                 command.writeId());
     }

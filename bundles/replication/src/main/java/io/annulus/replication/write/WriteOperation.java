@@ -6,6 +6,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.ReplicaAnswer.Outcome;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.WriteReply;
 import io.annulus.api.ring.RingMember;
@@ -21,9 +22,10 @@ import io.annulus.replication.hint.HintLimit;
 import io.annulus.replication.quorum.Verdict;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.replication.write.WriteSender.Request;
+import io.annulus.spi.storage.DiskFullException;
+import io.annulus.spi.storage.Reserve;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.write.WriteBatch;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Optional;
 
 /**
@@ -53,7 +55,7 @@ final class WriteOperation extends Underway {
     private final Parts parts;
     private final KeyspaceState keyspace;
     private final PutCommand command;
-    private final List<Request> sent = new ArrayList<>(2);
+    private final SentRequests sent;
     private final WriteEffects effects = new WriteEffects();
     private final OverlapWait overlap = new OverlapWait();
     private WriteState state = WriteState.PLANNED;
@@ -62,6 +64,7 @@ final class WriteOperation extends Underway {
     private Completion<Receipt> completion;
     private Optional<Throwable> localRefusal = Optional.empty();
     private boolean isHintTooLarge;
+    private boolean isOfDelete;
     private long epochSeen;
     private Optional<Placement> firstPlacement = Optional.empty();
     private long deadlineNanos;
@@ -71,12 +74,18 @@ final class WriteOperation extends Underway {
         this.node = parts.node();
         this.local = parts.local();
         this.parts = parts;
+        this.sent = new SentRequests(node, parts.sender(), effects);
         this.keyspace = keyspace;
         this.command = command;
         this.epochSeen = placement.epoch();
         boolean syncs = keyspace.isSynced() && !node.runtime().isInMemory();
         this.round = new WriteRound(placement, command, syncs, this::canBeAsked);
         round.skipUnreachable();
+    }
+
+    /** Lets the record use the disk reserve even if it has values, such as the siblings that a delete has not seen. */
+    void serveDelete() {
+        isOfDelete = true;
     }
 
     /** Why the write cannot succeed, if that is known before it starts. */
@@ -97,7 +106,8 @@ final class WriteOperation extends Underway {
         if (localRefusal.isPresent()) {
             state = state.to(WriteState.FINISHED);
             local.appendFailed(localRefusal.get());
-            result.onFailure(WriteErrors.refusedHere(localRefusal.get(), receipt()));
+            result.onFailure(
+                    effects.isRefusedForSpace() ? failure() : WriteErrors.refusedHere(localRefusal.get(), receipt()));
             return false;
         }
         state = state.to(WriteState.AWAITING_QUORUM);
@@ -109,7 +119,8 @@ final class WriteOperation extends Underway {
 
     /** The plain {@link LocalAppend}. */
     void append(byte[] encoded, Completion<Durability> done) {
-        local.append(keyspace, command.token(), command.key(), encoded, done);
+        SpaceClaim claim = isOfDelete ? SpaceClaim.DELETE : local.disk().claimOf(encoded);
+        local.append(keyspace, command.token(), command.key(), encoded, claim, done);
     }
 
     /**
@@ -140,7 +151,7 @@ final class WriteOperation extends Underway {
         state = state.to(WriteState.FINISHED);
         patience.ifPresent(Cancellable::cancel);
         node.ended(this);
-        forgetRequests();
+        sent.forgetAll();
         if (before == WriteState.LINGERING) {
             parts.lingering().remove(this);
         } else {
@@ -169,12 +180,8 @@ final class WriteOperation extends Underway {
 
     @Override
     public void resendTo(NodeId restarted) {
-        for (Request request : sent) {
-            if (state == WriteState.AWAITING_QUORUM
-                    && request.target().member().node().equals(restarted)
-                    && node.requests().isAwaited(request.id())) {
-                parts.sender().sendNow(request);
-            }
+        if (state == WriteState.AWAITING_QUORUM) {
+            sent.resendTo(restarted);
         }
     }
 
@@ -206,7 +213,8 @@ final class WriteOperation extends Underway {
                 waitForOwners(Math.min(LONG_PATIENCE_MILLIS, command.timeoutMillis() / 4));
                 return;
             }
-            if (verdict == Verdict.PENDING || verdict == Verdict.REACHED && mustWait()) {
+            if (verdict == Verdict.PENDING
+                    || (verdict == Verdict.REACHED ? mustWait() : effects.mayBeRefusedForSpace(round))) {
                 return;
             }
             state = state.to(WriteState.LINGERING);
@@ -285,7 +293,7 @@ final class WriteOperation extends Underway {
             return true;
         }
         if (!round.placement().isKeptUnder(next.get())) {
-            forgetRequests();
+            sent.forgetAll();
         }
         begin(round.under(next.get(), command, keyspace.isSynced(), this::canBeAsked));
         return true;
@@ -326,19 +334,12 @@ final class WriteOperation extends Underway {
         Target target = asked.targets().get(replica);
         asked.quorum().asked(replica);
         effects.asked(target);
-        long requestId =
-                node.requests().register(target.member().node(), reply -> onReply(asked, replica, (WriteReply) reply));
+        long requestId = node.requests().register(target.member().node(), reply -> onReply(asked, replica, reply));
         WriteBatch.Write write = new WriteBatch.Write(requestId, command.key(), record);
-        Request request = new Request(target, asked.placement().epoch(), keyspace.wireName(), deadlineNanos, write);
-        WriteSender sender = parts.sender();
-        // While the write can still fail as not applied, a refusal must be known at once.
-        if (effects.hasBegun()
-                ? sender.send(request, () -> notSent(asked, replica, requestId))
-                : sender.sendNow(request)) {
-            sent.add(request);
-            effects.began();
-        } else {
-            node.requests().forget(requestId);
+        boolean reserve = isOfDelete && local.disk().claimOf(record) == SpaceClaim.ORDINARY;
+        Request request =
+                new Request(target, asked.placement().epoch(), keyspace.wireName(), deadlineNanos, write, reserve);
+        if (!sent.send(request, () -> notSent(asked, replica, requestId))) {
             asked.quorum().notAsked(replica);
         }
     }
@@ -351,18 +352,18 @@ final class WriteOperation extends Underway {
         }
     }
 
-    private void forgetRequests() {
-        for (Request request : sent) {
-            node.requests().forget(request.id());
-        }
-        sent.clear();
-    }
-
-    private void onReply(WriteRound asked, int replica, WriteReply reply) {
+    private void onReply(WriteRound asked, int replica, Message answer) {
         int now = round.whose(asked, replica);
         if (now < 0) {
             return;
         }
+        if (answer instanceof Reserve.Refusal refusal) {
+            effects.full().add(round.targets().get(now).member().node(), refusal.reason(), refusal.isFinal());
+            round.quorum().refused(now);
+            decide();
+            return;
+        }
+        WriteReply reply = (WriteReply) answer;
         isHintTooLarge |= reply.status() == ReplicaStatus.HINT_TOO_LARGE;
         switch (reply.status()) {
             case DONE, NOT_ADMITTED, IN_DOUBT -> {
@@ -423,18 +424,17 @@ final class WriteOperation extends Underway {
             if (target.hintFor().isPresent()) {
                 local.beforeAcknowledging(() -> acknowledge(durability, false));
             } else {
-                local.confirm(
-                        keyspace,
-                        command.token(),
-                        command.key(),
-                        record,
-                        replaced -> acknowledge(durability, replaced));
+                local.confirm(keyspace, command.token(), command.key(), record, late -> acknowledge(durability, late));
             }
         }
 
         @Override
         public void onFailure(Throwable cause) {
             isHintTooLarge |= HintLimit.isCauseOf(cause);
+            boolean isFull = DiskFullException.isCauseOf(cause);
+            if (isFull) {
+                effects.full().add(node.self(), cause.getMessage(), returned);
+            }
             if (returned) {
                 failed(cause);
             } else if (state != WriteState.PLANNED || target.hintFor().isPresent()) {
@@ -444,6 +444,12 @@ final class WriteOperation extends Underway {
                         && asked.quorum().verdict() == Verdict.IMPOSSIBLE
                         && withOtherStandIns().isEmpty();
                 localRefusal = Optional.of(cause).filter(any -> isHopeless);
+            } else if (isFull) {
+                asked.quorum().refused(replica);
+                // A causal version must not exist without its coordinator's copy.
+                localRefusal = Optional.of(cause)
+                        .filter(any -> keyspace.settings().mode() != KeyspaceMode.LAST_WRITE_WINS
+                                || asked.quorum().verdict() == Verdict.IMPOSSIBLE);
             } else {
                 localRefusal = Optional.of(cause);
             }
@@ -454,10 +460,8 @@ final class WriteOperation extends Underway {
             effects.acknowledged(target, true, replaced);
             int now = round.whose(asked, replica);
             if (now >= 0) {
-                boolean admitted = local.admitsWrite(
-                        keyspace, command.token(), round.placement().epoch());
-                round.quorum()
-                        .acknowledged(now, node.runtime().isInMemory() ? Durability.MEMORY : durability, admitted);
+                long epoch = round.placement().epoch();
+                round.quorum().acknowledged(now, durability, local.admitsWrite(keyspace, command.token(), epoch));
                 decide();
             }
             if (state == WriteState.FINISHED && first && command.writeId().isPresent()) {
@@ -482,11 +486,8 @@ final class WriteOperation extends Underway {
         }
     }
 
-    /** Once a message has left, even rejections prove nothing, because a duplicate may still be accepted. */
     private AnnulusException failure() {
-        return effects.hasBegun()
-                ? WriteErrors.unknown(command, receipt())
-                : WriteErrors.tooFew(command, receipt(), node.membership());
+        return WriteErrors.of(effects, command, receipt(), node.membership());
     }
 
     private Receipt receipt() {

@@ -6,6 +6,7 @@ import io.annulus.api.message.TimeLeft;
 import io.annulus.api.message.WriteRequest;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Outbox;
+import io.annulus.spi.storage.Reserve;
 import io.annulus.spi.write.WriteBatch;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -14,8 +15,18 @@ import java.util.List;
 /** Sends records to replicas. Those of one turn of the loop for one owner share a message and a deadline. Owned by the event loop. */
 final class WriteSender {
 
-    /** One record for one replica. */
-    record Request(Target target, long ringEpoch, String keyspace, long deadlineNanos, WriteBatch.Write write) {
+    /**
+     * One record for one replica.
+     *
+     * @param needsReserve whether it may use the disk reserve although it is no tombstone
+     */
+    record Request(
+            Target target,
+            long ringEpoch,
+            String keyspace,
+            long deadlineNanos,
+            WriteBatch.Write write,
+            boolean needsReserve) {
 
         long id() {
             return write.requestId();
@@ -46,6 +57,19 @@ final class WriteSender {
 
     /** Sends a request in a message of its own. Returns false if it was certainly not sent. */
     boolean sendNow(Request request) {
+        if (request.needsReserve()
+                && request.target().hintFor().isEmpty()
+                && node.ring().featureLevel() >= FeatureLevel.FOURTH) {
+            return node.send(
+                    request.target().member(),
+                    new Reserve.Write(
+                            request.id(),
+                            request.ringEpoch(),
+                            TimeLeft.until(request.deadlineNanos(), node.now()),
+                            request.keyspace(),
+                            request.write().key(),
+                            request.write().record()));
+        }
         return node.send(
                 request.target().member(),
                 new WriteRequest(
@@ -65,6 +89,7 @@ final class WriteSender {
      */
     boolean send(Request request, Runnable notSent) {
         if (request.target().hintFor().isPresent()
+                || request.needsReserve()
                 || request.bytes() > BATCH_BYTES / 2
                 || node.ring().featureLevel() < FeatureLevel.THIRD) {
             return sendNow(request);

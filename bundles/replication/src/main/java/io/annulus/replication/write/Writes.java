@@ -82,7 +82,10 @@ public final class Writes {
             placement.check("W", command.acks());
             Put put = new Put(keyspace, command, left -> put(keyspace, left, completion), completion);
             boolean here = coordinatesHere(keyspace, placement);
-            if (here && command.isFor(local, placement) && !yieldsToFasterOwner(placement)) {
+            if (here
+                    && command.isFor(local, placement)
+                    && !yieldsToFasterOwner(placement)
+                    && !lacksSpace(keyspace, command)) {
                 coordinate(put, placement);
                 return;
             }
@@ -142,6 +145,13 @@ public final class Writes {
     private boolean yieldsToFasterOwner(Placement placement) {
         return node.slowDisks().include(node.self())
                 && placement.readers().stream().anyMatch(owner -> node.isResponsive(owner) && !reads.isStarting(owner));
+    }
+
+    /** A causal put needs room on its coordinator, and another owner may have some. */
+    private boolean lacksSpace(KeyspaceState keyspace, PutCommand command) {
+        return keyspace.settings().mode() != KeyspaceMode.LAST_WRITE_WINS
+                && command.value().isPresent()
+                && !local.disk().hasRoomFor(command.value().get());
     }
 
     private void coordinate(Put put, Placement placement) {

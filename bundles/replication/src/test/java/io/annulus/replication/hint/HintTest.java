@@ -13,8 +13,10 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.simulator.DiskSettings;
+import io.annulus.spi.storage.DiskSpace;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
@@ -61,11 +63,14 @@ final class HintTest extends HintFixture {
     void optionalHintsTakeAtMostHalfOfTheSpaceAndNeededOnesAtMostWhatIsFree() {
         maxBytes = 4 * SMALL;
         start();
-        HintSpace space = HintSpace.limit(store, Long.MAX_VALUE, () -> 3 * SMALL);
+        AtomicLong room = new AtomicLong(100 * SMALL);
+        HintSpace space =
+                HintSpace.limit(store, Long.MAX_VALUE, () -> new DiskSpace("data", 1_000 + room.get(), 1_000));
         keep(OWNER, "a", "1");
         assertTrue(space.takesOptional(SMALL));
         keep(OWNER, "b", "1");
         assertFalse(space.takesOptional(SMALL));
+        room.set(3 * SMALL);
 
         keep(OWNER, "c", "1");
         assertTrue(keepFails(OWNER, "d", "1").getMessage().contains("Free disk space"));

@@ -33,7 +33,7 @@ final class DiskChecks {
         }
         String evidence = Spans.size(usable) + " free in " + patient.dataDirectory();
         String mend =
-                "Free disk space or move to a larger disk (docs/runbooks/disk-full.md). Writes resume automatically.";
+                "kv:storage shows what takes the space. Free disk space or move to a larger disk (docs/runbooks/disk-full.md). Writes resume automatically.";
         return usable < reserve
                 ? Fault.error(
                         evidence,

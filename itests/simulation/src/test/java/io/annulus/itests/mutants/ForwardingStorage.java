@@ -12,6 +12,7 @@ import io.annulus.api.storage.SystemStore;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.spi.identity.Lineage;
+import io.annulus.spi.storage.DiskSpace;
 import java.util.List;
 
 /** A storage engine that passes everything on; bugs override what they change. */
@@ -61,6 +62,11 @@ abstract class ForwardingStorage implements StorageEngine {
     @Override
     public final StorageFigures figures() {
         return real.figures();
+    }
+
+    @Override
+    public final DiskSpace space() {
+        return real.space();
     }
 
     @Override

@@ -8,7 +8,9 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
+import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.List;
 import java.util.Optional;
@@ -19,6 +21,9 @@ import java.util.function.UnaryOperator;
 abstract class ForwardingTable implements Table, MerkleLeaves {
 
     final Table real;
+
+    /** That of the current append, so that bugs need to override only the plain one. */
+    private SpaceClaim claim = SpaceClaim.ORDINARY;
 
     ForwardingTable(Table real) {
         this.real = real;
@@ -51,7 +56,20 @@ abstract class ForwardingTable implements Table, MerkleLeaves {
 
     @Override
     public void append(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
-        real.append(token, key, record, completion);
+        real.append(token, key, record, claim, completion);
+    }
+
+    @Override
+    public final void append(
+            Token token, byte[] key, byte[] record, SpaceClaim given, Completion<Durability> completion) {
+        claim = given;
+        append(token, key, record, completion);
+        claim = SpaceClaim.ORDINARY;
+    }
+
+    @Override
+    public void leaveOut(DeadKeys keys) {
+        real.leaveOut(keys);
     }
 
     @Override

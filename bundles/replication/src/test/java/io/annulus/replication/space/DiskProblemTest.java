@@ -1,0 +1,36 @@
+package io.annulus.replication.space;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.storage.StorageFigures;
+import io.annulus.api.storage.TableFigures;
+import io.annulus.spi.storage.DiskSpace;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class DiskProblemTest {
+    private static final long MIB = 1 << 20;
+
+    @Test
+    void warnsBelowTwiceTheReserveWithTheLargestUsesFirst() {
+        StorageFigures figures = new StorageFigures(
+                List.of(table("_hints", 20), table("carts", 900)),
+                new StorageFigures.Disk(0, 0, MIB, 300 * MIB, 0),
+                new StorageFigures.Memory(0, 0, 0),
+                new StorageFigures.Reads(0, 0, 0, 0, 0, 0),
+                0);
+
+        assertEquals(List.of(), DiskProblem.of(new DiskSpace("/data", 128 * MIB, 64 * MIB), () -> figures));
+        String text = DiskProblem.of(new DiskSpace("/data", 127 * MIB, 64 * MIB), () -> figures)
+                .get(0)
+                .message();
+
+        assertTrue(text.startsWith("The disk is nearly full: /data has 127.0 MiB free"), text);
+        assertTrue(text.contains("keyspace 'carts' 900.0 MiB, snapshots 300.0 MiB, hints 20.0 MiB"), text);
+    }
+
+    private static TableFigures table(String name, long mib) {
+        return new TableFigures(name, 1, new TableFigures.Records(0, 0, 0, 0, 0), mib * MIB, 0, 0, 0, 0, 0, 0);
+    }
+}

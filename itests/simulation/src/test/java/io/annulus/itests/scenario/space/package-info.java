@@ -1,0 +1,2 @@
+/** Disks that fill and are freed. */
+package io.annulus.itests.scenario.space;
