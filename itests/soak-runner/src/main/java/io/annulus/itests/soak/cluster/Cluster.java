@@ -8,6 +8,8 @@ import io.annulus.rig.process.Directories;
 import io.annulus.rig.process.KarafProcess;
 import io.annulus.rig.process.LocalCluster;
 import io.annulus.rig.process.LocalNode;
+import io.annulus.rig.process.Machines;
+import io.annulus.rig.process.OwnDisk;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,6 +17,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -48,6 +51,8 @@ public final class Cluster implements AutoCloseable {
     /** Ctrl-C must not stop a node before the driver knows of it, and no node may outlive the driver's thread. */
     private static final List<String> DETACHED = List.of("setsid", "setpriv", "--pdeathsig", "KILL");
 
+    private static final long DISK_BYTES = 16L << 30;
+
     private static final long CALM_MILLIS = 60_000;
     private static final Duration STALLED_LIMIT = Duration.ofMinutes(10);
 
@@ -63,6 +68,8 @@ public final class Cluster implements AutoCloseable {
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
     private final AtomicInteger departed = new AtomicInteger();
     private volatile long deliveredMillis;
+    private Optional<Machines> machines = Optional.empty();
+    private Optional<OwnDisk> disk = Optional.empty();
 
     public Cluster(Plan plan, RunRecord run) throws IOException {
         this.plan = plan;
@@ -78,7 +85,15 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void start() throws IOException, InterruptedException {
-        embedded(local.node(0)).launch();
+        Node first = embedded(local.node(0));
+        if (Machines.obstacleToDisks(plan.directory()).isEmpty()) {
+            machines = Optional.of(Machines.of(local));
+            disk = Optional.of(machines.get().disk(local.node(0), DISK_BYTES));
+            // The node's disk use is measured in its folder.
+            Files.createSymbolicLink(
+                    data.resolve(FIRST).resolve("store"), disk.get().root());
+        }
+        first.launch();
         karaf(local.node(1)).launch();
         embedded(local.node(2)).launch();
         for (Node node : nodes) {
@@ -111,6 +126,11 @@ public final class Cluster implements AutoCloseable {
     /** The nodes that have been ready since their last start. */
     public List<Node> running() {
         return nodes.stream().filter(Node::isRunning).toList();
+    }
+
+    /** The disk of {@link #FIRST}, if this machine can give it one of its own. */
+    public Optional<OwnDisk> disk() {
+        return disk;
     }
 
     public int size() {
@@ -188,6 +208,7 @@ public final class Cluster implements AutoCloseable {
     @Override
     public void close() throws IOException {
         local.close();
+        machines.ifPresent(Machines::close);
         for (Node node : nodes) {
             node.disconnect();
         }
