@@ -10,6 +10,7 @@ import io.annulus.api.storage.TableFigures;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import io.annulus.shell.Words;
+import io.annulus.spi.storage.DiskUsage;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
@@ -45,6 +46,7 @@ public final class StorageCommand extends ListAction {
         }
         if (!noFormat) {
             print(out, storage.status(), figures);
+            print(out, storage.usage());
         }
         printTable(
                 out,
@@ -86,6 +88,15 @@ public final class StorageCommand extends ListAction {
         out.println("reads    " + reads.lookups() + " SSTable lookups, " + Spans.ratio(reads.amplification())
                 + " blocks read per lookup; " + reads.asked() + " SSTables read, " + reads.falselyAsked()
                 + " false positives, " + reads.passedOver() + " skipped");
+    }
+
+    private static void print(PrintStream out, DiskUsage usage) {
+        out.println("files    " + Spans.size(usage.total()) + " in all: " + Spans.size(usage.live()) + " live, "
+                + Spans.size(usage.garbage()) + " of dead values, " + Spans.size(usage.pending())
+                + " being written or deleted,");
+        out.println("         " + Spans.size(usage.log()) + " of log segments, " + Spans.size(usage.spare())
+                + " of spare segments, " + Spans.size(usage.snapshots()) + " only in snapshots, "
+                + Spans.size(usage.other()) + " other");
     }
 
     private static List<?> row(TableFigures table) {
@@ -134,6 +145,7 @@ public final class StorageCommand extends ListAction {
         fields.put(
                 "snapshots",
                 storage.snapshots().list().stream().map(Snapshot::name).toList());
+        fields.put("files", StorageJson.fields(storage.usage()));
         return fields;
     }
 }

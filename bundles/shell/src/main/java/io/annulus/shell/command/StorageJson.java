@@ -5,6 +5,7 @@ import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.StorageFigures;
 import io.annulus.api.storage.TableFigures;
+import io.annulus.spi.storage.DiskUsage;
 import java.util.LinkedHashMap;
 import java.util.Map;
 
@@ -20,6 +21,19 @@ final class StorageJson {
         fields.put("log", disk.log());
         fields.put("snapshots", disk.snapshots());
         fields.put("usable", disk.usable());
+        return fields;
+    }
+
+    static Map<String, Object> fields(DiskUsage usage) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("total", usage.total());
+        fields.put("live", usage.live());
+        fields.put("garbage", usage.garbage());
+        fields.put("pending", usage.pending());
+        fields.put("log", usage.log());
+        fields.put("spare", usage.spare());
+        fields.put("snapshots", usage.snapshots());
+        fields.put("other", usage.other());
         return fields;
     }
 
