@@ -33,7 +33,7 @@ final class CommitPipeline {
     private final EngineParts parts;
     private final EngineConfig config;
     private final Fence fence;
-    private final MemoryUse memory;
+    private final DiskReserve reserve;
     private final Consumer<FlushJob> preparer;
     private final Consumer<FlushJob> flusher;
     private final LogTail tail;
@@ -70,18 +70,18 @@ final class CommitPipeline {
     CommitPipeline(
             EngineParts parts,
             Fence fence,
-            MemoryUse memory,
+            DiskReserve reserve,
             LogTail tail,
             Consumer<FlushJob> preparer,
             Consumer<FlushJob> flusher) {
         this.parts = parts;
         this.config = parts.config();
         this.fence = fence;
-        this.memory = memory;
+        this.reserve = reserve;
         this.preparer = preparer;
         this.flusher = flusher;
         this.tail = tail;
-        this.placing = new Placing(parts, fence, tail);
+        this.placing = new Placing(parts, fence, tail, reserve);
         this.trigger = new BatchTrigger(parts.loop(), this::isWaiting, this::startBatch);
         this.waiting = new WaitingWrites(parts.loop(), config);
         this.pacing = new WritePacing(parts.loop(), config);
@@ -230,7 +230,7 @@ final class CommitPipeline {
             return Refusal.full("a record of " + bytes + " bytes exceeds the commit log's limit of "
                     + parts.log().maxBatchBytes() + " bytes");
         }
-        return waiting.refusal(bytes, memory.bytes());
+        return waiting.refusal(bytes, reserve.memory().bytes());
     }
 
     private void enqueue(Queue<PendingWrite> way, PendingWrite write) {
@@ -260,7 +260,7 @@ final class CommitPipeline {
         List<PendingWrite> before;
         boolean full;
         try {
-            if (!tail.isOpen()) {
+            if (!tail.isOpen() || !placing.isAmpleFor(passed, write)) {
                 return false;
             }
             before = passed.isEmpty() ? List.of() : PendingWrite.takeAll(passed);
@@ -284,9 +284,9 @@ final class CommitPipeline {
     }
 
     private void endAtOnce(PendingWrite write, Optional<? extends RuntimeException> failure) {
-        if (failure.isEmpty() && pacing.isHolding(memory.bytes())) {
+        if (failure.isEmpty() && pacing.isHolding(reserve.memory().bytes())) {
             waiting.hold();
-            pacing.end(memory.bytes(), () -> end(List.of(write), failure));
+            pacing.end(reserve.memory().bytes(), () -> end(List.of(write), failure));
         } else {
             waiting.pass();
             write.end(failure);
@@ -318,12 +318,12 @@ final class CommitPipeline {
 
     /** Logs a batch, syncs it and shows it, in this order: visible means durable. */
     private void commit(List<PendingWrite> batch) {
-        Optional<? extends RuntimeException> failure;
+        Placing.Placed placed;
         long upTo;
         tail.take();
         try {
             handPassed();
-            failure = batch.isEmpty() ? Optional.empty() : append(batch);
+            placed = batch.isEmpty() ? new Placing.Placed(batch, Optional.empty()) : append(batch);
             upTo = tail.lastSequence();
         } finally {
             tail.release();
@@ -331,17 +331,17 @@ final class CommitPipeline {
         if (!batch.isEmpty()) {
             commitPassed();
         }
-        handBatch(failure.isPresent() || batch.isEmpty() ? failure : syncAndShow(batch, upTo));
+        handBatch(placed.isAppendable() ? syncAndShow(batch, upTo) : placed.refusal());
         rotateIfFull();
     }
 
-    private Optional<? extends RuntimeException> append(List<PendingWrite> batch) {
+    private Placing.Placed append(List<PendingWrite> batch) {
         Placing.Placed placed = placing.ofBatch(batch);
-        if (placed.refusal().isPresent()) {
-            return placed.refusal();
+        if (!placed.isAppendable()) {
+            return placed;
         }
         guarded(() -> tail.append(placed.writes()));
-        return fence.refusal();
+        return new Placing.Placed(placed.writes(), fence.refusal());
     }
 
     /** Logs what met the end of the log taken, if there is any; log thread, before it waits for the disk. */
@@ -359,7 +359,7 @@ final class CommitPipeline {
     private void handPassed() {
         List<PendingWrite> unsynced = PendingWrite.takeAll(passed);
         if (!unsynced.isEmpty()) {
-            Optional<? extends RuntimeException> failure = placing.appendAndShow(unsynced);
+            Optional<? extends RuntimeException> failure = placing.admitAndShow(unsynced);
             parts.loop().execute(() -> logged(unsynced, failure));
         }
     }
@@ -405,7 +405,7 @@ final class CommitPipeline {
 
     /** Syncs what is written, and lets the log say so; log thread. */
     private void syncWritten() {
-        if (DiskRoom.lack(parts).isPresent()) {
+        if (reserve.measure().isTight(0)) {
             tail.dropSpares();
         }
         // What can wait is not written to a full disk.
@@ -475,7 +475,7 @@ final class CommitPipeline {
             waiting.logged(write.bytes());
             write.logged();
         }
-        long bytes = closed || failure.isPresent() ? 0 : memory.bytes();
+        long bytes = closed || failure.isPresent() ? 0 : reserve.memory().bytes();
         pacing.end(bytes, () -> end(writes, failure));
     }
 

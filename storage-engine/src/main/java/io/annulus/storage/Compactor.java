@@ -1,11 +1,15 @@
 package io.annulus.storage;
 
+import static io.annulus.storage.FileChoices.files;
+
 import io.annulus.api.storage.CorruptDataException;
+import io.annulus.api.storage.Job;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.compaction.Choice;
 import io.annulus.storage.compaction.Compaction;
 import io.annulus.storage.compaction.LeisureChoice;
 import io.annulus.storage.compaction.Outputs;
+import io.annulus.storage.compaction.Purge;
 import io.annulus.storage.compaction.PurgeChoice;
 import io.annulus.storage.compaction.Reclaim;
 import io.annulus.storage.compaction.SideBySide;
@@ -17,9 +21,7 @@ import io.annulus.storage.job.RunningJob;
 import io.annulus.storage.quarantine.Healed;
 import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.sstable.SSTableInfo;
-import io.annulus.storage.sstable.SSTableLayout;
 import io.annulus.storage.value.ValueGarbage;
-import io.annulus.storage.value.ValueUse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -28,11 +30,9 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
-import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -52,6 +52,7 @@ final class Compactor {
     private final Quarantine quarantine;
     private final Jobs jobs;
     private final CompactionPacing pacing;
+    private final DiskReserve reserve;
 
     /** Tables for which a merge may be due. */
     private final Set<LsmTable> due = new LinkedHashSet<>();
@@ -81,6 +82,9 @@ final class Compactor {
 
     private long ages;
 
+    /** Whether a compaction uses the disk reserve, or its inputs await deletion. */
+    private boolean isBorrowing;
+
     /** By table: what its merges would leave out. */
     private final Map<LsmTable, ReclaimSamples> samples = new HashMap<>();
 
@@ -95,13 +99,19 @@ final class Compactor {
     /** Set by the thread that closes the engine, read by the store and compaction threads. */
     private volatile boolean closing;
 
-    /** A merge under way; one that can wait is given up when memtables fill, for it may be as large as its table. */
+    /**
+     * A running compaction.
+     *
+     * @param canWait whether it is given up when memtables fill, because it may be as large as its table
+     * @param loan present if it may use the disk reserve; runs after a success, once the space is back
+     */
     private record Merge(
             LsmTable table,
             Compaction compaction,
             boolean isUrgent,
             boolean canWait,
             boolean isPurge,
+            Optional<Runnable> loan,
             Healed hidden,
             RunningJob progress) {}
 
@@ -111,7 +121,9 @@ final class Compactor {
             TableStore store,
             Quarantine quarantine,
             Jobs jobs,
-            CompactionPacing pacing) {
+            CompactionPacing pacing,
+            DiskReserve reserve) {
+        this.reserve = reserve;
         this.parts = parts;
         this.fence = fence;
         this.store = store;
@@ -145,8 +157,49 @@ final class Compactor {
 
     /** Begins what has become due in a table, as far as there are threads for it; store thread. */
     void compact(LsmTable table) {
+        deleteDropped(table);
         due.add(table);
         beginDue();
+    }
+
+    /** SSTables that are dropped as a whole go at once, which needs neither space nor a thread. */
+    private void deleteDropped(LsmTable table) {
+        List<SSTable> dropped = new ArrayList<>(sweep.whollyDropped(table));
+        running.stream()
+                .filter(merge -> dropped.containsAll(merge.compaction().inputs()))
+                .forEach(merge -> merge.progress().cancel());
+        dropped.removeAll(busy);
+        if (dropped.isEmpty() || fence.isRaised() || closing) {
+            return;
+        }
+        if (store.install(table, dropped, List.of(), () -> {})) {
+            sweep.forget(dropped);
+            shrinking.add(table);
+        } else {
+            store.tryAgain(table);
+        }
+    }
+
+    /** Whether a compaction may begin in the disk reserve now. */
+    boolean mayBorrow() {
+        return !isBorrowing
+                && !closing
+                && !fence.isRaised()
+                && running.size() < parts.config().compaction().threads();
+    }
+
+    /** Whether an SSTable may be compacted now. */
+    boolean isIdle(LsmTable table, SSTable sstable) {
+        return sstable.isMergeable()
+                && !stopped.contains(table)
+                && running.stream()
+                        .noneMatch(merge -> merge.table() == table
+                                && merge.compaction().span().overlaps(sstable.range()));
+    }
+
+    /** Rewrites one SSTable in the disk reserve, without its dead entries, and copies its values out of some value files. */
+    void rewrite(LsmTable table, SSTable sstable, Set<Long> evacuated, Runnable afterwards) {
+        begin(borrowing(table, List.of(sstable), evacuated, new NewerEntries(table, sstable, quarantine), afterwards));
     }
 
     /** Gives up what is under way; any thread. */
@@ -193,10 +246,8 @@ final class Compactor {
 
     private Optional<Merge> next(LsmTable table, Era era) {
         List<SSTable> sstables = table.view().sstables();
-        UnifiedStrategy strategy = new UnifiedStrategy(
-                table.options().tuning(),
-                parts.config().flushBytes(),
-                parts.config().compaction().shardBytes());
+        UnifiedStrategy strategy =
+                new UnifiedStrategy(table.options().tuning(), parts.config().flushBytes(), reserve.shardBytes());
         boolean savesSpace = isAtLeisure || shrinking.contains(table);
         Set<Long> garbage = store.garbage(savesSpace ? ValueGarbage.AT_LEISURE : ValueGarbage.STANDARD);
         ReclaimSamples sampled = samples.computeIfAbsent(table, key -> new ReclaimSamples(key, parts.wallMillis()));
@@ -211,7 +262,7 @@ final class Compactor {
                 merging.isEmpty() && unpurged.contains(table) ? purging(sstables, era, reclaim) : Optional.empty();
         Optional<Choice> choice = merging.or(() -> purging)
                 .or(() -> sweep.next(table, sstables, it -> isFree(it, era)))
-                .or(() -> fullestOf(garbage, sstables, era));
+                .or(() -> FileChoices.fullestOf(garbage, sstables, it -> isFree(it, era)));
         if (choice.isEmpty()) {
             return Optional.empty();
         }
@@ -222,27 +273,47 @@ final class Compactor {
         List<SSTable> inputs = choice.get().files().stream().map(sstables::get).toList();
         long sorted =
                 inputs.stream().mapToLong(input -> input.info().sizeBytes()).sum();
-        long copied = copied(inputs, garbage);
-        if (!store.roomFor(sorted + copied)) {
+        long copied = FileChoices.copied(inputs, garbage);
+        if (!reserve.hasRoomFor(sorted + copied)) {
             store.tryAgain(table);
-            return Optional.empty();
+            return small(table, era, strategy, reclaim);
         }
-        Outputs target = new Outputs(
-                parts.sstables(),
-                parts.codec(),
-                table.number(),
-                table.name(),
-                SSTableLayout.of(table.options()),
-                store.files()::takeNumber,
-                spec -> store.files().values(spec, garbage));
-        TablePurge purge = new TablePurge(table, inputs, parts.wallMillis());
-        Compaction compaction = new Compaction(
-                inputs, target, table.join(), purge, parts.config().compaction().shardBytes());
+        Compaction compaction = compaction(table, inputs, garbage, Optional::of);
         // Garbage in value files would grow faster than a merge that gives way takes it out.
         boolean isUrgent = choice.get().runs() > strategy.urgentRuns() || !savesSpace && copied > sorted;
-        RunningJob progress = jobs.begin("compaction of " + table.name(), compaction.inputEntries(), "entries");
-        Healed hidden = quarantine.kept(table.number());
-        return Optional.of(new Merge(table, compaction, isUrgent, canWait, purging.isPresent(), hidden, progress));
+        return Optional.of(merge(table, compaction, isUrgent, canWait, purging.isPresent(), Optional.empty()));
+    }
+
+    /** Keeps the small flushes of a full disk from piling up. */
+    private Optional<Merge> small(LsmTable table, Era era, UnifiedStrategy strategy, Reclaim reclaim) {
+        List<SSTable> sstables = table.view().sstables();
+        DiskReserve.Reading reading = reserve.measure();
+        long limit = isBorrowing
+                ? 0
+                : Math.min(reading.workBytes() / 2, reading.space().reserveBytes() / 8);
+        List<SortedFile> files = FileChoices.newest(sstables, it -> isFree(it, era), limit, reserve.snapshotFiles());
+        return strategy.choose(files, reclaim)
+                .filter(choice -> mayBegin(table, sstables, files, choice))
+                .map(choice -> choice.files().stream().map(sstables::get).toList())
+                .map(inputs -> borrowing(table, inputs, Set.of(), Optional::of, () -> compact(table)));
+    }
+
+    private Merge borrowing(LsmTable table, List<SSTable> inputs, Set<Long> garbage, Purge first, Runnable afterwards) {
+        isBorrowing = true;
+        return merge(table, compaction(table, inputs, garbage, first), true, false, false, Optional.of(afterwards));
+    }
+
+    private Merge merge(
+            LsmTable table, Compaction work, boolean urgent, boolean canWait, boolean purge, Optional<Runnable> loan) {
+        RunningJob progress = jobs.begin("compaction of " + table.name(), work.inputEntries(), "entries");
+        return new Merge(table, work, urgent, canWait, purge, loan, quarantine.kept(table.number()), progress);
+    }
+
+    private Compaction compaction(LsmTable table, List<SSTable> inputs, Set<Long> garbage, Purge first) {
+        Outputs target = store.files().outputs(table, garbage, reserve.valueFileBytes());
+        TablePurge purge = new TablePurge(table, inputs, parts.wallMillis());
+        return new Compaction(
+                inputs, target, table.join(), entry -> first.kept(entry).flatMap(purge::kept), reserve.shardBytes());
     }
 
     private boolean mayBegin(LsmTable table, List<SSTable> sstables, List<SortedFile> files, Choice choice) {
@@ -255,18 +326,6 @@ final class Compactor {
         return SideBySide.isFine(files, others, Set.copyOf(choice.files()));
     }
 
-    /** At most: of large records only those are written that lie beside much garbage. */
-    private static long copied(List<SSTable> inputs, Set<Long> garbage) {
-        long bytes = 0;
-        for (SSTable input : inputs) {
-
-            for (ValueUse use : input.info().values()) {
-                bytes += garbage.contains(use.file()) ? use.bytes() : 0;
-            }
-        }
-        return bytes;
-    }
-
     /** Not of what was made in this age: a merge may have had to keep what has expired. */
     private Optional<Choice> purging(List<SSTable> sstables, Era era, Reclaim reclaim) {
         Predicate<SSTable> isOffered = it -> isFree(it, era)
@@ -275,32 +334,8 @@ final class Compactor {
         return PurgeChoice.of(files(sstables, isOffered, SSTableInfo::heldBytes), reclaim);
     }
 
-    private static List<SortedFile> files(
-            List<SSTable> sstables, Predicate<SSTable> isFree, ToLongFunction<SSTableInfo> bytes) {
-        List<SortedFile> files = new ArrayList<>(sstables.size());
-        for (SSTable sstable : sstables) {
-            SSTableInfo info = sstable.info();
-            files.add(new SortedFile(info.first(), info.last(), bytes.applyAsLong(info), isFree.test(sstable)));
-        }
-        return files;
-    }
-
     private boolean isFree(SSTable sstable, Era era) {
         return sstable.isMergeable() && !busy.contains(sstable) && era.contains(sstable);
-    }
-
-    /** The table that points to most bytes in some value files, to be rewritten alone. */
-    private Optional<Choice> fullestOf(Set<Long> garbage, List<SSTable> sstables, Era era) {
-        List<List<ValueUse>> uses = sstables.stream()
-                .map(it -> isFree(it, era) ? it.info().values() : List.<ValueUse>of())
-                .toList();
-        OptionalInt fullest = ValueGarbage.fullest(garbage, uses);
-        return fullest.isEmpty()
-                ? Optional.empty()
-                : Optional.of(new Choice(
-                        List.of(fullest.getAsInt()),
-                        sstables.get(fullest.getAsInt()).info().sizeBytes(),
-                        1));
     }
 
     private void begin(Merge merge) {
@@ -315,7 +350,8 @@ final class Compactor {
         merge.progress().resume();
         try {
             boolean isInTheWay = merge.canWait() && !isAtLeisure;
-            if (closing || fence.isRaised() || isInTheWay || merge.progress().isCancelAsked() || !store.roomFor(0)) {
+            boolean hasRoom = merge.loan().isPresent() ? reserve.measure().workBytes() >= 0 : reserve.hasRoomFor(0);
+            if (closing || fence.isRaised() || isInTheWay || merge.progress().isCancelAsked() || !hasRoom) {
                 end(merge, () -> givenUp(merge));
                 return;
             }
@@ -323,6 +359,7 @@ final class Compactor {
             long before = merge.compaction().taken();
             boolean isDone = merge.compaction().advance(bytes);
             merge.progress().advance(merge.compaction().taken() - before);
+            merge.loan().ifPresent(any -> reserve.borrowed(merge.compaction().writtenBytes()));
             if (isDone) {
 
                 end(merge, () -> installed(merge));
@@ -348,12 +385,25 @@ final class Compactor {
                 running.remove(merge);
                 end.run();
                 merge.compaction().inputs().forEach(busy::remove);
+                if (merge.progress().state() != Job.State.DONE) {
+                    merge.loan().ifPresent(any -> repay(() -> {}));
+                }
+                deleteDropped(merge.table());
                 beginDue();
             } finally {
                 // Unless it was done, or has failed.
                 merge.progress().cancelled();
                 store.ended();
             }
+        });
+    }
+
+    /** Any thread. */
+    private void repay(Runnable afterwards) {
+        reserve.borrowed(0);
+        EngineThreads.runUnlessEnded(parts.threads().store(), () -> {
+            isBorrowing = false;
+            afterwards.run();
         });
     }
 
@@ -365,10 +415,12 @@ final class Compactor {
             return;
         }
         if (!fence.isRaised() && !closing) {
+            Runnable released = () -> merge.loan().ifPresent(this::repay);
             if (store.install(
                     merge.table(),
                     merge.compaction().inputs(),
-                    merge.compaction().outputs())) {
+                    merge.compaction().outputs(),
+                    released)) {
                 fence.refusal().ifPresentOrElse(merge.progress()::failed, merge.progress()::succeeded);
                 noteIfInVain(merge);
                 if (sweep.compacted(merge.table(), merge.compaction(), merge.hidden())) {

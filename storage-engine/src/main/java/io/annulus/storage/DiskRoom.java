@@ -1,9 +1,8 @@
 package io.annulus.storage;
 
 import java.io.IOException;
-import java.util.Optional;
 
-/** Whether the disk has room, and what to say when it has not. Any thread. */
+/** Whether the disk has room for a commit log segment. Any thread. */
 final class DiskRoom {
 
     /** A little more than a log segment, an identity and a manifest begin with. */
@@ -12,20 +11,6 @@ final class DiskRoom {
     private static final int RESERVE_PARTS = 4;
 
     private DiskRoom() {}
-
-    /** Why writes are refused for want of room; empty while they are not. */
-    static Optional<String> lack(EngineParts parts) {
-        try {
-            long usable = parts.root().usableBytes();
-            long reserve = parts.config().reserveBytes();
-            return usable >= reserve
-                    ? Optional.empty()
-                    : Optional.of("the disk has " + usable + " bytes left, less than the reserve of " + reserve
-                            + " bytes; free some disk space");
-        } catch (IOException e) {
-            return Optional.of("cannot determine the free disk space (" + e.getMessage() + "); check the disk");
-        }
-    }
 
     /** Whether something new may be begun on the disk; one that does not answer raises the fence. */
     static boolean isThere(EngineParts parts, Fence fence) {

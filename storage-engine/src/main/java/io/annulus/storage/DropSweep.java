@@ -53,9 +53,24 @@ final class DropSweep {
         List<HealedRange> dropped = quarantine.dropped(table.number());
         boolean heldSome = compaction.inputs().stream()
                 .anyMatch(input -> dropped.stream().anyMatch(range -> mayHold(input, range)));
-        compaction.inputs().forEach(input -> leftOut.remove(input.info().number()));
+        forget(compaction.inputs());
         compaction.outputs().forEach(output -> leftOut.put(output.number(), hidden.hiddenIn(output.lastSequence())));
         return heldSome;
+    }
+
+    /** The SSTables that hold nothing but dropped ranges. */
+    List<SSTable> whollyDropped(LsmTable table) {
+        List<HealedRange> dropped = quarantine.dropped(table.number());
+        return table.view().sstables().stream()
+                .filter(sstable -> sstable.isMergeable()
+                        && dropped.stream()
+                                .anyMatch(range ->
+                                        mayHold(sstable, range) && range.range().contains(sstable.range())))
+                .toList();
+    }
+
+    void forget(List<SSTable> obsolete) {
+        obsolete.forEach(sstable -> leftOut.remove(sstable.info().number()));
     }
 
     /** Forgets the dropped ranges of a table that are gone from the disk, so that reads stop checking them. */

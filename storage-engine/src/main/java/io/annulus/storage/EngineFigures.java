@@ -7,6 +7,7 @@ import io.annulus.storage.manifest.TableManifest;
 import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.sstable.SSTableInfo;
 import io.annulus.storage.sstable.Summary;
+import io.annulus.storage.value.ValueUse;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -81,11 +82,19 @@ final class EngineFigures {
         }
         return new StorageFigures.Disk(
                 tables.values().stream().mapToLong(TableFigures::liveBytes).sum(),
-                store.obsoleteBytes()
-                        + store.values().garbageBytes(store.manifest().values()),
+                obsoleteBytes(),
                 store.logBytes() + pipeline.segmentBytes(),
                 snapshots.heldBytes(),
                 usable);
+    }
+
+    /** A value file that only obsolete SSTables point to is all garbage. */
+    private long obsoleteBytes() {
+        List<SSTableInfo> obsolete = store.obsolete();
+        List<ValueUse> uses = new ArrayList<>(store.manifest().values());
+        obsolete.forEach(info -> info.values().forEach(use -> uses.add(new ValueUse(use.file(), 0, 0))));
+        return obsolete.stream().mapToLong(SSTableInfo::sizeBytes).sum()
+                + store.values().garbageBytes(uses);
     }
 
     private static TableFigures unopened(TableManifest table, List<SSTable> files) {

@@ -5,6 +5,7 @@ import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Snapshot;
 import io.annulus.api.storage.Snapshots;
 import io.annulus.api.storage.StorageFullException;
+import io.annulus.storage.file.InputFile;
 import io.annulus.storage.job.Jobs;
 import io.annulus.storage.job.RunningJob;
 import io.annulus.storage.manifest.Manifest;
@@ -19,6 +20,7 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.stream.Collectors;
 
 /**
  * Takes snapshots: on the log thread all memtables are frozen, and on the store thread, after they were written out, the
@@ -31,10 +33,13 @@ final class EngineSnapshots implements Snapshots {
     private final CommitPipeline pipeline;
     private final TableStore store;
     private final Jobs jobs;
+    private final DiskReserve reserve;
     private final SnapshotFolders folders;
     private final Set<String> busy = new HashSet<>();
 
-    EngineSnapshots(EngineParts parts, Fence fence, CommitPipeline pipeline, TableStore store, Jobs jobs) {
+    EngineSnapshots(
+            EngineParts parts, Fence fence, CommitPipeline pipeline, TableStore store, Jobs jobs, DiskReserve reserve) {
+        this.reserve = reserve;
         this.parts = parts;
         this.fence = fence;
         this.pipeline = pipeline;
@@ -152,6 +157,14 @@ final class EngineSnapshots implements Snapshots {
                 .sum();
     }
 
+    /** The names of the files of all snapshots, without their folders; any thread. */
+    Set<String> fileNames() {
+        return folders.lists().values().stream()
+                .flatMap(list -> list.files().keySet().stream())
+                .map(path -> path.substring(path.lastIndexOf('/') + 1))
+                .collect(Collectors.toSet());
+    }
+
     /** Paths of the files that the manifest names; any thread. */
     private Set<String> neededFiles() {
         Manifest now = store.manifest();
@@ -170,6 +183,14 @@ final class EngineSnapshots implements Snapshots {
             return;
         }
         try {
+            if (!store.isWrittenOut() || !hasRoom()) {
+                fail(
+                        job,
+                        end,
+                        new StorageFullException("the disk has no free space beyond the reserve; free some disk space,"
+                                + " then create the snapshot again"));
+                return;
+            }
             SnapshotList list = folders.create(name, store.snapshotSource(), job);
             job.succeeded();
             end.onResult(snapshot(list, neededFiles()));
@@ -191,7 +212,20 @@ final class EngineSnapshots implements Snapshots {
         if (fence.isRaised()) {
             return fence.refusal();
         }
-        return pipeline.isClosed() ? Optional.of(closed(null)) : store.snapshotRefusal();
+        return pipeline.isClosed() ? Optional.of(closed(null)) : Optional.empty();
+    }
+
+    /** Commit log segments are copied, and the copies must not go into the reserve. */
+    private boolean hasRoom() throws IOException {
+        long bytes = 0;
+        for (long segment : store.neededSegments().keySet()) {
+            for (InputFile file : parts.log().open(segment)) {
+                try (file) {
+                    bytes += file.size();
+                }
+            }
+        }
+        return reserve.hasRoomFor(bytes);
     }
 
     private static Snapshot snapshot(SnapshotList list, Set<String> needed) {

@@ -19,6 +19,9 @@ import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.spi.identity.Lineage;
+import io.annulus.spi.storage.DiskFullException;
+import io.annulus.spi.storage.DiskSpace;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.storage.cache.BlockCache;
 import io.annulus.storage.identity.SyncMark;
 import io.annulus.storage.job.Jobs;
@@ -31,6 +34,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -50,6 +54,8 @@ public final class LsmEngine implements StorageEngine {
     private final IdentityFile identity;
     private final Fence fence;
     private final MemoryUse memory = new MemoryUse();
+    private final DiskReserve reserve;
+    private final SpaceWatch spaceWatch;
     private final Jobs jobs;
     private final Quarantine quarantine;
     private final TableStore store;
@@ -80,23 +86,26 @@ public final class LsmEngine implements StorageEngine {
         this.parts = parts;
         this.identity = identity;
         this.fence = new Fence(parts.events(), parts.root());
+        this.reserve = new DiskReserve(parts, fence, memory, this::snapshotFiles, this::wakeSpaceWatch);
         this.jobs = new Jobs(parts.loop());
         this.quarantine =
                 new Quarantine(parts, manifest, healed -> tables.values().forEach(table -> table.hidden(healed)));
         manifest.tables().forEach((number, table) -> quarantine.named(number, table.name()));
         CompactionPacing pacing = new CompactionPacing(
                 parts.loop(), parts.config().compaction().bytesPerSecond(), this::isForegroundPressed);
-        this.store = new TableStore(parts, fence, memory, jobs, quarantine, manifest, pacing);
+        this.store = new TableStore(parts, fence, reserve, jobs, quarantine, manifest, pacing);
         this.logTail = new LogTail(parts, fence, memory, logId, store.values());
         this.pipeline = new CommitPipeline(
                 parts,
                 fence,
-                memory,
+                reserve,
                 logTail,
                 job -> parts.threads().store().execute(() -> store.prepare(job)),
                 job -> parts.threads().store().execute(() -> store.flush(job)));
         this.system = new DurableSystemStore(parts, fence, Recovery.systemValues(parts.root()));
-        this.snapshots = new EngineSnapshots(parts, fence, pipeline, store, jobs);
+        this.snapshots = new EngineSnapshots(parts, fence, pipeline, store, jobs, reserve);
+        Reclaimer reclaimer = new Reclaimer(parts, store, quarantine, reserve, tables.values());
+        this.spaceWatch = new SpaceWatch(parts, reserve, reclaimer, this::flushForSpace);
         this.reads = new Reads(parts);
         this.figures = new EngineFigures(parts, store, pipeline, snapshots, memory, reads.counts());
         this.unopened = new ConcurrentHashMap<>(store.openAll());
@@ -138,6 +147,7 @@ public final class LsmEngine implements StorageEngine {
         logTail.goOnAfter(recovered);
         store.tidy(recovered);
         snapshots.tidy();
+        reserve.measure();
         parts.loop().execute(this::scheduleTasks);
     }
 
@@ -200,6 +210,17 @@ public final class LsmEngine implements StorageEngine {
     }
 
     @Override
+    public DiskSpace space() {
+        wakeSpaceWatch();
+        return reserve.latest();
+    }
+
+    /** The manifest as it is; any thread. */
+    public Manifest manifest() {
+        return store.manifest();
+    }
+
+    @Override
     public List<Stage> stages() {
         List<Stage> stages = new ArrayList<>(pipeline.stages());
         stages.add(
@@ -258,6 +279,7 @@ public final class LsmEngine implements StorageEngine {
         parts.loop().execute(() -> {
             aging.cancel();
             beginning.cancel();
+            spaceWatch.close();
         });
     }
 
@@ -278,6 +300,22 @@ public final class LsmEngine implements StorageEngine {
         unopened.values().forEach(list -> list.forEach(SSTable::release));
         unopened.clear();
         store.values().releaseSegments();
+    }
+
+    private Set<String> snapshotFiles() {
+        return snapshots.fileNames();
+    }
+
+    private void wakeSpaceWatch() {
+        if (!closed) {
+            spaceWatch.wake();
+        }
+    }
+
+    /** While a flush waits for room, another one would only add a segment. Store thread. */
+    private void flushForSpace() {
+        EngineThreads.runUnlessEnded(
+                parts.threads().log(), store.isWrittenOut() ? pipeline::flush : logTail::dropSpares);
     }
 
     private Map<Long, VerifiedParts.Source> sources() {
@@ -305,7 +343,9 @@ public final class LsmEngine implements StorageEngine {
         if (!known.isEmpty()) {
             return known;
         }
-        return DiskRoom.lack(parts)
+        return Optional.of(reserve.measure().space())
+                .filter(space -> !space.admits(SpaceClaim.ORDINARY))
+                .map(space -> DiskFullException.refusal(space).getMessage())
                 .or(() -> quarantine.ranges().stream().findFirst().map(QuarantinedRange::cause))
                 .orElseGet(store::trouble);
     }
@@ -380,8 +420,10 @@ public final class LsmEngine implements StorageEngine {
         if (!closed) {
             aging = parts.loop().schedule(parts.config().flushAgeNanos(), () -> {
                 List<LsmTable> open = List.copyOf(tables.values());
-                EngineThreads.runUnlessEnded(
-                        parts.threads().store(), () -> store.compactor().aged(open));
+                EngineThreads.runUnlessEnded(parts.threads().store(), () -> {
+                    reserve.measure();
+                    store.compactor().aged(open);
+                });
                 EngineThreads.runUnlessEnded(parts.threads().log(), pipeline::age);
                 scheduleAging();
             });

@@ -16,6 +16,7 @@ import io.annulus.spi.storage.DeadKeys;
 import io.annulus.spi.storage.MemoryRead;
 import io.annulus.spi.storage.MemoryReads;
 import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.storage.memtable.Memtable;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.EntryKey;
@@ -102,15 +103,26 @@ final class LsmTable implements Table, MemoryReads {
 
     @Override
     public void append(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
-        write(token, key, EntryKind.RECORD, record, completion);
+        append(token, key, record, SpaceClaim.ORDINARY, completion);
+    }
+
+    @Override
+    public void append(Token token, byte[] key, byte[] record, SpaceClaim claim, Completion<Durability> completion) {
+        write(token, key, EntryKind.RECORD, record, claim, completion);
     }
 
     @Override
     public void replace(Token token, byte[] key, byte[] record, Completion<Durability> completion) {
-        write(token, key, EntryKind.REPLACEMENT, record, completion);
+        write(token, key, EntryKind.REPLACEMENT, record, SpaceClaim.UPKEEP, completion);
     }
 
-    private void write(Token token, byte[] key, EntryKind kind, byte[] record, Completion<Durability> completion) {
+    private void write(
+            Token token,
+            byte[] key,
+            EntryKind kind,
+            byte[] record,
+            SpaceClaim claim,
+            Completion<Durability> completion) {
         EntryKey place = checkedPlace(token, key);
         try {
             join.verify(record);
@@ -120,13 +132,14 @@ final class LsmTable implements Table, MemoryReads {
                     e));
             return;
         }
-        pipeline.submit(new PendingWrite(this, new StoredEntry(place, kind, record), options.durability(), completion));
+        pipeline.submit(
+                new PendingWrite(this, new StoredEntry(place, kind, record), options.durability(), claim, completion));
     }
 
     @Override
     public void remove(Token token, byte[] key, Completion<Durability> completion) {
         StoredEntry removal = StoredEntry.removal(checkedPlace(token, key));
-        pipeline.submit(new PendingWrite(this, removal, options.durability(), completion));
+        pipeline.submit(new PendingWrite(this, removal, options.durability(), SpaceClaim.UPKEEP, completion));
     }
 
     @Override

@@ -2,6 +2,8 @@ package io.annulus.storage;
 
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Durability;
+import io.annulus.api.storage.StorageFullException;
+import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.storage.log.SegmentWriter;
 import io.annulus.storage.merge.StoredEntry;
 import io.annulus.storage.value.PackedAhead;
@@ -10,33 +12,66 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Queue;
 
-/**
- * A write on its way.
- *
- * @param table where it goes
- * @param entry what is written
- * @param durability what must have become of it before it is acknowledged
- * @param completion told on the loop what became of it
- * @param ahead its large record, where another thread was asked to pack it
- */
-record PendingWrite(
-        LsmTable table,
-        StoredEntry entry,
-        Durability durability,
-        Completion<Durability> completion,
-        Optional<PackedAhead> ahead) {
-    PendingWrite(LsmTable table, StoredEntry entry, Durability durability, Completion<Durability> completion) {
-        this(table, entry, durability, completion, Optional.empty());
+/** A write on its way. It is handed between the event loop and the log thread, and one of them owns it at a time. */
+final class PendingWrite {
+    private final LsmTable table;
+    private final StoredEntry entry;
+    private final Durability durability;
+    private final SpaceClaim claim;
+    private final Completion<Durability> completion;
+    private Optional<PackedAhead> ahead = Optional.empty();
+    private Optional<StorageFullException> refusal = Optional.empty();
+
+    PendingWrite(
+            LsmTable table,
+            StoredEntry entry,
+            Durability durability,
+            SpaceClaim claim,
+            Completion<Durability> completion) {
+        this.table = table;
+        this.entry = entry;
+        this.durability = durability;
+        this.claim = claim;
+        this.completion = completion;
     }
 
-    /** The same write, whose record may be packed while it waits. */
-    PendingWrite with(PackedAhead packed) {
-        return new PendingWrite(table, entry, durability, completion, Optional.of(packed));
+    LsmTable table() {
+        return table;
+    }
+
+    StoredEntry entry() {
+        return entry;
+    }
+
+    Durability durability() {
+        return durability;
+    }
+
+    SpaceClaim claim() {
+        return claim;
+    }
+
+    Completion<Durability> completion() {
+        return completion;
+    }
+
+    /** Its large record, if another thread was asked to compress it. */
+    Optional<PackedAhead> ahead() {
+        return ahead;
+    }
+
+    void packAhead(PackedAhead packed) {
+        ahead = Optional.of(packed);
     }
 
     /** The same write of an entry as it was placed. */
     PendingWrite with(StoredEntry placed) {
-        return placed == entry ? this : new PendingWrite(table, placed, durability, completion);
+        return placed == entry ? this : new PendingWrite(table, placed, durability, claim, completion);
+    }
+
+    /** Makes it fail even if the rest of its batch succeeds. */
+    void refuse(StorageFullException cause) {
+        refusal = Optional.of(cause);
     }
 
     /** The log is done with it; loop. */
@@ -51,6 +86,8 @@ record PendingWrite(
         table.joined(entry.place().token());
         if (failure.isPresent()) {
             completion.onFailure(failure.get());
+        } else if (refusal.isPresent()) {
+            completion.onFailure(refusal.get());
         } else {
             completion.onResult(durability);
         }
@@ -58,6 +95,14 @@ record PendingWrite(
 
     long bytes() {
         return SegmentWriter.frameBytes(entry.place(), entry.record());
+    }
+
+    static long bytesOf(Iterable<PendingWrite> writes) {
+        long bytes = 0;
+        for (PendingWrite write : writes) {
+            bytes += write.bytes();
+        }
+        return bytes;
     }
 
     /** Takes all that waits. */

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Queue;
 
 /**
  * What comes before the log is touched, so that writes can be refused without effect: room is asked for, and large records are
@@ -19,21 +20,25 @@ final class Placing {
     private final EngineParts parts;
     private final Fence fence;
     private final LogTail tail;
-    private final DiskReserve reserve;
+    private final SpaceAdmission admission;
 
     /**
      * What may be appended.
      *
-     * @param writes as the log is to keep them
+     * @param writes as the log is to keep them, without those that were refused for disk space
      * @param refusal why none of them may be; empty when all may
      */
-    record Placed(List<PendingWrite> writes, Optional<? extends RuntimeException> refusal) {}
+    record Placed(List<PendingWrite> writes, Optional<? extends RuntimeException> refusal) {
+        boolean isAppendable() {
+            return refusal.isEmpty() && !writes.isEmpty();
+        }
+    }
 
-    Placing(EngineParts parts, Fence fence, LogTail tail) {
+    Placing(EngineParts parts, Fence fence, LogTail tail, DiskReserve reserve) {
         this.parts = parts;
         this.fence = fence;
         this.tail = tail;
-        this.reserve = new DiskReserve(parts, fence);
+        this.admission = new SpaceAdmission(reserve, tail, parts.config().directBytes());
     }
 
     /** A write that has to wait for a sync: a large record is packed meanwhile. Loop, without the end of the log. */
@@ -47,7 +52,8 @@ final class Placing {
         PackedAhead ahead =
                 new PackedAhead(parts.codec(), compression, write.entry().record());
         EngineThreads.runUnlessEnded(parts.threads().packing(), ahead);
-        return write.with(ahead);
+        write.packAhead(ahead);
+        return write;
     }
 
     /** Writes that are to be synced; log thread, which lets go of the end of the log for as long as it syncs large records. */
@@ -55,22 +61,25 @@ final class Placing {
         return placedIfReserved(writes, true);
     }
 
-    /** Writes that are not. */
-    private Placed ofUnsynced(List<PendingWrite> writes) {
-        return placedIfReserved(writes, false);
+    /** Logs and shows writes that are not to be synced first; why not, if so. Log thread. */
+    Optional<? extends RuntimeException> admitAndShow(List<PendingWrite> writes) {
+        return appendAndShow(placedIfReserved(writes, false));
     }
 
-    /** Logs and shows writes that are not to be synced first; why not, if so. */
+    /** Whether the event loop may append these writes itself. */
+    boolean isAmpleFor(Queue<PendingWrite> waiting, PendingWrite write) {
+        return admission.isAmple(write.bytes() + (waiting.isEmpty() ? 0 : PendingWrite.bytesOf(waiting)));
+    }
+
+    /** Logs and shows writes for which space is ample; why not, if so. */
     Optional<? extends RuntimeException> appendAndShow(List<PendingWrite> writes) {
-        return appendAndShow(ofUnsynced(writes));
+        return appendAndShow(placed(writes, valueBytes(writes), fence.refusal(), false));
     }
 
-    /** Logs and shows one of them, for which the disk is asked now and then; why not, if so. */
+    /** The same for one write. */
     Optional<? extends RuntimeException> appendAndShow(PendingWrite write) {
-        long beside = ValueLog.bytesOf(write.entry(), parts.config().directBytes());
-        Optional<? extends RuntimeException> refusal = reserve.refusal(write.bytes(), beside);
-        if (refusal.isPresent() || beside > 0) {
-            return appendAndShow(placed(List.of(write), beside, refusal, false));
+        if (fence.isRaised() || ValueLog.bytesOf(write.entry(), parts.config().directBytes()) > 0) {
+            return appendAndShow(List.of(write));
         }
         try {
             tail.appendAndShow(write);
@@ -134,15 +143,11 @@ final class Placing {
     }
 
     private Placed placedIfReserved(List<PendingWrite> writes, boolean syncedFirst) {
-        long beside = valueBytes(writes);
-        return placed(writes, beside, reserved(beside), syncedFirst);
-    }
-
-    private Optional<? extends RuntimeException> reserved(long beside) {
-        if (!tail.isOpen()) {
-            return fence.isRaised() ? fence.refusal() : Optional.of(noSegment());
+        if (fence.isRaised() || !tail.isOpen()) {
+            return new Placed(writes, fence.isRaised() ? fence.refusal() : Optional.of(noSegment()));
         }
-        return reserve.refusal(beside);
+        List<PendingWrite> admitted = admission.admitted(writes);
+        return placed(admitted, valueBytes(admitted), fence.refusal(), syncedFirst);
     }
 
     private StorageFullException noSegment() {

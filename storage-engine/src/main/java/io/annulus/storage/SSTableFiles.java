@@ -1,5 +1,6 @@
 package io.annulus.storage;
 
+import io.annulus.storage.compaction.Outputs;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.file.ScarceException;
@@ -193,8 +194,20 @@ final class SSTableFiles {
         }
     }
 
+    /** Where a compaction writes. Each of its SSTables copies about {@code limitBytes} at most out of the relocated value files. */
+    Outputs outputs(LsmTable table, Set<Long> relocated, long limitBytes) {
+        return new Outputs(
+                directory,
+                blocks.codec(),
+                table.number(),
+                table.name(),
+                SSTableLayout.of(table.options()),
+                this::takeNumber,
+                spec -> values(spec, relocated).relocatingAtMost(limitBytes));
+    }
+
     /** Takes the large records of a sorted table that is being made; any thread. */
-    ValueSink values(SSTableSpec spec, Set<Long> relocated) {
+    private ValueSink values(SSTableSpec spec, Set<Long> relocated) {
         return blocks.values().sink(spec.number(), spec.layout().compression(), separateBytes, relocated);
     }
 

@@ -1,6 +1,5 @@
 package io.annulus.storage;
 
-import io.annulus.api.storage.StorageFullException;
 import io.annulus.storage.cache.BlockCache;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.file.ScarceException;
@@ -38,7 +37,7 @@ final class TableStore {
     private final Directory directory;
     private final BlockStore blocks;
     private final Fence fence;
-    private final MemoryUse memory;
+    private final DiskReserve reserve;
     private final Jobs jobs;
     private final Quarantine quarantine;
     private final LogSegments segments;
@@ -89,7 +88,7 @@ final class TableStore {
     TableStore(
             EngineParts parts,
             Fence fence,
-            MemoryUse memory,
+            DiskReserve reserve,
             Jobs jobs,
             Quarantine quarantine,
             Manifest manifest,
@@ -100,7 +99,7 @@ final class TableStore {
         this.blocks =
                 new BlockStore(parts.codec(), cache, new ValueFiles(parts.values(), parts.codec(), cache), quarantine);
         this.fence = fence;
-        this.memory = memory;
+        this.reserve = reserve;
         this.jobs = jobs;
         this.quarantine = quarantine;
         this.flushes = new FlushQueue(fence, jobs, this::writeOut);
@@ -109,7 +108,7 @@ final class TableStore {
         this.segments = new LogSegments(parts.log(), blocks.values());
         this.manifest = manifest;
         this.files = new SSTableFiles(directory, blocks, parts.config().separateBytes(), manifest.nextFile());
-        this.compactor = new Compactor(parts, fence, this, quarantine, jobs, pacing);
+        this.compactor = new Compactor(parts, fence, this, quarantine, jobs, pacing, reserve);
         count();
     }
 
@@ -138,6 +137,7 @@ final class TableStore {
             // The number of an empty one is about to be used again, and the next flush would remove that.
             throw new ScarceException(staying.get(), null);
         }
+        count();
         quarantine.keepBy(this::keepQuarantine, table -> manifest.flushedSequence(table));
     }
 
@@ -256,26 +256,17 @@ final class TableStore {
         return flushes.isEmpty();
     }
 
-    /** Why no snapshot can be taken now; store thread. */
-    Optional<StorageFullException> snapshotRefusal() {
-        return flushes.isEmpty() && roomFor(0)
-                ? Optional.empty()
-                : Optional.of(new StorageFullException(
-                        "the disk has no free space beyond the reserve; free some disk space, then create the"
-                                + " snapshot again"));
-    }
-
     /** The manifest as it is; any thread. */
     Manifest manifest() {
         return manifest;
     }
 
-    /** Bytes of sorted tables that no manifest names, and that readers still hold; any thread. */
-    long obsoleteBytes() {
+    /** The SSTables that no manifest names, and that readers still hold; any thread. */
+    List<SSTableInfo> obsolete() {
         return obsolete.stream()
                 .filter(sstable -> !sstable.isGone())
-                .mapToLong(sstable -> sstable.info().sizeBytes())
-                .sum();
+                .map(SSTable::info)
+                .toList();
     }
 
     /** Gives up what is under way; any thread. */
@@ -361,23 +352,13 @@ final class TableStore {
             }
             long grown = written.get(i).map(it -> it.info().writtenBytes()).orElse(0L);
             unit.table().counts().flushed(unit.memtable().bytes(), grown);
-            memory.add(-unit.memtable().bytes());
+            reserve.memory().add(-unit.memtable().bytes());
         }
         if (job.segment() > 0) {
             segments.add(job.segment(), lastSequences, job.segmentBytes());
         }
         staying = segments.removeFlushed(manifest);
         count();
-    }
-
-    /** Whether so many bytes fit on the disk above the reserve; store and compaction threads. */
-    boolean roomFor(long needed) {
-        try {
-            return parts.root().usableBytes() >= needed + parts.config().reserveBytes();
-        } catch (IOException e) {
-            fence.raise(e);
-            return false;
-        }
     }
 
     /** Something has begun that is not at rest; store thread. */
@@ -409,9 +390,10 @@ final class TableStore {
     /**
      * Puts shards in the place of what was merged, in this order: manifest, then what readers see; store thread.
      *
+     * @param released runs on any thread once the inputs are released
      * @return false when there was no room for it
      */
-    boolean install(LsmTable table, List<SSTable> inputs, List<SSTableInfo> shards) {
+    boolean install(LsmTable table, List<SSTable> inputs, List<SSTableInfo> shards, Runnable released) {
         List<SSTable> merged = new ArrayList<>();
         try {
             for (SSTableInfo shard : shards) {
@@ -424,7 +406,7 @@ final class TableStore {
             replaceManifest(manifest.with(files.nextNumber(), 0, 0, List.of(changed)));
             table.change(now -> now.withCompacted(inputs, merged));
             shards.forEach(it -> table.counts().compacted(it.writtenBytes()));
-            releaseObsolete(inputs);
+            releaseObsolete(inputs, released);
             count();
         } catch (ScarceException e) {
             SSTableFiles.discard(merged, e);
@@ -437,7 +419,7 @@ final class TableStore {
     }
 
     /** Files are deleted on a compaction thread: that takes long, and memtables wait for this one. */
-    private void releaseObsolete(List<SSTable> sstables) {
+    private void releaseObsolete(List<SSTable> sstables, Runnable released) {
         List<SSTable> held = new ArrayList<>(obsolete);
         held.removeIf(SSTable::isGone);
         held.addAll(sstables);
@@ -448,6 +430,7 @@ final class TableStore {
                 sstables.forEach(SSTable::releaseObsolete);
                 // Value files may have gone with them.
                 EngineThreads.runUnlessEnded(parts.threads().store(), this::count);
+                released.run();
             } catch (Throwable e) {
                 fence.raise(e);
             } finally {
@@ -484,10 +467,14 @@ final class TableStore {
     private void count() {
         long bytes = 0;
         int sstables = 0;
+        long largest = 0;
         for (TableManifest table : manifest.tables().values()) {
             bytes += table.sstables().stream().mapToLong(SSTableInfo::sizeBytes).sum();
             sstables += table.sstables().size();
+            largest =
+                    table.sstables().stream().mapToLong(SSTableInfo::sizeBytes).reduce(largest, Math::max);
         }
+        reserve.cover(largest, blocks.values().largestBytes());
         totals = new Totals(bytes + blocks.values().sizeBytes(), sstables);
     }
 }

@@ -21,7 +21,7 @@ final class Verification {
     private final SmallFilesCheck small;
     private final StringBuilder named = new StringBuilder();
     private Optional<TableCheck> check = Optional.empty();
-    private Optional<SSTable> held = Optional.empty();
+    private Optional<SSTable> current = Optional.empty();
     private boolean isSmallDone;
     private boolean isAtNewFile;
     private long file;
@@ -48,9 +48,7 @@ final class Verification {
         if (check.isEmpty() && !openNext()) {
             return 0;
         }
-        int before = check.get().damages().size();
-        long bytes = check.get().checkNext();
-        check.get().damages().stream().skip(before).forEach(this::note);
+        long bytes = checkNext(current.orElseThrow(), check.get());
         if (bytes == 0) {
             release();
             file++;
@@ -58,6 +56,21 @@ final class Verification {
             isAtNewFile = true;
         }
         return Math.max(1, bytes);
+    }
+
+    /** Holds the SSTable for one block only, so that a slow scrub keeps no obsolete file on the disk. */
+    private long checkNext(SSTable sstable, TableCheck blocks) {
+        if (!sstable.retain()) {
+            return 0;
+        }
+        try {
+            int before = blocks.damages().size();
+            long bytes = blocks.checkNext();
+            blocks.damages().stream().skip(before).forEach(this::note);
+            return bytes;
+        } finally {
+            sstable.release();
+        }
     }
 
     /** Whether the last step ended a file. */
@@ -83,8 +96,7 @@ final class Verification {
 
     /** Lets go of the file that is being read. */
     void release() {
-        held.ifPresent(SSTable::release);
-        held = Optional.empty();
+        current = Optional.empty();
         check = Optional.empty();
     }
 
@@ -96,10 +108,10 @@ final class Verification {
         }
         for (Map.Entry<Long, VerifiedParts.Source> next : all.tailMap(file).entrySet()) {
             SSTable sstable = next.getValue().sstable();
-            if (next.getKey() < endFile && sstable.retain()) {
+            if (next.getKey() < endFile) {
                 int from = next.getKey() == file ? firstBlock : 0;
                 file = next.getKey();
-                held = Optional.of(sstable);
+                current = Optional.of(sstable);
                 check = Optional.of(new TableCheck(sstable, next.getValue().join(), from));
                 return true;
             }

@@ -272,15 +272,15 @@ class EngineScarcityTest extends EngineFixture {
 
     @Test
     void writesAreRefusedBelowTheReserveAndTakenAboveItAgain() throws IOException {
-        engine = SimulatedEngine.withReserve(disk, world, 1000);
+        engine = SimulatedEngine.withReserve(disk, world, 100_000);
         Table table = engine.table();
         write(table, 1);
-        disk.setUsableBytes(999);
+        disk.setUsableBytes(99_999);
         write(table, 2);
         assertInstanceOf(StorageFullException.class, outcomes.get(1));
-        assertStatusSays("999 bytes left");
+        assertStatusSays("99999 bytes left");
         assertTrue(world.read(table, key(1)).isPresent());
-        disk.setUsableBytes(1000);
+        disk.setUsableBytes(100_000);
         assertEquals("", engine.engine().status().cause());
         write(table, 4);
         write(table, 3);

@@ -51,7 +51,7 @@ public interface StorageEngine {
     /** What it holds and what its work costs; any thread. */
     StorageFigures figures();
 
-    /** The free disk space, as measured about a second ago at most. Does not block; any thread. Internal. */
+    /** The free disk space as last measured; a call has it measured again within a second. Does not block; any thread. Internal. */
     default DiskSpace space() {
         return DiskSpace.UNLIMITED;
     }

@@ -14,7 +14,10 @@ public final class DiskFullException extends RuntimeException {
     public static StorageFullException refusal(DiskSpace space) {
         String message = "the disk of " + space.directory() + " has " + space.freeBytes() + " bytes left, "
                 + (space.pressure() == DiskSpace.Pressure.FULL ? "less than" : "too little for this write and")
-                + " the reserve of " + space.reserveBytes() + " bytes; free some disk space";
+                + " the reserve of " + space.reserveBytes() + " bytes; "
+                + (space.directory().equals(DiskSpace.MEMORY)
+                        ? "delete data or raise in.memory.bytes"
+                        : "free some disk space");
         return new StorageFullException(message, new DiskFullException(message));
     }
 

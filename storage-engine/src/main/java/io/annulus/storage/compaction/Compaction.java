@@ -2,11 +2,11 @@ package io.annulus.storage.compaction;
 
 import io.annulus.api.ring.Token;
 import io.annulus.api.version.RecordJoin;
-import io.annulus.storage.file.OutputFile;
 import io.annulus.storage.file.TrickleSyncedFile;
 import io.annulus.storage.merge.EntryCursor;
 import io.annulus.storage.merge.MergeCursor;
 import io.annulus.storage.merge.StoredEntry;
+import io.annulus.storage.quarantine.TokenRange;
 import io.annulus.storage.sstable.SSTable;
 import io.annulus.storage.sstable.SSTableInfo;
 import io.annulus.storage.sstable.SSTableSpec;
@@ -35,7 +35,7 @@ public final class Compaction implements Closeable {
     private final double inputBytes;
     private final Summary inputSummary;
     private Optional<MergeCursor> merged = Optional.empty();
-    private Optional<OutputFile> file = Optional.empty();
+    private Optional<TrickleSyncedFile> file = Optional.empty();
     private Optional<ValueSink> values = Optional.empty();
     private SSTableWriter writer;
     private Summarizer summary;
@@ -69,6 +69,18 @@ public final class Compaction implements Closeable {
     /** The shards that are finished; their files are synced, their directory is not. */
     public List<SSTableInfo> outputs() {
         return List.copyOf(outputs);
+    }
+
+    /** The tokens from the first of its inputs to the last; any thread. */
+    public TokenRange span() {
+        return inputs.stream().map(SSTable::range).reduce(TokenRange::span).orElseThrow();
+    }
+
+    /** The bytes of the files that it has written so far. */
+    public long writtenBytes() {
+        return outputs.stream().mapToLong(SSTableInfo::writtenBytes).sum()
+                + file.map(TrickleSyncedFile::sizeBytes).orElse(0L)
+                + values.map(ValueSink::sizeBytes).orElse(0L);
     }
 
     /** Entries of all inputs. */
@@ -153,7 +165,7 @@ public final class Compaction implements Closeable {
     private void beginShard() throws IOException {
         SSTableSpec spec = spec();
         name = SSTableInfo.fileName(spec.number());
-        OutputFile created = new TrickleSyncedFile(target.directory().create(name));
+        TrickleSyncedFile created = new TrickleSyncedFile(target.directory().create(name));
         file = Optional.of(created);
         values = Optional.of(target.values().apply(spec));
         writer = new SSTableWriter(spec, created, target.codec());
@@ -170,7 +182,7 @@ public final class Compaction implements Closeable {
     }
 
     private void closeShard() throws IOException {
-        Optional<OutputFile> open = file;
+        Optional<TrickleSyncedFile> open = file;
         Optional<ValueSink> sink = values;
         file = Optional.empty();
         values = Optional.empty();

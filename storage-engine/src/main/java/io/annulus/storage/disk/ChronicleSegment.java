@@ -11,6 +11,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 import net.jpountz.lz4.LZ4Compressor;
@@ -86,6 +87,9 @@ final class ChronicleSegment implements LogSegment {
     /** The file never gets shorter; set by who appends, read by the log thread too. */
     private volatile long size;
 
+    /** Where the hole at the end of the file begins; set by who appends, read by any thread. */
+    private final AtomicLong allocated = new AtomicLong();
+
     // Of who appends.
     private DocumentContext excerpt;
     private Bytes<?> bytes;
@@ -153,7 +157,7 @@ final class ChronicleSegment implements LogSegment {
                 bytes.write(batch, 0, length);
                 mappedBytes += length;
             }
-            end += length;
+            advanceTo(end + length);
         } catch (RuntimeException e) {
             throw new IOException("cannot append " + length + " bytes to " + directory, e);
         }
@@ -165,12 +169,22 @@ final class ChronicleSegment implements LogSegment {
             makeRoom(length);
             writeZerosAhead(length);
             write(channel, padded(batch, length), end);
-            end += length;
+            advanceTo(end + length);
             bytes.writePosition(end);
             unmappedAppendsLeft = UNMAPPED_APPENDS;
         } catch (RuntimeException e) {
             throw new IOException("cannot append " + length + " bytes to " + directory, e);
         }
+    }
+
+    private void advanceTo(long position) {
+        end = position;
+        allocated.lazySet(Math.max(end, allocatedUpTo));
+    }
+
+    /** The bytes that its sparse file takes on the disk; any thread. */
+    LongSupplier allocatedBytes() {
+        return allocated::get;
     }
 
     private void makeRoom(int length) throws IOException {
@@ -304,7 +318,7 @@ final class ChronicleSegment implements LogSegment {
         bytes = excerpt.wire().bytes();
         bytes.singleThreadedCheckDisabled(true);
         excerptStart = bytes.writePosition();
-        end = excerptStart;
+        advanceTo(excerptStart);
     }
 
     private void endExcerpt() throws IOException {

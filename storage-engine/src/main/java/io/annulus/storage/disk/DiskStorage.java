@@ -16,6 +16,8 @@ import io.annulus.api.storage.SystemStore;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.spi.identity.Lineage;
+import io.annulus.spi.storage.DiskSpace;
+import io.annulus.spi.storage.DiskUsage;
 import io.annulus.spi.storage.StrayFiles;
 import io.annulus.storage.DataDirectory;
 import io.annulus.storage.EngineParts;
@@ -27,6 +29,7 @@ import io.annulus.storage.log.CommitLog;
 import io.annulus.storage.log.SegmentFolders;
 import io.annulus.storage.sstable.BlockCodec;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -44,6 +47,7 @@ public final class DiskStorage implements StorageEngine, StrayFiles, AutoCloseab
     private final LsmEngine engine;
     private final ExpiryClock clock;
     private final StrayFiles strays;
+    private final ChronicleSegments segments;
     private final AtomicBoolean closed = new AtomicBoolean();
 
     private DiskStorage(
@@ -52,7 +56,9 @@ public final class DiskStorage implements StorageEngine, StrayFiles, AutoCloseab
             StorageThreads threads,
             LsmEngine engine,
             ExpiryClock clock,
-            StrayFiles strays) {
+            StrayFiles strays,
+            ChronicleSegments segments) {
+        this.segments = segments;
         this.strays = strays;
         this.clock = clock;
         this.directory = directory;
@@ -105,7 +111,8 @@ public final class DiskStorage implements StorageEngine, StrayFiles, AutoCloseab
             throws IOException {
         StrayFileReport strays = new StrayFileReport(files);
         Directory root = strays.root();
-        CommitLog log = new SegmentFolders(root, new ChronicleSegments(syncer));
+        ChronicleSegments segments = new ChronicleSegments(syncer);
+        CommitLog log = new SegmentFolders(root, segments);
         LatePacking packing = new LatePacking();
         // From here on the log is read, by a thread of its own, while the rest is made ready.
         DataDirectory directory = DataDirectory.begin(
@@ -120,7 +127,7 @@ public final class DiskStorage implements StorageEngine, StrayFiles, AutoCloseab
                     root, log, codec, loop, threads.engineThreads(), config.engine(), new LoggedEvents(), clock));
             LoggedEvents.opened(node, directory);
             LoggedEvents.ignored(directory, strays.foreignEntries());
-            return new DiskStorage(directory, lock, threads, engine, clock, strays);
+            return new DiskStorage(directory, lock, threads, engine, clock, strays, segments);
         } catch (Throwable e) {
             packing.failed(e);
             directory.awaitEnd();
@@ -162,6 +169,16 @@ public final class DiskStorage implements StorageEngine, StrayFiles, AutoCloseab
     @Override
     public StorageFigures figures() {
         return engine.figures();
+    }
+
+    @Override
+    public DiskSpace space() {
+        return engine.space();
+    }
+
+    @Override
+    public DiskUsage usage() {
+        return DirectoryUsage.of(Path.of(directory.path()), engine.manifest(), segments);
     }
 
     @Override

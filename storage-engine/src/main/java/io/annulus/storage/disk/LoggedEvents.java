@@ -2,6 +2,7 @@ package io.annulus.storage.disk;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.storage.QuarantinedRange;
+import io.annulus.spi.storage.DiskSpace;
 import io.annulus.storage.DataDirectory;
 import io.annulus.storage.EngineEvents;
 import java.io.IOException;
@@ -58,6 +59,24 @@ final class LoggedEvents implements EngineEvents {
     @Override
     public void compactionStopped(String table, Throwable cause) {
         LOG.warn("Compaction of table {} has stopped. Check the disk and restart the node.", table, cause);
+    }
+
+    @Override
+    public void refusingWrites(DiskSpace space) {
+        LOG.warn(
+                "Storage rejects writes: the disk of {} has {} bytes free, and the reserve is {} bytes."
+                        + " Delete data or snapshots, or add space.",
+                space.directory(),
+                space.freeBytes(),
+                space.reserveBytes());
+    }
+
+    @Override
+    public void acceptingWrites(DiskSpace space) {
+        LOG.info(
+                "Storage accepts writes again: the disk of {} has {} bytes free.",
+                space.directory(),
+                space.freeBytes());
     }
 
     @Override

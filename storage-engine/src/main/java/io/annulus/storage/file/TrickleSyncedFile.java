@@ -13,6 +13,7 @@ public final class TrickleSyncedFile implements OutputFile {
 
     private final OutputFile file;
     private long unsyncedBytes;
+    private long sizeBytes;
 
     public TrickleSyncedFile(OutputFile file) {
         this.file = file;
@@ -24,7 +25,13 @@ public final class TrickleSyncedFile implements OutputFile {
             sync();
         }
         unsyncedBytes += bytes.remaining();
+        sizeBytes += bytes.remaining();
         file.write(bytes);
+    }
+
+    /** The bytes written so far. */
+    public long sizeBytes() {
+        return sizeBytes;
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.annulus.storage.memory;
 
+import io.annulus.spi.storage.DiskSpace;
 import io.annulus.storage.file.Directory;
 import io.annulus.storage.file.HeldDirectory;
 import io.annulus.storage.file.InputFile;
@@ -26,7 +27,7 @@ public final class MemoryDirectory implements Directory {
 
     /** An empty root, whose files may take the given number of bytes together. */
     public MemoryDirectory(long capacityBytes) {
-        this(new TreeMap<>(), new AtomicLong(capacityBytes), "memory");
+        this(new TreeMap<>(), new AtomicLong(capacityBytes), DiskSpace.MEMORY);
     }
 
     private MemoryDirectory(SortedMap<String, Optional<MemoryFile>> entries, AtomicLong freeBytes, String path) {

@@ -255,6 +255,14 @@ public final class ValueFiles implements ValueSource {
         return Math.max(0, files - uses.stream().mapToLong(ValueUse::bytes).sum());
     }
 
+    /** The size of the largest open file; any thread. */
+    public long largestBytes() {
+        return open.values().stream()
+                .mapToLong(held -> held.file.sizeBytes())
+                .max()
+                .orElse(0);
+    }
+
     /** Bytes of all open files; any thread. */
     public long sizeBytes() {
         return open.values().stream().mapToLong(held -> held.file.sizeBytes()).sum();

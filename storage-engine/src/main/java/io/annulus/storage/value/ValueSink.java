@@ -24,6 +24,7 @@ public final class ValueSink implements Closeable {
     private final Set<Long> relocated;
     private final ValueCompression attempts = new ValueCompression();
     private Optional<ValueFileWriter> writer = Optional.empty();
+    private long relocationLimit = Long.MAX_VALUE;
     private boolean begun;
     private boolean finished;
 
@@ -44,10 +45,21 @@ public final class ValueSink implements Closeable {
         this.relocated = Set.copyOf(relocated);
     }
 
+    /** Leaves records in their files once its own has so many bytes, so that its own can be evacuated on a full disk. */
+    public ValueSink relocatingAtMost(long bytes) {
+        relocationLimit = bytes;
+        return this;
+    }
+
+    /** The bytes written so far. */
+    public long sizeBytes() {
+        return writer.isPresent() ? writer.get().sizeBytes() : 0;
+    }
+
     /** The entry as the sorted table is to keep it; a record that has to be copied stays packed as it is. */
     public StoredEntry placed(StoredEntry entry) throws IOException {
         boolean stays = entry.pointer().isPresent()
-                ? !relocated.contains(entry.pointer().get().file())
+                ? !relocated.contains(entry.pointer().get().file()) || sizeBytes() >= relocationLimit
                 : entry.storedBytes() < separateBytes;
         if (stays) {
             return entry;

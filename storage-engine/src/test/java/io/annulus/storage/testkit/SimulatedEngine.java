@@ -7,6 +7,7 @@ import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.api.version.RecordJoin;
 import io.annulus.simulator.SimulatedFiles;
+import io.annulus.spi.storage.DiskSpace;
 import io.annulus.storage.CompactionConfig;
 import io.annulus.storage.EngineConfig;
 import io.annulus.storage.EngineEvents;
@@ -40,6 +41,7 @@ public final class SimulatedEngine implements EngineEvents {
     private static final CompactionConfig COMPACTION = new CompactionConfig(2, 4 << 10, 0);
 
     private final LsmEngine engine;
+    private final List<String> spaceEvents = new ArrayList<>();
     private final List<Throwable> events = new ArrayList<>();
 
     private SimulatedEngine(SimulatedFiles disk, StepWorld world, EngineConfig config, boolean clean)
@@ -72,6 +74,11 @@ public final class SimulatedEngine implements EngineEvents {
     public static SimulatedEngine withReserve(SimulatedFiles disk, StepWorld world, long reserveBytes)
             throws IOException {
         return new SimulatedEngine(disk, world, config(1 << 20, reserveBytes, COMPACTION), false);
+    }
+
+    /** Opens it after a crash, or new. */
+    public static SimulatedEngine with(SimulatedFiles disk, StepWorld world, EngineConfig config) throws IOException {
+        return new SimulatedEngine(disk, world, config, false);
     }
 
     /** Limits that are small enough for a test to reach. */
@@ -122,6 +129,21 @@ public final class SimulatedEngine implements EngineEvents {
     public void close(StepWorld world) {
         world.drain(engine);
         engine.releaseFiles();
+    }
+
+    /** The reports of a full disk: "refusing" and "accepting". */
+    public List<String> spaceEvents() {
+        return spaceEvents;
+    }
+
+    @Override
+    public void refusingWrites(DiskSpace space) {
+        spaceEvents.add("refusing");
+    }
+
+    @Override
+    public void acceptingWrites(DiskSpace space) {
+        spaceEvents.add("accepting");
     }
 
     @Override

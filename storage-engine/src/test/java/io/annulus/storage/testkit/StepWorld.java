@@ -24,6 +24,9 @@ import org.junit.jupiter.api.Assertions;
 /** The loop and the threads of an engine as queues of tasks, which one thread takes from in an order drawn from a seed. */
 public final class StepWorld implements EventLoop {
 
+    /** A timer with this delay never runs out. */
+    public static final long NEVER = Long.MAX_VALUE;
+
     private final Random random;
     private final List<Deque<Runnable>> queues = new ArrayList<>();
     private final Deque<Runnable> loop = queue();
@@ -174,7 +177,9 @@ public final class StepWorld implements EventLoop {
 
     @Override
     public Cancellable schedule(long delayNanos, Runnable task) {
-        timers.add(task);
+        if (delayNanos != NEVER) {
+            timers.add(task);
+        }
         return () -> timers.remove(task);
     }
 
