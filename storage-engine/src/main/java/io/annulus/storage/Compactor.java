@@ -10,7 +10,6 @@ import io.annulus.storage.compaction.Compaction;
 import io.annulus.storage.compaction.LeisureChoice;
 import io.annulus.storage.compaction.Outputs;
 import io.annulus.storage.compaction.Purge;
-import io.annulus.storage.compaction.PurgeChoice;
 import io.annulus.storage.compaction.Reclaim;
 import io.annulus.storage.compaction.SideBySide;
 import io.annulus.storage.compaction.SortedFile;
@@ -32,7 +31,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -40,11 +38,6 @@ import java.util.stream.Collectors;
  * compaction threads, and wait in between on the loop.
  */
 final class Compactor {
-    /** After so many flush ages a purge that was in vain is tried again: six hours, unless they are configured otherwise. */
-    private static final int RETRY_AGES = 36;
-
-    /** One was in vain that kept more of its bytes. */
-    private static final double VAIN_SHARE = 0.75;
 
     private final EngineParts parts;
     private final Fence fence;
@@ -71,16 +64,7 @@ final class Compactor {
     /** Whether a memtable became full since the last flush age. */
     private boolean wasFull;
 
-    /** Tables that were not yet gone through for what has expired since then. */
-    private final Set<LsmTable> unpurged = new HashSet<>();
-
-    /** Sorted tables from this number on were made since then. */
-    private long youngFrom;
-
-    /** Numbers of what purges made that were in vain, since other runs may hold the keys. */
-    private final Set<Long> unpurgeable = new HashSet<>();
-
-    private long ages;
+    private final PurgeOffers purges = new PurgeOffers();
 
     /** Whether a compaction uses the disk reserve, or its inputs await deletion. */
     private boolean isBorrowing;
@@ -138,19 +122,22 @@ final class Compactor {
         // Replayed records say nothing of who writes now.
         isAtLeisure = job.segment() > 0 && !job.isFull(parts.config());
         wasFull |= job.segment() > 0 && !isAtLeisure;
-        job.units().forEach(unit -> compact(unit.table()));
+        for (FlushJob.Unit unit : job.units()) {
+            long nextFile = store.files().nextNumber();
+            if (purges.followCutoff(unit.table(), nextFile) && samples.containsKey(unit.table())) {
+                samples.get(unit.table()).aged(nextFile);
+            }
+            compact(unit.table());
+        }
     }
 
     /** Begins what time alone has made due; store thread, called at the flush age. */
     void aged(List<LsmTable> tables) {
         isAtLeisure |= !wasFull;
         wasFull = false;
-        youngFrom = store.files().nextNumber();
-        if (++ages % RETRY_AGES == 0) {
-            unpurgeable.clear();
-        }
-        samples.values().forEach(sampled -> sampled.aged(youngFrom));
-        unpurged.addAll(tables);
+        long nextFile = store.files().nextNumber();
+        samples.values().forEach(sampled -> sampled.aged(nextFile));
+        purges.aged(tables, nextFile);
         due.addAll(tables);
         beginDue();
     }
@@ -227,7 +214,7 @@ final class Compactor {
                 due.add(table);
                 begin(merge.get());
             } else if (running.stream().noneMatch(other -> other.table() == table)) {
-                unpurged.remove(table);
+                purges.withdraw(table);
                 shrinking.remove(table);
                 sweep.retire(table);
             }
@@ -259,7 +246,7 @@ final class Compactor {
                 ? LeisureChoice.of(files(sstables, it -> isFree(it, era), SSTableInfo::heldBytes), reclaim)
                 : Optional.empty());
         Optional<Choice> purging =
-                merging.isEmpty() && unpurged.contains(table) ? purging(sstables, era, reclaim) : Optional.empty();
+                merging.isEmpty() ? purges.next(table, sstables, it -> isFree(it, era), reclaim) : Optional.empty();
         Optional<Choice> choice = merging.or(() -> purging)
                 .or(() -> sweep.next(table, sstables, it -> isFree(it, era)))
                 .or(() -> FileChoices.fullestOf(garbage, sstables, it -> isFree(it, era)));
@@ -324,14 +311,6 @@ final class Compactor {
                         .collect(Collectors.toSet()))
                 .toList();
         return SideBySide.isFine(files, others, Set.copyOf(choice.files()));
-    }
-
-    /** Not of what was made in this age: a merge may have had to keep what has expired. */
-    private Optional<Choice> purging(List<SSTable> sstables, Era era, Reclaim reclaim) {
-        Predicate<SSTable> isOffered = it -> isFree(it, era)
-                && it.info().number() < youngFrom
-                && !unpurgeable.contains(it.info().number());
-        return PurgeChoice.of(files(sstables, isOffered, SSTableInfo::heldBytes), reclaim);
     }
 
     private boolean isFree(SSTable sstable, Era era) {
@@ -422,7 +401,9 @@ final class Compactor {
                     merge.compaction().outputs(),
                     released)) {
                 fence.refusal().ifPresentOrElse(merge.progress()::failed, merge.progress()::succeeded);
-                noteIfInVain(merge);
+                if (merge.isPurge()) {
+                    purges.purged(merge.compaction());
+                }
                 if (sweep.compacted(merge.table(), merge.compaction(), merge.hidden())) {
                     shrinking.add(merge.table());
                 }
@@ -430,17 +411,6 @@ final class Compactor {
             } else {
                 store.tryAgain(merge.table());
             }
-        }
-    }
-
-    private void noteIfInVain(Merge merge) {
-        List<SSTableInfo> outputs = merge.compaction().outputs();
-        long before = merge.compaction().inputs().stream()
-                .mapToLong(input -> input.info().heldBytes())
-                .sum();
-        if (merge.isPurge()
-                && outputs.stream().mapToLong(SSTableInfo::heldBytes).sum() > VAIN_SHARE * before) {
-            outputs.forEach(output -> unpurgeable.add(output.number()));
         }
     }
 
