@@ -1,11 +1,11 @@
 package io.annulus.benchmarks.expiry;
 
 import io.annulus.api.Keyspace;
+import io.annulus.benchmarks.harness.Machine;
 import io.annulus.benchmarks.harness.Program;
 import io.annulus.rig.load.NumberedKeys;
 import io.annulus.rig.load.PacedLoad;
 import io.annulus.rig.options.Options;
-import io.annulus.rig.process.Directories;
 import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
@@ -87,7 +87,7 @@ public final class ExpiryBenchmark {
                 .thenRun(written::incrementAndGet);
     }
 
-    private void sample(LocalCluster cluster, int count) throws InterruptedException {
+    private void sample(LocalCluster cluster, int count) throws IOException, InterruptedException {
         long startNanos = System.nanoTime();
         for (int i = 1; i <= count; i++) {
             TimeUnit.NANOSECONDS.sleep(
@@ -95,9 +95,7 @@ public final class ExpiryBenchmark {
             ManagementFactory.getMemoryMXBean().gc();
             long heapBytes =
                     ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
-            long diskBytes = cluster.nodes().stream()
-                    .mapToLong(node -> Directories.sizeOf(node.directory().toFile()))
-                    .sum();
+            long diskBytes = Machine.kilobytes(cluster.directory()) << 10;
             samples.add(new Sample(diskBytes / NODES, heapBytes / NODES, written.get()));
             System.out.printf(
                     Locale.ROOT,
