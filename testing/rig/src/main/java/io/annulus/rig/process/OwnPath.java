@@ -1,6 +1,7 @@
 package io.annulus.rig.process;
 
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The IPv4 path between one node and all others, from {@link Machines#path}: node, gateway, shared router. Changes apply at once, in both
@@ -30,6 +31,11 @@ public final class OwnPath {
     /** Makes this node's kernel forget the MTUs that ICMP has taught it, as it does after ten minutes. */
     public void forgetMtus() throws IOException, InterruptedException {
         host.run("ip route flush cache");
+    }
+
+    /** The prefix of a command that runs on the node's host. */
+    List<String> enter() {
+        return host.enter("--net");
     }
 
     private void link(Namespace upper, Namespace lower, String network) throws IOException, InterruptedException {
