@@ -63,6 +63,7 @@ class InMemoryTest extends SingleNodeContract {
     @CsvSource({
         "seeds,127.0.0.1:7801",
         "weight,0",
+        "disposable.members,3",
         "bind.address,127.0.0.1",
         "gateway.port,7900",
         "path,/backups",

@@ -11,6 +11,8 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.ring.NodeRing;
 import io.annulus.ring.RingConfig;
+import io.annulus.support.config.Values;
+import io.annulus.support.config.keys.InMemoryRules;
 import io.annulus.support.config.keys.RingKeys;
 import io.annulus.support.config.system.KarafValues;
 import io.annulus.support.loop.LoopCall;
@@ -60,7 +62,11 @@ public final class RingComponent extends NodePart {
 
     @Override
     protected void open(Resources resources, Map<String, Object> properties) {
-        RingConfig config = RingConfig.of(KarafValues.readBeforeRing(RingKeys.FILE, properties, storage.system()));
+        Values values = KarafValues.readBeforeRing(RingKeys.FILE, properties, storage.system());
+        if (runtime.isInMemory()) {
+            InMemoryRules.check(values);
+        }
+        RingConfig config = RingConfig.of(values);
         NodeRing ring = new NodeRing(node, runtime, messenger, membership, storage, config);
         MovementNews news = new MovementNews();
         ring.service().listen(state -> log(state, news));

@@ -57,6 +57,14 @@ class DoctorTest {
     }
 
     @Test
+    void aNodeInMemoryNeedsNoSharedMemoryOrSocketBuffers() {
+        host.texts.put(NODE, "in.memory = true\n");
+        host.texts.put("/proc/sys/net/core/rmem_max", "4096");
+        host.usable.put("/tmp", 4L << 20);
+        assertEquals(List.of(), examine());
+    }
+
+    @Test
     void faultsOfTheMachineAreFound() {
         plant("jdk", () -> host.properties.put("java.specification.version", "25"));
         plant("jvm-access", () -> jvmAccess = Optional.empty());

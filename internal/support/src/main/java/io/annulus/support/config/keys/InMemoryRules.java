@@ -21,8 +21,12 @@ public final class InMemoryRules {
      * @throws IllegalArgumentException naming the file, key and value
      */
     public static void check(Values values) {
-        List<Setting<?>> needingDiskOrNetwork =
-                List.of(NodeKeys.SEEDS, TransportKeys.BIND_ADDRESS, RegionsKeys.GATEWAY_PORT, BackupKeys.PATH);
+        List<Setting<?>> needingDiskOrNetwork = List.of(
+                NodeKeys.SEEDS,
+                RingKeys.DISPOSABLE_MEMBERS,
+                TransportKeys.BIND_ADDRESS,
+                RegionsKeys.GATEWAY_PORT,
+                BackupKeys.PATH);
         for (Setting<?> setting : needingDiskOrNetwork) {
             if (values.schema().settings().contains(setting)
                     && !values.get(setting).equals(setting.defaultValue())) {
