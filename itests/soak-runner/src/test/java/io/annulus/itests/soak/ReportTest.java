@@ -21,7 +21,8 @@ class ReportTest {
 
     @Test
     void theVerdictNamesTheEventsThatDidNotOccur() {
-        List.of("restart", "kill", "join", "repair", "client", "burst").forEach(event -> run.mark(event, "", 0));
+        List.of("restart", "kill", "redeploy", "join", "repair", "client", "burst")
+                .forEach(event -> run.mark(event, "", 0));
 
         assertEquals(
                 "passed, with the machine stalled for 0 % of the time. Events not reached: decommission, backup",

@@ -7,7 +7,7 @@ import java.util.Map;
 
 /** A new node starts and joins the ring. No call may fail. */
 final class Join implements Event {
-    private static final int MAX_MEMBERS = 5;
+    static final int MAX_MEMBERS = 5;
 
     @Override
     public boolean isPossible(Cluster cluster) {

@@ -20,6 +20,7 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
     private static final List<Event> DECK = List.of(
             new Restart(),
             new Kill(),
+            new Redeploy(),
             new Join(),
             new Join(),
             new Decommission(),
