@@ -3,6 +3,7 @@ package io.annulus.itests.soak;
 import io.annulus.itests.soak.check.Findings;
 import io.annulus.itests.soak.cluster.Cluster;
 import io.annulus.itests.soak.cluster.Monitor;
+import io.annulus.itests.soak.cluster.Target;
 import io.annulus.itests.soak.event.Schedule;
 import io.annulus.itests.soak.load.Load;
 import io.annulus.itests.soak.report.Page;
@@ -97,7 +98,7 @@ final class Soak {
 
     private static void drive(Plan plan, Cluster cluster, RunRecord run) throws IOException, InterruptedException {
         try (Monitor monitor = new Monitor(cluster, run, plan.directory().resolve(Cluster.DATA));
-                Load load = new Load(cluster, monitor, run, plan.callsPerSecond(), plan.seed())) {
+                Load load = new Load(new Target.Monitored(cluster, monitor), run, plan.callsPerSecond(), plan.seed())) {
             monitor.start(plan.length(), load::expiringKeys);
             load.start(Duration.ofSeconds(Math.min(60, plan.length().toSeconds() / 6)));
             new Schedule(cluster, load, monitor, run).play(plan.length(), plan.seed());

@@ -86,6 +86,11 @@ public final class Machines implements AutoCloseable {
         return path;
     }
 
+    /** Starts a DNS server for the nodes with a path. It needs dnsmasq, and ends with the calling thread at the latest. */
+    public NameServer nameServer() throws IOException, InterruptedException {
+        return new NameServer(shared);
+    }
+
     static void requireStopped(LocalNode node, String what) {
         if (node.isRunning()) {
             throw new IllegalStateException(node.name() + " is running. Give it its " + what + " before it starts.");

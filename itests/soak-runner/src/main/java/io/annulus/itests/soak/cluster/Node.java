@@ -79,14 +79,22 @@ public final class Node {
 
     /** Waits for the readiness check and nothing else, as a load balancer does. The node then gets calls. */
     public void awaitReady() throws IOException, InterruptedException {
-        await("its agent", () -> {
+        awaitReady(JOB_LIMIT);
+    }
+
+    void awaitReady(Duration limit) throws IOException, InterruptedException {
+        await("its agent", limit, () -> {
             SocketChannel channel = listener.accept();
             if (channel != null) {
                 connection = new Connection(name, channel);
             }
             return channel != null;
         });
-        await("readiness", () -> objections(NodeWatch.Question.READY).isEmpty());
+        try {
+            await("readiness", limit, () -> objections(NodeWatch.Question.READY).isEmpty());
+        } catch (IllegalStateException e) {
+            throw new IOException(e.getMessage() + " " + complaints(), e);
+        }
         usage = new NodeUsage(local.process().pid());
         setSampled(true);
         running = true;
@@ -132,7 +140,12 @@ public final class Node {
 
     /** Waits up to ten minutes. Fails at once if the process exits. */
     public void await(String what, Await.Condition<IOException> condition) throws IOException, InterruptedException {
-        Await.until(name + " reports " + what, JOB_LIMIT, () -> {
+        await(what, JOB_LIMIT, condition);
+    }
+
+    private void await(String what, Duration limit, Await.Condition<IOException> condition)
+            throws IOException, InterruptedException {
+        Await.until(name + " reports " + what, limit, () -> {
             if (!local.isRunning()) {
                 throw new IOException(name + " exited before it reported " + what + ". See its log.");
             }

@@ -1,10 +1,9 @@
 package io.annulus.itests.soak.load;
 
 import io.annulus.itests.soak.check.Violation;
-import io.annulus.itests.soak.cluster.Cluster;
-import io.annulus.itests.soak.cluster.Monitor;
 import io.annulus.itests.soak.cluster.Node;
 import io.annulus.itests.soak.cluster.Reply;
+import io.annulus.itests.soak.cluster.Target;
 import io.annulus.itests.soak.report.RunRecord;
 import java.util.List;
 import java.util.Locale;
@@ -18,15 +17,13 @@ import java.util.stream.Stream;
 final class Caller {
     private static final int READ_BACK_TRIES = 3;
 
-    private final Cluster cluster;
-    private final Monitor monitor;
+    private final Target target;
     private final RunRecord run;
     private final Random random;
     private long lateNanos;
 
-    Caller(Cluster cluster, Monitor monitor, RunRecord run, Random random) {
-        this.cluster = cluster;
-        this.monitor = monitor;
+    Caller(Target target, RunRecord run, Random random) {
+        this.target = target;
         this.run = run;
         this.random = random;
     }
@@ -40,7 +37,7 @@ final class Caller {
     }
 
     long deliveredMillis() {
-        return cluster.deliveredMillis();
+        return target.deliveredMillis();
     }
 
     /** Adds the time that a step has waited for its lane to the latency of its first call. */
@@ -49,7 +46,7 @@ final class Caller {
     }
 
     Node anyNode() {
-        List<Node> running = cluster.running();
+        List<Node> running = target.running();
         List<Node> ready =
                 running.stream().filter(node -> node.readiness().isReady()).toList();
         List<Node> choice = ready.isEmpty() ? running : ready;
@@ -69,7 +66,7 @@ final class Caller {
                 Stream.concat(Stream.of(keyspace), Stream.of(arguments)).toList());
         run.latency(keyspace, System.nanoTime() - startNanos);
         run.count(command + ", " + reply.ending().name().toLowerCase(Locale.ROOT));
-        monitor.called(node, keyspace, reply, startMillis);
+        target.called(node, keyspace, reply, startMillis);
         return reply;
     }
 

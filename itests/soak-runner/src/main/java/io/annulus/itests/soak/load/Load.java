@@ -3,7 +3,7 @@ package io.annulus.itests.soak.load;
 import io.annulus.itests.soak.check.CounterModel;
 import io.annulus.itests.soak.check.LockModel;
 import io.annulus.itests.soak.cluster.Cluster;
-import io.annulus.itests.soak.cluster.Monitor;
+import io.annulus.itests.soak.cluster.Target;
 import io.annulus.itests.soak.report.RunRecord;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,12 +51,12 @@ public final class Load implements AutoCloseable {
     private volatile int factor = 1;
     private volatile boolean stopped;
 
-    public Load(Cluster cluster, Monitor monitor, RunRecord run, int callsPerSecond, long seed) {
+    public Load(Target target, RunRecord run, int callsPerSecond, long seed) {
         this.run = run;
         this.callsPerSecond = callsPerSecond;
         Random seeds = new Random(seed);
         for (int number = 0; number < LANES; number++) {
-            lanes.add(lane(number, new Caller(cluster, monitor, run, new Random(seeds.nextLong()))));
+            lanes.add(lane(number, new Caller(target, run, new Random(seeds.nextLong()))));
         }
     }
 
