@@ -1,4 +1,5 @@
-# This manifest has not run on Kubernetes. docs/containers.md says what was tested, and how to create the secret.
+# Lasting members. No pod of this manifest has run on Kubernetes; docs/containers.md says what was tested, and how to create the secret.
+# After the first apply, run: kubectl scale statefulset annulus --replicas 3
 apiVersion: v1
 kind: Service
 metadata:
@@ -13,6 +14,18 @@ spec:
     - {name: cluster, port: 7800, protocol: UDP}
     - {name: http, port: 8181}
 ---
+# Leads only to ready pods. The Redis port opens once the secret annulus-clients configures it.
+apiVersion: v1
+kind: Service
+metadata:
+  name: annulus-clients
+spec:
+  selector:
+    app.kubernetes.io/name: annulus
+  ports:
+    - {name: redis, port: 6379}
+    - {name: http, port: 8181}
+---
 apiVersion: policy/v1
 kind: PodDisruptionBudget
 metadata:
@@ -23,14 +36,16 @@ spec:
     matchLabels:
       app.kubernetes.io/name: annulus
 ---
+# One StatefulSet spans all zones. Several would roll at the same time, because a disruption budget does not limit rollouts.
 apiVersion: apps/v1
 kind: StatefulSet
 metadata:
   name: annulus
+  labels:
+    app.kubernetes.io/component: members
 spec:
   serviceName: annulus
-  # At least the three seeds. Decommission a node before you lower this.
-  replicas: 3
+  # There is no "replicas", because applying it again would stop the members that were added since.
   podManagementPolicy: Parallel
   # Time for the other nodes to find a restarted one, before an update stops the next.
   minReadySeconds: 60
@@ -42,7 +57,8 @@ spec:
       labels:
         app.kubernetes.io/name: annulus
     spec:
-      terminationGracePeriodSeconds: 60
+      # Up to three minutes for preStop, and one for the node.
+      terminationGracePeriodSeconds: 240
       automountServiceAccountToken: false
       # A service named annulus-resp would otherwise set ANNULUS_RESP_PORT to a URL.
       enableServiceLinks: false
@@ -60,6 +76,13 @@ spec:
               labelSelector:
                 matchLabels:
                   app.kubernetes.io/name: annulus
+      topologySpreadConstraints:
+        - topologyKey: topology.kubernetes.io/zone
+          maxSkew: 1
+          whenUnsatisfiable: ScheduleAnyway
+          labelSelector:
+            matchLabels:
+              app.kubernetes.io/name: annulus
       containers:
         - name: annulus
           # Replace it with the name under which you have pushed the image.
@@ -67,14 +90,19 @@ spec:
           env:
             - {name: ANNULUS_NODE_NAME, valueFrom: {fieldRef: {fieldPath: metadata.name}}}
             - {name: ANNULUS_NODE_HOST, value: "$(ANNULUS_NODE_NAME).annulus"}
-            - {name: ANNULUS_NODE_RACK, value: "$(ANNULUS_NODE_NAME)"}
+            # Empty unless the API server has the feature PodTopologyLabelsAdmission.
+            - {name: ZONE, valueFrom: {fieldRef: {fieldPath: "metadata.labels['topology.kubernetes.io/zone']"}}}
+            - {name: ANNULUS_NODE_RACK, value: "$(ZONE)/$(ANNULUS_NODE_NAME)"}
             - {name: ANNULUS_NODE_SEEDS, value: "annulus-0.annulus:7800,annulus-1.annulus:7800,annulus-2.annulus:7800"}
+            # All addresses, IPv6 too.
             - {name: ANNULUS_TRANSPORT_BIND_ADDRESS, value: "0.0.0.0"}
             - {name: ANNULUS_RING_JOIN, value: "auto"}
+            - {name: ANNULUS_BACKUP_PATH, value: "/var/backups/annulus"}
             - {name: ANNULUS_MAX_HEAP, value: "1g"}
           ports:
             - {name: cluster, containerPort: 7800, protocol: UDP}
             - {name: http, containerPort: 8181}
+            - {name: redis, containerPort: 6379}
           resources:
             requests: {cpu: "1", memory: 2Gi}
             limits: {memory: 2Gi}
@@ -82,6 +110,11 @@ spec:
             allowPrivilegeEscalation: false
             readOnlyRootFilesystem: true
             capabilities: {drop: [ALL]}
+          lifecycle:
+            preStop:
+              exec:
+                # Waits while the cluster cannot spare this node.
+                command: [timeout, "180", sh, -c, "while annulus-console kv:drain --check; [ $? = 2 ]; do sleep 5; done"]
           startupProbe:
             httpGet: {path: /annulus/health/live, port: http}
             periodSeconds: 10
@@ -99,6 +132,7 @@ spec:
             failureThreshold: 2
           volumeMounts:
             - {name: data, mountPath: /var/lib/annulus}
+            - {name: backups, mountPath: /var/backups/annulus}
             - {name: key, mountPath: /run/secrets/annulus, readOnly: true}
             - {name: files, mountPath: /etc/annulus, readOnly: true}
             - {name: tmp, mountPath: /tmp}
@@ -106,7 +140,11 @@ spec:
         - name: key
           secret: {secretName: annulus, defaultMode: 0440}
         - name: files
-          configMap: {name: annulus, optional: true}
+          projected:
+            defaultMode: 0440
+            sources:
+              - configMap: {name: annulus, optional: true}
+              - secret: {name: annulus-clients, optional: true}
         - name: tmp
           emptyDir: {}
   volumeClaimTemplates:
@@ -116,3 +154,10 @@ spec:
         accessModes: [ReadWriteOnce]
         resources:
           requests: {storage: 20Gi}
+    # Any one pod may hold all kept backups of the whole cluster, seven by default.
+    - metadata:
+        name: backups
+      spec:
+        accessModes: [ReadWriteOnce]
+        resources:
+          requests: {storage: 100Gi}
