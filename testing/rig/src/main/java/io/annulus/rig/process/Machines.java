@@ -3,13 +3,13 @@ package io.annulus.rig.process;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.Queue;
 import java.util.stream.Stream;
 
 /**
@@ -24,7 +24,8 @@ public final class Machines implements AutoCloseable {
     private final Namespace shared;
     private final List<Namespace> opened = new ArrayList<>();
     private final Map<LocalNode, List<String>> prefixes = new HashMap<>();
-    private final Set<LocalNode> withPath = new HashSet<>();
+    private final Map<LocalNode, OwnPath> withPath = new HashMap<>();
+    private final Queue<OwnPath> released = new ArrayDeque<>();
     private int paths;
 
     private Machines(LocalCluster cluster, Namespace shared) {
@@ -75,14 +76,15 @@ public final class Machines implements AutoCloseable {
      */
     public OwnPath path(LocalNode node) throws IOException, InterruptedException {
         requireStopped(node, "path");
-        if (paths == MAX_PATHS) {
-            throw new IllegalStateException("All " + MAX_PATHS + " paths are taken. Reuse a node that has one.");
+        if (paths == MAX_PATHS && released.isEmpty()) {
+            throw new IllegalStateException(
+                    "All " + MAX_PATHS + " paths are taken. Reuse a node that has one, or release it.");
         }
-        Namespace host = newNetwork();
-        OwnPath path = new OwnPath(shared, newNetwork(), host, ++paths);
+        OwnPath path =
+                released.isEmpty() ? new OwnPath(shared, newNetwork(), newNetwork(), ++paths) : released.remove();
         admit(node).at(path.host()).under(this::requireAllPaths);
-        withPath.add(node);
-        prefixes.put(node, host.enter("--net"));
+        withPath.put(node, path);
+        prefixes.put(node, path.enter());
         return path;
     }
 
@@ -97,9 +99,14 @@ public final class Machines implements AutoCloseable {
         }
     }
 
+    /** Lets a later node take the path of one that will not start again. */
+    public void release(LocalNode node) {
+        released.add(withPath.get(node));
+    }
+
     private ProcessBuilder requireAllPaths(ProcessBuilder unchanged) {
         for (LocalNode node : cluster.nodes()) {
-            if (!withPath.contains(node)) {
+            if (!withPath.containsKey(node)) {
                 throw new IllegalStateException(
                         node.name() + " has no path, so nodes with one cannot reach it. Call path() for every node.");
             }
