@@ -461,7 +461,8 @@ final class WriteOperation extends Underway {
             int now = round.whose(asked, replica);
             if (now >= 0) {
                 long epoch = round.placement().epoch();
-                round.quorum().acknowledged(now, durability, local.admitsWrite(keyspace, command.token(), epoch));
+                Durability reached = node.runtime().isInMemory() ? Durability.MEMORY : durability;
+                round.quorum().acknowledged(now, reached, local.admitsWrite(keyspace, command.token(), epoch));
                 decide();
             }
             if (state == WriteState.FINISHED && first && command.writeId().isPresent()) {
