@@ -2,6 +2,7 @@ package io.annulus.embedded;
 
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -108,6 +109,10 @@ class InMemoryTest extends SingleNodeContract {
             }
             assertTrue(stored > 64, "only " + stored + " values fit");
             assertArrayEquals(value, await(keyspace.get(bytes("key0"))).value().orElseThrow());
+            await(small.annulus().truncate("default"));
+            while (LoneNode.failureOf(keyspace.put(TEA, value)) != null) {
+                assertFalse(Thread.interrupted(), "the truncation has freed no memory");
+            }
         }
     }
 

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Expected;
+import io.annulus.api.Guarantee;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Lease;
 import io.annulus.api.ReadOptions;
@@ -15,6 +16,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
+import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.feed.Subscription;
 import io.annulus.api.map.Codecs;
 import io.annulus.api.map.Siblings;
@@ -76,6 +78,26 @@ abstract class SingleNodeContract {
         await(causal.delete(key, WriteOptions.replacing(both.context())));
 
         assertEquals(List.of(), await(causal.get(key, ReadOptions.atomic())).values());
+    }
+
+    @Test
+    void quorumsOverlap() {
+        byte[] key = bytes("overlap");
+        assertEquals(Guarantee.OVERLAP, await(causal.put(key, TEA)).receipt().guarantee());
+        assertEquals(Guarantee.OVERLAP, await(causal.get(key)).receipt().guarantee());
+    }
+
+    @Test
+    void storedRecordsCanBeCopiedToAnotherKeyspace() {
+        byte[] key = bytes("copied");
+        await(causal.put(key, TEA));
+        await(node.annulus().createKeyspace("copy", Map.of()));
+        for (Optional<Cursor> next = Optional.of(Cursor.start()); next.isPresent(); ) {
+            Chunk<StoredRecord> page = await(causal.records().read(next.get()));
+            await(node.keyspace("copy").records().overwrite(page.items()));
+            next = page.next();
+        }
+        assertArrayEquals(TEA, await(node.keyspace("copy").get(key)).value().orElseThrow());
     }
 
     @Test

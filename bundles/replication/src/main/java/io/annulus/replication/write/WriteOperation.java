@@ -78,7 +78,8 @@ final class WriteOperation extends Underway {
         this.keyspace = keyspace;
         this.command = command;
         this.epochSeen = placement.epoch();
-        boolean syncs = keyspace.isSynced() && !node.runtime().isInMemory();
+        boolean syncs = keyspace.isSynced()
+                && !(node.runtime().isInMemory() && command.demand().spread().synced() > 0);
         this.round = new WriteRound(placement, command, syncs, this::canBeAsked);
         round.skipUnreachable();
     }
