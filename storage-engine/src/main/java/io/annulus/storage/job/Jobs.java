@@ -39,8 +39,10 @@ public final class Jobs {
     /** Those under way and the last that ended, by number. */
     public List<Job> all() {
         // In this order: a job that ends meanwhile is seen in one of the two.
-        SortedMap<Long, Job> all = new TreeMap<>(underWay);
-        all.putAll(ended);
+        // One by one, because the bulk copy of a TreeMap fails if its source shrinks.
+        SortedMap<Long, Job> all = new TreeMap<>();
+        underWay.forEach(all::put);
+        ended.forEach(all::put);
         return List.copyOf(all.values());
     }
 

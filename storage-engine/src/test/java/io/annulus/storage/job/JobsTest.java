@@ -13,6 +13,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 class JobsTest {
@@ -22,6 +23,19 @@ class JobsTest {
     private final Jobs jobs = new Jobs(node.loop());
     private final List<Object> ends = new ArrayList<>();
     private final Completion<Job> listener = Completion.of(ends::add, ends::add);
+
+    @Test
+    void jobsCanBeListedWhileOthersEnd() {
+        CompletableFuture<Void> worker = CompletableFuture.runAsync(() -> {
+            for (int i = 0; i < 200_000; i++) {
+                jobs.begin("job", 0, "steps").succeeded();
+            }
+        });
+        while (!worker.isDone()) {
+            assertTrue(jobs.all().stream().allMatch(job -> job.name().equals("job")));
+        }
+        worker.join();
+    }
 
     @Test
     void progressIsShownWhileItRuns() {
