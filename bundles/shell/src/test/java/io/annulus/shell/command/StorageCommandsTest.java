@@ -29,6 +29,8 @@ class StorageCommandsTest extends CommandFixture {
                         writes   1.5 KiB to the commit log, write amplification 6.50
                         reads    10 SSTable lookups, 0.50 blocks read per lookup; 15 SSTables read, 5 false positives, \
                         20 skipped
+                        files    7.5 KiB in all: 4.0 KiB live, 1.0 KiB of dead values, 0 bytes being written or deleted,
+                                 2.0 KiB of log segments, 0 bytes of spare segments, 512 bytes only in snapshots, 0 bytes other
                         """), printed);
         assertTrue(
                 printed.contains(

@@ -61,7 +61,8 @@ public final class StorageKeys {
             "reserve.bytes",
             Types.longs(Unit.BYTES, 64 << 20, 1L << 40),
             "536870912",
-            "Free disk space below which writes are rejected, so that the commit log never meets a full " + "disk.");
+            "Free disk space below which writes are rejected. Deletes and compaction may use it. The node raises it "
+                    + "if it would not hold two copies of the largest files.");
 
     public static final Setting<Integer> SEPARATE_BYTES = FILE.declare(
             "separate.bytes",
