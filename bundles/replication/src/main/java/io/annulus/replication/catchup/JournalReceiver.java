@@ -15,6 +15,7 @@ import io.annulus.replication.fence.BarredException;
 import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.journal.Journal;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.replication.space.LocalDisk;
 import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.journal.JournalOffer.Backlog;
 import io.annulus.spi.journal.JournalOffer.Detail;
@@ -22,7 +23,6 @@ import io.annulus.spi.journal.JournalOffer.Item;
 import io.annulus.spi.journal.JournalReply;
 import io.annulus.spi.repair.MissedWrites;
 import io.annulus.spi.repair.RecordHash;
-import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.scan.RecordReads;
@@ -75,7 +75,7 @@ final class JournalReceiver {
     }
 
     void onOffer(Sender from, JournalOffer offer) {
-        fullSinceNanos = local.disk().space().pressure() == DiskSpace.Pressure.FULL
+        fullSinceNanos = LocalDisk.isFull(local.disk().space())
                 ? OptionalLong.of(fullSinceNanos.orElse(node.now()))
                 : OptionalLong.empty();
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(offer.keyspace());

@@ -136,7 +136,7 @@ public final class LocalReplica {
             byte[] record,
             SpaceClaim claim,
             Completion<Durability> done) {
-        if (!isRefused(keyspace, claim, done)) {
+        if (!isRefused(keyspace, record, claim, done)) {
             journal.write(
                     keyspace,
                     token,
@@ -161,7 +161,7 @@ public final class LocalReplica {
             byte[] record,
             SpaceClaim claim,
             Completion<Durability> done) {
-        if (!isRefused(keyspace, claim, done)) {
+        if (!isRefused(keyspace, record, claim, done)) {
             journal.write(
                     keyspace,
                     token,
@@ -177,7 +177,7 @@ public final class LocalReplica {
     public void appendRelayed(
             KeyspaceState keyspace, Token token, byte[] key, byte[] record, Completion<Durability> done) {
         SpaceClaim claim = disk.claimOf(record);
-        if (!isRefused(keyspace, claim, done)) {
+        if (!isRefused(keyspace, record, claim, done)) {
             observe(keyspace, record);
             journal.write(
                     keyspace,
@@ -203,7 +203,7 @@ public final class LocalReplica {
             byte[] record,
             SpaceClaim claim,
             Completion<Durability> done) {
-        if (isRefused(keyspace, claim, done)) {
+        if (isRefused(keyspace, record, claim, done)) {
             return;
         }
         if (isSound(record)) {
@@ -216,16 +216,17 @@ public final class LocalReplica {
      * An operation that began before a truncation must not store anything after it. Space is checked here too, so that refused writes do
      * not fill the reserve with entries of the change log.
      */
-    private boolean isRefused(KeyspaceState keyspace, SpaceClaim claim, Completion<Durability> done) {
+    private boolean isRefused(KeyspaceState keyspace, byte[] record, SpaceClaim claim, Completion<Durability> done) {
         if (keyspace.generation().hasEnded()) {
             done.onFailure(new StorageFullException("keyspace '" + keyspace.name() + "' was truncated meanwhile"));
             return true;
         }
         DiskSpace space = disk.space();
-        if (!space.admits(claim)) {
+        boolean isFull = space.freeBytes() - record.length < claim.floorBytes(space.reserveBytes());
+        if (isFull) {
             done.onFailure(DiskFullException.refusal(space));
         }
-        return !space.admits(claim);
+        return isFull;
     }
 
     /** With last-write-wins, the writes that this node coordinates next must be later than the records it holds. The record must be sound. */

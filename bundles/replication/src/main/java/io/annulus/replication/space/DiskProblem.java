@@ -20,9 +20,7 @@ final class DiskProblem {
         if (space.pressure() == DiskSpace.Pressure.NONE) {
             return List.of();
         }
-        String state = space.pressure() == DiskSpace.Pressure.FULL
-                ? "full, so this node takes only reads and deletes"
-                : "nearly full";
+        String state = LocalDisk.isFull(space) ? "full, so this node refuses writes other than deletes" : "nearly full";
         return List.of(Problem.degraded(
                 Problem.STORAGE,
                 "The disk is " + state + ": " + space.directory() + " has " + size(space.freeBytes())

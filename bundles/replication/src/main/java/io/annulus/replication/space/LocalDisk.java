@@ -35,6 +35,11 @@ public final class LocalDisk {
         return Math.max(0, space.freeBytes() - space.reserveBytes());
     }
 
+    /** Writes stop just short of the reserve, so a disk counts as full with less than 1/512 of it as room: by default 1 MiB. */
+    public static boolean isFull(DiskSpace space) {
+        return roomIn(space) <= space.reserveBytes() / 512;
+    }
+
     public DiskSpace space() {
         return storage.space();
     }
