@@ -95,7 +95,9 @@ public enum Ingredient {
     /** Drains, maintenance, repair rounds, flushes and scrubs. */
     CHORES(Kind.ACTION, 20),
     /** A new keyspace is exported to a file, changed, imported from that file and dropped. */
-    ROUND_TRIP(Kind.ACTION, 10);
+    ROUND_TRIP(Kind.ACTION, 10),
+    /** Some or all disks fill to their reserve. Data is deleted, truncated or dropped, or the disks stay full during later steps. */
+    FILLING_DISKS(Kind.ACTION, 15);
 
     enum Kind {
         FEATURE,

@@ -44,6 +44,7 @@ final class Operator {
         procedures.put(Ingredient.WRONG_BOOT, new WrongBoots(stage, clients, nodes, this::leap));
         procedures.put(Ingredient.ROUND_TRIP, new RoundTrips(stage));
         procedures.put(Ingredient.CHORES, new Chores(stage));
+        procedures.put(Ingredient.FILLING_DISKS, new FillingDisks(stage, clients, weather));
         procedures.put(Ingredient.KEYSPACE_AWAY, new KeyspaceAbsences(stage, clients, nodes, rings, weather));
         procedures.put(Ingredient.KEYSPACE_SET, new KeyspaceTuning(stage, clients, nodes, rings, weather));
         procedures.put(Ingredient.RECOVER, new Recoveries(stage, clients, nodes, rings, weather));
