@@ -21,6 +21,7 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
             new Restart(),
             new Kill(),
             new Redeploy(),
+            new Fill(),
             new Join(),
             new Join(),
             new Decommission(),
