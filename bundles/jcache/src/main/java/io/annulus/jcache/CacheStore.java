@@ -48,12 +48,14 @@ final class CacheStore {
 
     private final Keyspace keyspace;
     private final ClusterHost host;
+    private final TtlLimit limit;
     private final String cacheName;
     private final byte[] prefix;
 
     CacheStore(Keyspace keyspace, Host host, String scope, String name) {
         this.keyspace = keyspace;
         this.host = new ClusterHost(host, keyspace);
+        this.limit = new TtlLimit(keyspace);
         this.cacheName = name;
         this.prefix = (scope + '\0' + name + '\0').getBytes(StandardCharsets.UTF_8);
         if (prefix.length > MOST_PREFIX_BYTES || name.indexOf('\0') >= 0) {
@@ -199,8 +201,8 @@ final class CacheStore {
         Optional<byte[]> bytes = fitted(next).encode();
         long untilMillis = next.neededUntilMillis();
         long ttlMillis = Math.min(MOST_TTL_MILLIS, Math.max(0, untilMillis - host.millis())) + GRACE_MILLIS;
-        WriteOptions options =
-                WriteOptions.defaults().withTtlMillis(bytes.isEmpty() || untilMillis == Stored.NEVER ? 0 : ttlMillis);
+        WriteOptions options = WriteOptions.defaults()
+                .withTtlMillis(bytes.isEmpty() || untilMillis == Stored.NEVER ? 0 : limit.limited(ttlMillis));
         return keyspace.compareAndSet(keyOf(next.name()), Expected.version(next.version()), bytes, options);
     }
 

@@ -1,6 +1,7 @@
 package io.annulus.jcache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class CacheClockTest {
+
+    @ParameterizedTest
+    @ValueSource(longs = {10, 3_600})
+    void anEntryEndsAtTheGreatestTtlOfItsKeyspace(long policySeconds) {
+        CacheRing ring = new CacheRing(1);
+        Cache<String, String> cache = ring.cache(
+                0,
+                new MutableConfiguration<String, String>()
+                        .setExpiryPolicyFactory(
+                                CreatedExpiryPolicy.factoryOf(new Duration(TimeUnit.SECONDS, policySeconds))));
+        cache.put("a", "0");
+        ring.emptyAndChange("maxTtlMillis", "10000");
+
+        cache.put("a", "1");
+
+        ring.host.pass(9_000);
+        assertEquals("1", cache.get("a"));
+        ring.host.pass(2_000);
+        assertNull(cache.get("a"));
+    }
+
     @ParameterizedTest
     @ValueSource(longs = {-3_600_000, 3_600_000})
     void aWrongHostClockNeitherShortensNorExtendsAnEntry(long wrongMillis) {

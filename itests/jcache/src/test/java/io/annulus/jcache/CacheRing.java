@@ -48,6 +48,11 @@ final class CacheRing {
         awaitAllUp();
     }
 
+    void emptyAndChange(String key, String value) {
+        nodes.await(nodes.annulus(1).truncate("jcache"));
+        nodes.await(nodes.annulus(1).changeKeyspace("jcache", Map.of(key, value)));
+    }
+
     SimulatedNode node(int node) {
         return nodes.node(node + 1);
     }

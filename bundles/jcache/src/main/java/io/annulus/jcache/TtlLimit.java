@@ -1,0 +1,38 @@
+package io.annulus.jcache;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceSettings;
+import java.util.Optional;
+
+/** Keeps the TTL of a record within the greatest TTL of its keyspace, which may be set while a cache is open. Any thread. */
+final class TtlLimit {
+
+    /** A keyspace has a new instance of its settings after each change of its definition. */
+    private record Reading(KeyspaceSettings settings, long mostMillis) {}
+
+    private final Keyspace keyspace;
+
+    /** Written and read by callers and timers. */
+    private volatile Optional<Reading> last = Optional.empty();
+
+    TtlLimit(Keyspace keyspace) {
+        this.keyspace = keyspace;
+    }
+
+    long limited(long ttlMillis) {
+        KeyspaceSettings settings = keyspace.settings();
+        Reading reading =
+                last.filter(known -> known.settings() == settings).orElseGet(() -> new Reading(settings, mostMillis()));
+        last = Optional.of(reading);
+        return reading.mostMillis() == 0 ? ttlMillis : Math.min(ttlMillis, reading.mostMillis());
+    }
+
+    /** A decorator of the keyspace that was written for an earlier release does not tell. The store then refuses a TTL that is too long. */
+    private long mostMillis() {
+        try {
+            return Long.parseLong(keyspace.records().configuration().getOrDefault("maxTtlMillis", "0"));
+        } catch (UnsupportedOperationException earlierRelease) {
+            return 0;
+        }
+    }
+}
