@@ -228,9 +228,10 @@ public interface Annulus {
     }
 
     /**
-     * Changes {@code merge}, {@code feed} or {@code maxVersionsBehind} of a keyspace on every node. For a keyspace from {@link
+     * Changes {@code merge}, {@code feed}, {@code maxVersionsBehind} or {@code maxTtlMillis} of a keyspace on every node. For a keyspace from {@link
      * #createKeyspace} it also changes the settings that nodes without a file use. Operations on the keyspace wait for a moment. It
-     * needs all members and feature level 3. N, R and W are changed through {@link io.annulus.api.ring.Topology}.
+     * needs all members and feature level 3. {@code maxTtlMillis} needs level 4, an empty keyspace without links, and no hints on any node.
+     * N, R and W are changed through {@link io.annulus.api.ring.Topology}.
      *
      * @param settings keys of {@code annulus.keyspace-NAME.cfg}; the others keep their values
      * @return the members that have not confirmed it yet; fails with an {@link IllegalStateException} or {@link

@@ -11,7 +11,7 @@ import java.util.Optional;
  * @param context the versions to replace, or {@link Context#NONE} for a blind put
  * @param sloppy whether to allow a sloppy quorum; empty for the keyspace's default
  * @param timeoutMillis the timeout, or 0 for the keyspace's default
- * @param ttlMillis the time to live of a put's value; with 0 it expires only if the keyspace has {@code defaultTtlMillis}
+ * @param ttlMillis the time to live of a put's value; with 0 it expires only if the keyspace has {@code defaultTtlMillis} or {@code maxTtlMillis}
  * @param spread requirements on the acknowledgements in addition to W
  * @param session the session whose guarantees apply
  * @param fallback the options to try if these are refused

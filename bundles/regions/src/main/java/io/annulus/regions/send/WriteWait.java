@@ -85,8 +85,9 @@ public final class WriteWait {
             if (record.isPresent() && holdsWrite(keyspace.get().settings(), record.get())) {
                 transfer.start(List.of(new Entry(Token.of(key), key, record.get())), false);
             } else {
-                ended(Optional.of(
-                        "the owners in this region do not hold it; it is still a hint, or was lost in a restore"));
+                ended(
+                        Optional.of(
+                                "the owners in this region do not hold it; it is still a hint, or was lost in a restore, or has expired and was dropped"));
             }
         };
         keyspace.get().read(key, replicas, Completion.of(send, transfer::fail));

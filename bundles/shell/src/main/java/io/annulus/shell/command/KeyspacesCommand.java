@@ -1,5 +1,6 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RingState;
@@ -25,12 +26,14 @@ public final class KeyspacesCommand extends ListAction {
         List<KeyspaceSettings> keyspaces = node.annulus().keyspaces();
         Map<String, String> sources = node.annulus().keyspaceSources();
         RingState ring = node.annulus().ring();
+        Annulus annulus = node.annulus();
         printList(
                 out,
                 keyspaces,
                 settings -> {
                     Map<String, Object> fields = fields(settings, Quorums.latest(ring, settings, List.of()));
                     fields.put("source", sources.get(settings.name()));
+                    fields.put("maxTtlMillis", maxTtlMillis(annulus, settings));
                     return fields;
                 },
                 List.of(
@@ -45,11 +48,16 @@ public final class KeyspacesCommand extends ListAction {
                         "Max siblings",
                         "Durability",
                         "Compression",
-                        "Source"),
-                settings -> row(settings, Quorums.latest(ring, settings, List.of()), sources.get(settings.name())));
+                        "Source",
+                        "Max TTL"),
+                settings -> row(
+                        settings,
+                        Quorums.latest(ring, settings, List.of()),
+                        sources.get(settings.name()),
+                        maxTtlMillis(annulus, settings)));
     }
 
-    private static List<?> row(KeyspaceSettings settings, KeyspaceQuorum quorum, String source) {
+    private static List<?> row(KeyspaceSettings settings, KeyspaceQuorum quorum, String source, long maxTtlMillis) {
         return List.of(
                 settings.name(),
                 settings.modeText(),
@@ -62,7 +70,15 @@ public final class KeyspacesCommand extends ListAction {
                 mostValues(settings),
                 Words.of(settings.durability()),
                 Words.of(settings.storage().compression()),
-                source);
+                source,
+                maxTtlMillis == 0 ? "none" : maxTtlMillis + " ms");
+    }
+
+    private static long maxTtlMillis(Annulus annulus, KeyspaceSettings settings) {
+        return annulus.keyspace(settings.name())
+                .map(keyspace -> keyspace.records().configuration().get("maxTtlMillis"))
+                .map(Long::parseLong)
+                .orElse(0L);
     }
 
     /** The keys are those of the configuration; N, R and W are what the ring says, where it says them. */

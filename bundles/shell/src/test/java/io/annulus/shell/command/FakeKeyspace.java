@@ -19,11 +19,13 @@ import io.annulus.api.WriteFate;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.api.bulk.Records;
 import io.annulus.api.type.Change;
 import io.annulus.api.type.DataType;
 import io.annulus.api.type.Field;
 import io.annulus.api.type.Reading;
 import io.annulus.api.version.Dot;
+import java.lang.reflect.Proxy;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.time.Instant;
@@ -56,6 +58,15 @@ final class FakeKeyspace implements Keyspace {
     FakeKeyspace(KeyspaceMode mode, ReadResult result) {
         this.settings = KeyspaceSettings.of("default", mode, 3);
         this.result = result;
+    }
+
+    /** It only tells its configuration. */
+    @Override
+    public Records records() {
+        return (Records) Proxy.newProxyInstance(
+                Records.class.getClassLoader(),
+                new Class<?>[] {Records.class},
+                (self, method, arguments) -> Map.of("maxTtlMillis", "60000"));
     }
 
     static FakeKeyspace holding(String... values) {

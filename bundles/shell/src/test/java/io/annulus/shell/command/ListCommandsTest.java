@@ -206,7 +206,7 @@ class ListCommandsTest extends CommandFixture {
                         .contains(
                                 "default | causal | 3 | 2 | 2 | true   | 5000 ms | 1048576 bytes | 64           | synced"),
                 printed());
-        assertTrue(printed().contains("| annulus.keyspace-default.cfg"), printed());
+        assertTrue(printed().contains("| annulus.keyspace-default.cfg | 60000 ms"), printed());
     }
 
     @Test
@@ -217,7 +217,7 @@ class ListCommandsTest extends CommandFixture {
         assertEquals(
                 "[{\"name\":\"default\",\"mode\":\"causal\",\"copies\":3,\"reads\":2,\"writes\":2,\"sloppy\":true,"
                         + "\"timeoutMillis\":5000,\"maxValueBytes\":1048576,\"maxSiblings\":64,\"durability\":\"synced\","
-                        + "\"compression\":\"lz4\",\"filterBits\":10,\"tuning\":-2,\"source\":\"annulus.keyspace-default.cfg\"}]\n",
+                        + "\"compression\":\"lz4\",\"filterBits\":10,\"tuning\":-2,\"source\":\"annulus.keyspace-default.cfg\",\"maxTtlMillis\":60000}]\n",
                 printed());
     }
 }
