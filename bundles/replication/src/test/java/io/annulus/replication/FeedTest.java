@@ -36,10 +36,7 @@ class FeedTest {
     void openAKeyspaceWithAFeed() {
         cluster.adopt(cluster.ringOf(0).next().atLevel(FeatureLevel.SECOND));
         KeyspaceDefinition definition = new KeyspaceDefinition(
-                KeyspaceSettings.of("fed", KeyspaceMode.LAST_WRITE_WINS, 3),
-                new KeyspaceRules(0, 0, true, 0),
-                "",
-                "test");
+                KeyspaceSettings.of("fed", KeyspaceMode.LAST_WRITE_WINS, 3), new KeyspaceRules(0, 0, true), "", "test");
         for (int i = 0; i < 3; i++) {
             handles.add(cluster.await(cluster.host(i).replication.openKeyspace(definition)));
         }

@@ -7,7 +7,7 @@ import java.util.Optional;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Frozen samples of the agreed value: one of format 9, and two of format 10. */
+/** Frozen samples of the agreed value: one of format 9, and three of format 10. */
 class DefinitionTest {
 
     @ParameterizedTest
@@ -16,6 +16,7 @@ class DefinitionTest {
             value = {
                 "causal 3 2 2  true 0;causal 3 2 2  false 0;0;tuning=0|unknown",
                 "causal 3 2 2  false 0;causal 3 2 2  false 0;0;;|[]",
+                "linearizable 3 2 2  false 0 60000;linearizable 3 2 2  false 0;0;;maxTtlMillis|[maxTtlMillis]",
                 "causal 3 2 2  true 0;causal 3 2 2  false 0;0;tuning=0;feed,tuning|[feed, tuning]"
             })
     void aStoredDefinitionIsReadAndWrittenAlike(String text, String tuned) {

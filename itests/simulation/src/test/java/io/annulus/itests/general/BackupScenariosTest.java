@@ -41,6 +41,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Events around backups and restores that random faults rarely arrange. */
 @Tag("slow")
@@ -272,6 +274,27 @@ class BackupScenariosTest {
         cluster.seconds(900);
         assertTrue(problem(1).contains("no progress"), problem(1));
         until(() -> problem(1).isEmpty());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"last-write-wins", "linearizable"})
+    void aBackupKeepsItsGreatestTtlAndRestoresOnlyWhatHasNotExpired(String mode) {
+        start(1, 3_600);
+        await(cluster.annulus(1).createKeyspace("brief", Map.of("mode", mode, "maxTtlMillis", "60000")));
+        await(keyspace("brief").put(new byte[] {0}, new byte[] {0}));
+        Path backup = run(1, () -> service(1).create(BackupNodes.VIRTUAL)).path();
+        await(cluster.annulus(1).truncate("brief"));
+        await(cluster.annulus(1).changeKeyspace("brief", Map.of("maxTtlMillis", "1000")));
+        assertRefused("maxTtlMillis = 1000", backup);
+
+        await(cluster.annulus(1).dropKeyspace("brief"));
+        restore(1, backup);
+        assertEquals("60000", keyspace("brief").records().configuration().get("maxTtlMillis"));
+        assertEquals(1, deleteAll("brief"));
+
+        cluster.seconds(175);
+        restore(1, backup);
+        assertEquals(0, count("brief"));
     }
 
     @Test
