@@ -66,7 +66,7 @@ class ViewerTest {
             Annulus.status Annulus.tombstones Backups.list Backups.status Backups.verify EventLoop.fault
             EventLoop.tryExecute HybridClock.confirmed HybridClock.isTrusted HybridClock.isUndecided Integrity.quarantined Keyspace.changes
             Keyspace.get Keyspace.getTimed Keyspace.iterate Keyspace.leases Keyspace.records Keyspace.settings Keyspace.watch Leases.list
-            Network.counters Network.peers Network.stages NodeRuntime.clock NodeRuntime.loop NodeRuntime.problems
+            JvmAccess.description Network.counters Network.peers Network.stages NodeRuntime.clock NodeRuntime.loop NodeRuntime.problems
             NodeRuntime.stages NodeWatch.events Records.open Regions.catchUp Regions.name Regions.survey Repairs.cleanup
             Repairs.doubts Repairs.stages Repairs.status Snapshots.list StorageEngine.figures StorageEngine.integrity
             StorageEngine.jobs StorageEngine.snapshots StorageEngine.stages StorageEngine.status Topology.jobs
