@@ -64,10 +64,11 @@ class HealthTest {
 
     @Test
     void aSlowDiskFailsOnlyTheStorageCheck() {
-        node.diagnosed = List.of(Problem.degraded(Problem.STORAGE, "syncs are slow"));
+        node.diagnosed = List.of(Problem.degraded(Problem.SLOW_DISK, "syncs are slow"));
 
         assertObjections(Question.LIVE);
         assertObjections(Question.READY);
+        assertObjections(Question.RING);
         assertObjections(Question.STORAGE, "syncs are slow");
     }
 
