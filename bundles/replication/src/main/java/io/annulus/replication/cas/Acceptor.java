@@ -331,6 +331,7 @@ final class Acceptor {
                 expired.drop(
                         keyspace,
                         List.of(new Entry(token, request.key(), stored)),
+                        node.time().dropMillis(),
                         rest -> reply.accept(rest.get(0).record()));
             }
         }
@@ -355,7 +356,10 @@ final class Acceptor {
                             if (isAdmitted && isPrepare()) {
                                 noteGrant();
                             }
-                            end(isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED, 0, state);
+                            end(
+                                    isAdmitted ? ReplicaStatus.DONE : ReplicaStatus.NOT_ADMITTED,
+                                    0,
+                                    expired.unexpired(state));
                         } else {
                             refuse(ReplicaStatus.WRONG_EPOCH);
                         }

@@ -62,7 +62,8 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
             return value;
         }
         long outlived = keyspace.rules().maxTtl().outlivedTimestamp(nowMillis);
-        RecentWrites recent = value.recent();
+        // The record of a rival that overruled an old write may be gone, so its entry proves nothing.
+        RecentWrites recent = value.recent().without(write -> write.timestamp() <= outlived);
         return new KeyValue(
                 value.value(),
                 value.version(),

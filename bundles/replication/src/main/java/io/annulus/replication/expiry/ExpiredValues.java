@@ -18,11 +18,21 @@ import java.util.function.Consumer;
  */
 public record ExpiredValues(NodeContext node, LocalReplica local, RecordFormat records) {
 
-    /** @param receiver gets the entries as they are stored now. A value that could not be dropped stays, and a round decides its absence. */
-    public void drop(KeyspaceState keyspace, List<Entry> entries, Consumer<List<Entry>> receiver) {
+    /** What a promise shows of a verified record. A scan that missed the promise may have reported the absence, so the round must not build on the value. */
+    public byte[] unexpired(byte[] record) {
+        return record.length == 0
+                ? record
+                : records.withoutExpired(record, node.time().dropMillis());
+    }
+
+    /**
+     * @param nowMillis a drop time from before any promise that the entries do not show
+     * @param receiver gets the entries as they are stored now. A value that could not be dropped stays, and a round decides its absence.
+     */
+    public void drop(KeyspaceState keyspace, List<Entry> entries, long nowMillis, Consumer<List<Entry>> receiver) {
         List<Entry> stored = new ArrayList<>(entries);
         Steps appends = new Steps();
-        long nowMillis = node.time().dropMillis();
+
         for (int i = 0; i < entries.size() && keyspace.hasAcceptors(); i++) {
             Entry entry = entries.get(i);
             if (local.isSound(entry.record()) && records.expiryMillis(entry.record()) <= nowMillis) {

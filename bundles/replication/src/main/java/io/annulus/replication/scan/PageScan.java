@@ -331,7 +331,7 @@ public final class PageScan extends Underway {
 
         /**
          * A value is decided if a majority has accepted it under one ballot. While the arc moves, that takes a majority of each set of owners, and
-         * the absence of an expired value has to be decided first.
+         * the absence of an expired value has to be decided first. An open round may have renewed the value before it expired.
          */
         private Set<Entry> undecided() {
             NavigableMap<Entry, List<AcceptorState>> states = new TreeMap<>(ORDER);
@@ -342,8 +342,15 @@ public final class PageScan extends Underway {
             states.values()
                     .removeIf(all -> !isMoving
                             && all.size() == pages.size()
+                            && all.stream().noneMatch(PageScan::mayBeRenewed)
                             && AcceptorState.showOneValue(all, node.time().millis()));
             return states.keySet();
         }
+    }
+
+    private static boolean mayBeRenewed(AcceptorState state) {
+        return state.value().value().isEmpty()
+                && state.value().expiryMillis() != 0
+                && !state.promised().equals(state.accepted());
     }
 }

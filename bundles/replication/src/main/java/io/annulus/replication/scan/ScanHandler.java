@@ -62,6 +62,7 @@ public final class ScanHandler {
             return;
         }
         reading++;
+        long dropMillis = node.time().dropMillis();
         Span span = new Span(
                 request.first(),
                 Optional.of(request.afterKey()).filter(key -> key.length > 0),
@@ -73,7 +74,7 @@ public final class ScanHandler {
                 span,
                 PAGE_BYTES,
                 Completion.of(
-                        page -> expired.drop(keyspace, page.entries(), entries -> {
+                        page -> expired.drop(keyspace, page.entries(), dropMillis, entries -> {
                             reading--;
                             ReplicaStatus after = status(from, request, keyspace);
                             if (entries.stream().allMatch(entry -> local.isSound(entry.record()))) {

@@ -1,0 +1,2 @@
+/** Keyspaces with a greatest TTL, and the cost of expired keys in the others. */
+package io.annulus.itests.scenario.expiry;
