@@ -94,7 +94,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
     public void read(Token token, byte[] key, Completion<Optional<byte[]>> completion) {
         Slot slot = new Slot(token, key);
         storage.read(() -> {
-            dropDead(disk.records(name()).subMap(slot, true, slot, true));
+            dropDead(slot, token);
             if (disk.isCorrupt(slot) || disk.destroyed(name()).contains(token)) {
                 completion.onFailure(damaged(slot));
             } else {
@@ -130,7 +130,7 @@ final class SimulatedTable implements Table, MerkleLeaves {
                 completion.onFailure(damaged(new Slot(destroyed, BEFORE_ALL)));
                 return;
             }
-            dropDead(disk.records(name()));
+            dropDead(start, to);
             List<Entry> found = new ArrayList<>();
             for (Map.Entry<Slot, byte[]> entry :
                     disk.records(name()).tailMap(start, afterKey.isEmpty()).entrySet()) {
@@ -217,10 +217,12 @@ final class SimulatedTable implements Table, MerkleLeaves {
     }
 
     /** It acts as if a compaction ran before each read. */
-    private void dropDead(Map<Slot, byte[]> records) {
+    private void dropDead(Slot first, Token last) {
         long cutoffMillis = deadKeys.exactCutoffMillis();
         if (cutoffMillis != DeadKeys.NO_CUTOFF) {
+            Map<Slot, byte[]> records = disk.records(name()).tailMap(first, true);
             records.keySet().stream()
+                    .takeWhile(slot -> slot.token().compareTo(last) <= 0)
                     .filter(slot ->
                             !disk.isCorrupt(slot) && deadKeys.isDead(slot.key(), records.get(slot), cutoffMillis))
                     .toList()

@@ -31,7 +31,7 @@ final class BlockingRegisters implements Workload {
             this.keyspace = keyspace;
             name = ingredient.text() + "-" + call.region() + "-" + call.era() + "-" + call.generation() + "-"
                     + fresh / CALLS_PER_KEY;
-            history = histories.computeIfAbsent(name, any -> new ConditionalHistory());
+            history = histories.computeIfAbsent(name, any -> new ConditionalHistory(stage.expiries.firstExpiry()));
         }
 
         void read(Supplier<Long> request) {

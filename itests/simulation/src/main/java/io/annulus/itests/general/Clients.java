@@ -80,6 +80,11 @@ final class Clients {
         }
     }
 
+    /** No operation begins until the next {@link #wake}. */
+    void rest() {
+        chain++;
+    }
+
     void end() {
         hasEnded = true;
         writes.end();

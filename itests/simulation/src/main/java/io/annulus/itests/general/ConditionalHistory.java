@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 
 /**
  * The operations on one key, which must be linearizable. Every written value is unique. {@link LinearizableJudge} knows nothing about versions, so they
@@ -73,11 +74,28 @@ public final class ConditionalHistory {
     private final List<String> violations = new ArrayList<>();
     private long clock;
     private long latestVersion;
+    private final BooleanSupplier mayHaveExpired;
+
+    public ConditionalHistory() {
+        this(() -> false);
+    }
+
+    /** @param mayHaveExpired ends the history: later calls are left out, and those in flight stay unknown. Versions must still rise. */
+    ConditionalHistory(BooleanSupplier mayHaveExpired) {
+        this.mayHaveExpired = mayHaveExpired;
+    }
+
+    boolean hasEnded() {
+        return mayHaveExpired.getAsBoolean();
+    }
 
     /** A write, or a read if it is later marked as {@linkplain #saw having seen} a value. */
     public Call begin(long expected, long written) {
-        calls.add(new Call(++clock, expected, written));
-        return calls.get(calls.size() - 1);
+        Call call = new Call(++clock, expected, written);
+        if (!hasEnded()) {
+            calls.add(call);
+        }
+        return call;
     }
 
     /** The function of an update was called with a value. Only its last call may take effect. */
@@ -91,7 +109,7 @@ public final class ConditionalHistory {
     }
 
     public void applied(Call call, long version, long earlierVersion) {
-        call.end = ++clock;
+        applied(call);
         if (version <= earlierVersion) {
             violations.add(call + " got version " + version + " after version " + earlierVersion);
         }
@@ -100,13 +118,14 @@ public final class ConditionalHistory {
 
     /** A write that returns no version. */
     void applied(Call call) {
-        call.end = ++clock;
+        call.end = hasEnded() ? Long.MAX_VALUE : ++clock;
     }
 
     /** A refused condition that returns no value. */
     void refused(Call call) {
         call.end = ++clock;
         call.isRefused = true;
+        call.isVoid |= hasEnded();
     }
 
     /** A read, or a refused condition. */
@@ -124,6 +143,7 @@ public final class ConditionalHistory {
     void sawValue(Call call, long value) {
         call.end = ++clock;
         call.saw = OptionalLong.of(value);
+        call.isVoid |= hasEnded();
     }
 
     public void notApplied(Call call) {

@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
 
 /**
@@ -31,6 +32,8 @@ final class Expiries {
 
     /** A node that is cut off keeps a wrong time after the clocks were corrected. */
     private static final long AFTERMATH_MILLIS = 60_000;
+
+    private static final long CUTOFF_MARGIN_MILLIS = 30_000;
 
     private final Stage stage;
     private final Map<Write, Long> instants = new HashMap<>();
@@ -60,6 +63,33 @@ final class Expiries {
 
     long nowMillis() {
         return millisAt(stage.world.nanos());
+    }
+
+    /** Under a greatest TTL, a value gets that one unless its client says otherwise. */
+    void byDefault(Write write) {
+        long ttlMillis = GreatestTtls.millisOf(stage.plan, write.key.space());
+        if (ttlMillis != 0 && write.value.isPresent()) {
+            after(write, ttlMillis);
+        }
+    }
+
+    /** Turns true for good once a linearizable value that is written from now on may have reached a greatest TTL. */
+    BooleanSupplier firstExpiry() {
+        long ttlMillis = GreatestTtls.millisOf(stage.plan, Space.DECIDED);
+        long startNanos = stage.world.nanos();
+        return () -> ttlMillis != 0 && millisAt(startNanos) + ttlMillis - slackMillis(startNanos) <= nowMillis();
+    }
+
+    /** Whether a whole ring's time was wrong by more than the cutoff of dead keys allows for. */
+    boolean mayHaveDiedEarly(Write write) {
+        return GreatestTtls.millisOf(stage.plan, write.key.space()) != 0
+                && slackMillis(write) > 2 * CUTOFF_MARGIN_MILLIS;
+    }
+
+    /** How far the time of some ring may have got since the start of the run. */
+    Duration mostElapsed() {
+        return Duration.ofNanos(stage.world.nanos())
+                .plusMillis(errors.values().stream().reduce(0L, Math::max));
     }
 
     void at(Write write, long expiryMillis) {
@@ -120,9 +150,13 @@ final class Expiries {
     }
 
     private long slackMillis(Write write) {
+        return slackMillis(write.startNanos);
+    }
+
+    private long slackMillis(long startNanos) {
         return SLACK_MILLIS
                 + 2
-                        * errors.tailMap(millisAt(write.startNanos) - AFTERMATH_MILLIS).values().stream()
+                        * errors.tailMap(millisAt(startNanos) - AFTERMATH_MILLIS).values().stream()
                                 .reduce(0L, Math::max);
     }
 

@@ -52,7 +52,9 @@ final class ExpiringClients implements Workload {
                 .ifPresent(call -> {
                     int number = stage.random.nextInt(KEYS);
                     Key key = new Key(call.space(), "expiring" + number);
-                    long ttlMillis = number % 2 == 0 ? LASTING_MILLIS : stage.random.between(1, 8_000);
+                    long limit = GreatestTtls.millisOf(stage.plan, call.space());
+                    long lasting = limit == 0 ? LASTING_MILLIS : limit;
+                    long ttlMillis = number % 2 == 0 ? lasting : stage.random.between(1, 8_000);
                     if (call.mayWrite() && stage.oneIn(4)) {
                         update(call, key, ttlMillis);
                     } else if (call.mayWrite() && stage.oneIn(6)) {

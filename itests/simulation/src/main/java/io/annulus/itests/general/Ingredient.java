@@ -97,7 +97,9 @@ public enum Ingredient {
     /** A new keyspace is exported to a file, changed, imported from that file and dropped. */
     ROUND_TRIP(Kind.ACTION, 10),
     /** Some or all disks fill to their reserve. Data is deleted, truncated or dropped, or the disks stay full during later steps. */
-    FILLING_DISKS(Kind.ACTION, 15);
+    FILLING_DISKS(Kind.ACTION, 15),
+    /** The keyspaces without siblings have a greatest TTL, and the clients rest until their keys are dropped. */
+    GREATEST_TTL(Kind.ACTION, 2, LAST_WRITE_WINS, LINEARIZABLE, EXPIRY);
 
     enum Kind {
         FEATURE,

@@ -34,7 +34,6 @@ final class KeyspaceTuning implements Procedure {
             Map.entry(KeyspaceKeys.MAX_SIBLINGS, List.of("100", "10000")),
             Map.entry(KeyspaceKeys.MAX_VERSIONS_BEHIND, List.of("1", "20")),
             Map.entry(KeyspaceKeys.DEFAULT_TTL_MILLIS, List.of("1500000000000")),
-            Map.entry(KeyspaceKeys.MAX_TTL_MILLIS, List.of("0")),
             Map.entry(KeyspaceKeys.FEED, List.of("true")),
             Map.entry(KeyspaceKeys.DURABILITY, List.of("written", "memory")),
             Map.entry(KeyspaceKeys.COMPRESSION, List.of("none", "zstd")),
@@ -55,6 +54,9 @@ final class KeyspaceTuning implements Procedure {
 
     @Override
     public boolean step(Region region) {
+        if (stage.oneIn(8)) {
+            return GreatestTtls.setUnused(stage, region);
+        }
         return stage.oneIn(3) ? tuneUnused(region) : tune(region, stage.anyOf(stage.spaces));
     }
 
@@ -99,7 +101,7 @@ final class KeyspaceTuning implements Procedure {
             stage.violation("tuning", "kv:keyspace-set has accepted " + fixed.key());
         }
         Map<String, String> change = draw(KeyspaceKeys.FILE.settings().stream()
-                .filter(setting -> !FIXED.contains(setting))
+                .filter(setting -> !FIXED.contains(setting) && setting != KeyspaceKeys.MAX_TTL_MILLIS)
                 .toList());
         // A version bound needs synced writes.
         Setting<?> usual = stage.oneIn(2) ? KeyspaceKeys.DURABILITY : KeyspaceKeys.MAX_VERSIONS_BEHIND;
@@ -120,7 +122,11 @@ final class KeyspaceTuning implements Procedure {
         if (setting == KeyspaceKeys.MERGE || setting == KeyspaceKeys.MAX_VERSIONS_BEHIND) {
             return space == Space.BOUNDED;
         }
+        if (setting == KeyspaceKeys.DEFAULT_TTL_MILLIS) {
+            return GreatestTtls.millisOf(stage.plan, space) == 0;
+        }
         return setting != KeyspaceKeys.DURABILITY
+                && setting != KeyspaceKeys.MAX_TTL_MILLIS
                 && !(setting == KeyspaceKeys.SLOPPY && stage.plan.has(Ingredient.ZONE_LOSS));
     }
 

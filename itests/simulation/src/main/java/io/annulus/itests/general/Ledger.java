@@ -42,6 +42,7 @@ final class Ledger {
     /** @param seen the values that the write supersedes */
     Write begin(Call call, Key key, Optional<String> value, Set<String> seen) {
         Write write = new Write(call, key, value);
+        stage.expiries.byDefault(write);
         for (Write earlier : find(key, seen)) {
             earlier.successors.add(write);
             write.replaces.add(earlier);
@@ -288,6 +289,7 @@ final class Ledger {
 
     private Optional<Excuse> reversal(Region region, Write old, Write write) {
         return old.returnAfter(write, region)
+                .or(() -> Excuse.WRONG_CLOCK.when(stage.expiries.mayHaveDiedEarly(write)))
                 .or(() -> write.key.space() == Space.LATEST ? wrongOrder(old, write) : Optional.empty());
     }
 

@@ -41,6 +41,7 @@ final class Operator {
         decisions = new Decisions(stage);
         joins = new AutoJoins(stage, nodes, rings, weather);
         duringLeaps = new SimulatedRandom(stage.plan.seed()).fork("leaps");
+        procedures.put(Ingredient.GREATEST_TTL, new GreatestTtls(stage, clients, weather));
         procedures.put(Ingredient.WRONG_BOOT, new WrongBoots(stage, clients, nodes, this::leap));
         procedures.put(Ingredient.ROUND_TRIP, new RoundTrips(stage));
         procedures.put(Ingredient.CHORES, new Chores(stage));
@@ -77,6 +78,11 @@ final class Operator {
                 weather.leaveNodesAlone();
                 tend(region);
             }
+        }
+        if (stage.plan.has(Ingredient.GREATEST_TTL)
+                && !stage.met.contains(Ingredient.GREATEST_TTL)
+                && perform(Ingredient.GREATEST_TTL, stage.regions.get(0))) {
+            stage.met.add(Ingredient.GREATEST_TTL);
         }
         if (stage.plan.has(Ingredient.FAIL_OVER) && !stage.met.contains(Ingredient.FAIL_OVER)) {
             prepareAndFailOver();

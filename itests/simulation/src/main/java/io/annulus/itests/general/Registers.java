@@ -23,7 +23,7 @@ import java.util.stream.IntStream;
 
 /**
  * Clients of linearizable keys with conditional writes and updates, whose histories must be linearizable. A key is given up when a restore,
- * a truncation, an import or an accepted loss may have changed it without a call.
+ * a truncation, an import, a greatest TTL or an accepted loss may have changed it without a call.
  */
 final class Registers implements Workload {
 
@@ -41,14 +41,15 @@ final class Registers implements Workload {
     private long lastValue;
 
     private static final class Register {
-        final ConditionalHistory history = new ConditionalHistory();
+        final ConditionalHistory history;
         final byte[] key;
         final long since;
         long value;
         long version;
         int calls;
 
-        Register(String name, long since) {
+        Register(String name, long since, ConditionalHistory history) {
+            this.history = history;
             this.since = since;
             key = name.getBytes(StandardCharsets.UTF_8);
         }
@@ -105,10 +106,18 @@ final class Registers implements Workload {
     private Register register(Call call, int number) {
         return inUse.compute(
                 PREFIX + call.region() + "-" + call.generation() + "-" + number,
-                (place, last) -> last != null && isIntact(call.region(), last)
+                (place, last) -> last != null && isIntact(call.region(), last) && !last.history.hasEnded()
                         ? last
-                        : registers.computeIfAbsent(
-                                place + "-" + call.era(), name -> new Register(name, stage.tick())));
+                        : open(place + "-" + call.era()));
+    }
+
+    private Register open(String name) {
+        Register known = registers.get(name);
+        if (known != null && known.history.hasEnded()) {
+            return open(name + "-" + registers.size());
+        }
+        return registers.computeIfAbsent(
+                name, any -> new Register(name, stage.tick(), new ConditionalHistory(stage.expiries.firstExpiry())));
     }
 
     /** Consensus must not forget before the operator has accepted a loss. */

@@ -32,8 +32,11 @@ import java.util.stream.Collectors;
 final class RestoreTrial {
     private RestoreTrial() {}
 
-    /** @return what went wrong */
-    static Optional<String> run(SimulatedRandom random, Path folder) {
+    /**
+     * @param elapsed how far the new clocks are set ahead, so that the backup is not from their future
+     * @return what went wrong
+     */
+    static Optional<String> run(SimulatedRandom random, Path folder, Duration elapsed) {
         SimulatedWorld world = new SimulatedWorld(random.nextLong());
 
         try (BackupNodes services = new BackupNodes()) {
@@ -43,6 +46,7 @@ final class RestoreTrial {
                     .seams(services)
                     .boot()
                     .nodes();
+            nodes.forEach(node -> node.node().skewWall(elapsed));
             SimulatedAnnulus first = nodes.get(0);
             SimulatedAnnulus last = nodes.get(nodes.size() - 1);
             AtomicInteger callsLeft = new AtomicInteger(1 + random.nextInt(40));

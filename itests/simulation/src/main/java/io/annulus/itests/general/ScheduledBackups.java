@@ -77,7 +77,8 @@ final class ScheduledBackups implements AutoCloseable {
     void finish() {
         checkFolders();
         for (Taken last : taken.subList(Math.max(0, taken.size() - 1), taken.size())) {
-            RestoreTrial.run(random, last.folder()).ifPresent(fault -> stage.violation("backup", fault));
+            RestoreTrial.run(random, last.folder(), stage.expiries.mostElapsed())
+                    .ifPresent(fault -> stage.violation("backup", fault));
         }
     }
 

@@ -63,6 +63,7 @@ final class Settings implements Seams {
         readmitSeconds = stage.oneIn(2) ? 2 : 0;
         for (Space space : stage.spaces) {
             keys.put(space.setting("mode"), space.mode);
+            keys.put(space.setting("maxTtlMillis"), Long.toString(GreatestTtls.millisOf(stage.plan, space)));
             keys.put(space.setting("copies"), Integer.toString(copies));
             keys.put(space.setting("feed"), Boolean.toString(stage.plan.has(Ingredient.FEEDS)));
         }

@@ -1,0 +1,86 @@
+package io.annulus.itests.general;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.support.config.keys.KeyspaceKeys;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * Gives the clients' last-write-wins and linearizable keyspaces a greatest TTL, and once in a run lets their keys die. Rings that begin below feature
+ * level 4 can have it only in a keyspace without clients.
+ */
+final class GreatestTtls implements Procedure {
+
+    private static final String SETTING = KeyspaceKeys.MAX_TTL_MILLIS.key();
+    private static final String UNUSED = "limited";
+
+    /** So long after the greatest TTL, the cutoff passes a key within its next step of 15 s. */
+    private static final long DEAD_MILLIS = 90_000;
+
+    private final Stage stage;
+    private final Clients clients;
+    private final Weather weather;
+    private boolean hasWaited;
+
+    GreatestTtls(Stage stage, Clients clients, Weather weather) {
+        this.stage = stage;
+        this.clients = clients;
+        this.weather = weather;
+    }
+
+    /** 0 for none. */
+    static long millisOf(Plan plan, Space space) {
+        return plan.has(Ingredient.GREATEST_TTL) && !plan.has(Ingredient.UPGRADE) && !space.isCausal()
+                ? 20_000 + Math.floorMod(plan.seed(), 3) * 10_000L
+                : 0;
+    }
+
+    /** The clients come back while the cutoff passes their keys, or just after it. Whatever is away, cut or paused stays so meanwhile. */
+    @Override
+    public boolean step(Region region) {
+        long ttlMillis = millisOf(stage.plan, Space.LATEST);
+        if (ttlMillis == 0 || hasWaited) {
+            return setUnused(stage, region);
+        }
+        hasWaited = true;
+        clients.wake();
+        stage.pause(1_000, 2_500);
+        if (!stage.oneIn(4)) {
+            weather.calm();
+        }
+        stage.note("OPERATOR waits for the keys to die");
+        clients.rest();
+        stage.pause(ttlMillis + DEAD_MILLIS, ttlMillis + DEAD_MILLIS + 25_000);
+        clients.wake();
+        return true;
+    }
+
+    /** Returns whether all members have confirmed a new value. */
+    static boolean setUnused(Stage stage, Region region) {
+        String millis = stage.anyOf(List.of("1000", "3600000"));
+        Optional<SimulatedAnnulus> desk = region.desk();
+        desk.flatMap(SimulatedAnnulus::annulus)
+                .ifPresent(annulus -> stage.command(
+                        "an application creates " + UNUSED,
+                        () -> annulus.createKeyspace(UNUSED, Map.of("mode", Space.LATEST.mode))));
+        boolean isSet = desk.flatMap(SimulatedAnnulus::annulus)
+                .flatMap(annulus -> stage.command(
+                        "OPERATOR sets " + SETTING + " of " + UNUSED + " in " + region,
+                        () -> annulus.changeKeyspace(UNUSED, Map.of(SETTING, millis))))
+                .filter(Set::isEmpty)
+                .isPresent();
+        desk.filter(any -> isSet).flatMap(node -> node.keyspace(UNUSED)).ifPresent(keyspace -> {
+            String inForce = keyspace.records().configuration().get(SETTING);
+            if (!inForce.equals(millis) || keyspace.featureLevel() < FeatureLevel.FOURTH) {
+                stage.violation(
+                        "tuning",
+                        SETTING + " was set to " + millis + ", and a node uses " + inForce + " at feature level "
+                                + keyspace.featureLevel());
+            }
+        });
+        return isSet;
+    }
+}
