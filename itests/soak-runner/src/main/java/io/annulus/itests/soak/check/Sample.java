@@ -7,10 +7,8 @@ import java.util.Map;
  *
  * @param deadKeys the expiring keys that the run has written so far
  * @param peers the other nodes of the cluster
- * @param departed the members and clients that have left for good
  */
-public record Sample(
-        String node, long pid, long millis, long deadKeys, int peers, int departed, Map<Resource, Double> usage) {
+public record Sample(String node, long pid, long millis, long deadKeys, int peers, Map<Resource, Double> usage) {
 
     public double of(Resource resource) {
         return usage.get(resource);

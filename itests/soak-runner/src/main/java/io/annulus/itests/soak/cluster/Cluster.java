@@ -10,18 +10,19 @@ import io.annulus.rig.process.LocalCluster;
 import io.annulus.rig.process.LocalNode;
 import io.annulus.rig.process.Machines;
 import io.annulus.rig.process.OwnDisk;
+import io.annulus.rig.process.OwnPath;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
@@ -66,7 +67,7 @@ public final class Cluster implements AutoCloseable {
     private final Path sockets = Files.createTempDirectory("soak");
 
     private final List<Node> nodes = new CopyOnWriteArrayList<>();
-    private final AtomicInteger departed = new AtomicInteger();
+    private final Map<Node, OwnPath> paths = new HashMap<>();
     private volatile long deliveredMillis;
     private Optional<Machines> machines = Optional.empty();
     private Optional<OwnDisk> disk = Optional.empty();
@@ -85,7 +86,9 @@ public final class Cluster implements AutoCloseable {
     }
 
     public void start() throws IOException, InterruptedException {
-        Node first = embedded(local.node(0));
+        embedded(local.node(0));
+        karaf(local.node(1));
+        embedded(local.node(2));
         if (Machines.obstacleToDisks(plan.directory()).isEmpty()) {
             machines = Optional.of(Machines.of(local));
             disk = Optional.of(machines.get().disk(local.node(0), DISK_BYTES));
@@ -93,9 +96,14 @@ public final class Cluster implements AutoCloseable {
             Files.createSymbolicLink(
                     data.resolve(FIRST).resolve("store"), disk.get().root());
         }
-        first.launch();
-        karaf(local.node(1)).launch();
-        embedded(local.node(2)).launch();
+        if (machines.isPresent() && Machines.obstacleToPaths(plan.directory()).isEmpty()) {
+            for (Node node : nodes) {
+                givePath(node);
+            }
+        }
+        for (Node node : nodes) {
+            node.launch();
+        }
         for (Node node : nodes) {
             node.awaitReady();
         }
@@ -111,6 +119,9 @@ public final class Cluster implements AutoCloseable {
         LocalNode added = local.add();
         settings.forEach(added::set);
         Node node = embedded(added);
+        if (hasPaths()) {
+            givePath(node);
+        }
         node.launch();
         node.awaitReady();
         return node;
@@ -118,7 +129,9 @@ public final class Cluster implements AutoCloseable {
 
     /** Forgets a stopped node and deletes its files. */
     public void remove(Node node) throws IOException {
-        departed.incrementAndGet();
+        if (paths.remove(node) != null) {
+            machines.orElseThrow().release(node.process());
+        }
         nodes.remove(node);
         Directories.deleteTree(data.resolve(node.name()));
     }
@@ -137,8 +150,13 @@ public final class Cluster implements AutoCloseable {
         return nodes.size();
     }
 
-    int departed() {
-        return departed.get();
+    /** Whether this machine can give each node a network path of its own. */
+    public boolean hasPaths() {
+        return !paths.isEmpty();
+    }
+
+    public OwnPath pathOf(Node node) {
+        return paths.get(node);
     }
 
     /** All writes that ended before this time have reached their owners. */
@@ -174,6 +192,10 @@ public final class Cluster implements AutoCloseable {
                 .filter(count -> !count.equals("0"))
                 .forEach(count -> unrest.add(count + " hints are undelivered"));
         return unrest;
+    }
+
+    private void givePath(Node node) throws IOException, InterruptedException {
+        paths.put(node, machines.orElseThrow().path(node.process()));
     }
 
     private Node embedded(LocalNode node) throws IOException {

@@ -19,7 +19,7 @@ public final class Monitor implements AutoCloseable {
     private static final int SAMPLES = 120;
     private static final int INTERVALS = 400;
     private static final Pattern TIMING = Pattern.compile(
-            "(OutcomeUnknown|Unavailable|Overloaded)Exception|(loop|reads|voters|catching-up|ready|live):");
+            "(OutcomeUnknown|Unavailable|Overloaded)Exception|(loop|slow-disk|reads|voters|catching-up|ready|live):");
 
     private final Cluster cluster;
     private final RunRecord run;
@@ -44,7 +44,7 @@ public final class Monitor implements AutoCloseable {
         every(Math.max(1_000, length.toMillis() / INTERVALS), run::endInterval);
         every(Math.max(5_000, length.toMillis() / SAMPLES), () -> {
             for (Node node : cluster.running()) {
-                node.sample(run.millis(), deadKeys.getAsLong(), cluster.size() - 1, cluster.departed())
+                node.sample(run.millis(), deadKeys.getAsLong(), cluster.size() - 1)
                         .ifPresent(run::add);
             }
         });

@@ -28,6 +28,7 @@ public record Schedule(Cluster cluster, Load load, Monitor monitor, RunRecord ru
             new Decommission(),
             new Backup(),
             new Repair(),
+            new Narrowing(),
             new Client(),
             new Burst());
 

@@ -42,7 +42,6 @@ class GrowthTest {
                         minute * 60_000,
                         minute * deadKeysPerMinute,
                         2,
-                        0,
                         Stream.of(Resource.values())
                                 .collect(Collectors.toMap(each -> each, each -> usage.applyAsDouble(minute)))))
                 .toList();
