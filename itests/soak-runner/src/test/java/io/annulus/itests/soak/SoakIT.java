@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** The soak of a minute, at a rate that leaves room for the modules that are tested beside it. */
 class SoakIT {
     /** Its events begin with a kill, a join, a decommission and a restart. None stops the Karaf, which reports ready too early. */
-    private static final long SEED = 1281;
+    private static final long SEED = 7754;
 
     @Test
     void aMinutePasses() throws Exception {
