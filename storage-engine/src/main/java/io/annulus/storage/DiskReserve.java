@@ -5,9 +5,10 @@ import io.annulus.spi.storage.DiskFullException;
 import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.SpaceClaim;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Supplier;
 
 /**
@@ -27,7 +28,7 @@ final class DiskReserve {
     private final AtomicLong reserve;
 
     /** Set by the log thread, cleared by the store thread. */
-    private final AtomicBoolean refused = new AtomicBoolean();
+    private final AtomicReference<DiskSpace> refused = new AtomicReference<>();
 
     /** The reserve that the largest files call for; set by the store thread. */
     private volatile long wanted;
@@ -139,14 +140,14 @@ final class DiskReserve {
 
     /** Notes that a write is refused, and returns its error. */
     StorageFullException refuse(Reading reading) {
-        refused.set(true);
+        refused.set(reading.space());
         onPressure.run();
         return DiskFullException.refusal(reading.space());
     }
 
-    /** Whether a write was refused since the last call. */
-    boolean takeRefused() {
-        return refused.getAndSet(false);
+    /** The space at the latest refusal, if there was one since the last call. */
+    Optional<DiskSpace> takeRefusal() {
+        return Optional.ofNullable(refused.getAndSet(null));
     }
 
     /** The names of the files that snapshots link to. Rewriting one of them takes space and frees none. */

@@ -35,6 +35,11 @@ final class Reclaimer {
     private Set<Long> evacuating = Set.of();
 
     private long rounds;
+
+    /** The last round that runs at full speed whatever the free space, because dead data was found while it was low. */
+    private long lastEagerRound;
+
+    private boolean isLow;
     private int restedTicks = Effort.LOW.restTicks;
     private int samplesLeft;
     private boolean isSampling;
@@ -77,6 +82,27 @@ final class Reclaimer {
 
     /** Called every second while space is low. */
     void tick(Effort now) {
+        isLow = true;
+        work(now == Effort.LOW && isEager() ? Effort.TIGHT : now);
+    }
+
+    /** Called when space is not low. Returns whether it needs another call, to finish what it has begun. */
+    boolean finish() {
+        isLow = false;
+        if (isEager()) {
+            work(Effort.TIGHT);
+            return true;
+        }
+        effort = Optional.empty();
+        round.clear();
+        return false;
+    }
+
+    private boolean isEager() {
+        return rounds < lastEagerRound || rounds == lastEagerRound && !round.isEmpty();
+    }
+
+    private void work(Effort now) {
         effort = Optional.of(now);
         samplesLeft = now.samplesPerTick;
         if (round.isEmpty() && ++restedTicks >= now.restTicks) {
@@ -85,12 +111,6 @@ final class Reclaimer {
             round.addAll(targets());
         }
         proceed();
-    }
-
-    /** Space is no longer low. */
-    void rest() {
-        effort = Optional.empty();
-        round.clear();
     }
 
     /** Value files with little garbage wait for the end of the round, which may find more. */
@@ -158,6 +178,9 @@ final class Reclaimer {
         if (isWorthwhile
                 && info.sizeBytes() - dead.own() <= reserve.measure().workBytes()
                 && targets().contains(target)) {
+            if (isLow) {
+                lastEagerRound = rounds + 1;
+            }
             store.compactor().rewrite(target.table, target.sstable, Set.of(), this::proceed);
         } else {
             sampleNext();

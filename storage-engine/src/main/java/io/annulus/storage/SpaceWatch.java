@@ -1,6 +1,8 @@
 package io.annulus.storage;
 
+import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.SpaceClaim;
+import java.util.Optional;
 
 /** Frees space while it is low: once a second it starts the flushes and rewrites that are due. Idle otherwise. Store thread. */
 final class SpaceWatch {
@@ -52,15 +54,16 @@ final class SpaceWatch {
             wake();
         } else if (reading.isLow()) {
             reclaimer.tick(isTight ? Reclaimer.Effort.TIGHT : Reclaimer.Effort.LOW);
-        } else {
-            reclaimer.rest();
+        } else if (reclaimer.finish()) {
+            wake();
         }
     }
 
     private void report(DiskReserve.Reading reading) {
-        if (reserve.takeRefused() || !reading.admits(SpaceClaim.ORDINARY, 0)) {
+        Optional<DiskSpace> refusal = reserve.takeRefusal();
+        if (refusal.isPresent() || !reading.admits(SpaceClaim.ORDINARY, 0)) {
             if (untilCalm == 0) {
-                events.refusingWrites(reading.space());
+                events.refusingWrites(refusal.orElse(reading.space()));
             }
             untilCalm = CALM_TICKS;
         } else if (untilCalm > 0 && --untilCalm == 0) {

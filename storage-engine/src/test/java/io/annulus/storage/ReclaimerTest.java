@@ -45,7 +45,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Fills a disk with many times its reserve, and frees it. The flush age never comes, so each {@link #age} is one second. */
-class FullDiskTest extends EngineFixture {
+class ReclaimerTest extends EngineFixture {
     private static final int RESERVE = 64 << 10;
     private static final int ROOM = 6 * RESERVE;
     private static final int SMALL = 400;
@@ -94,6 +94,22 @@ class FullDiskTest extends EngineFixture {
             restart();
         }
         assertRecovers(size);
+    }
+
+    @Test
+    void freeingGoesOnWhenSpaceIsNoLongerLow() throws IOException {
+        fill(SMALL);
+        free(Way.EXPIRE);
+        while (disk.usableBytes() < RESERVE + RESERVE / 8) {
+            if (!world.step()) {
+                world.ring();
+            }
+        }
+        disk.setCapacity(Long.MAX_VALUE);
+        world.ring();
+        pass(20);
+        assertTrue(disk.usedBytes() < ROOM * 3 / 4, () -> disk.usedBytes() + " bytes");
+        assertEquals(0, world.timers());
     }
 
     @Test
