@@ -24,7 +24,8 @@ final class DiskProblem {
         return List.of(Problem.degraded(
                 Problem.STORAGE,
                 "The disk is " + state + ": " + space.directory() + " has " + size(space.freeBytes())
-                        + " free, and writes need " + size(space.reserveBytes()) + " (reserve.bytes). Largest uses: "
+                        + " free, and writes need " + size(space.reserveBytes())
+                        + " (reserve.bytes, or more if compacting the largest files takes more). Largest uses: "
                         + uses(figures.get())
                         + ". Delete data or snapshots, or add a node (docs/runbooks/disk-full.md)."));
     }
