@@ -24,6 +24,9 @@ import java.util.function.Predicate;
  */
 public final class HealthVerdict {
 
+    /** How the message of a slow disk begins once its syncs do not end at all. */
+    public static final String HUNG_DISK = "The disk hangs";
+
     /** A node that cannot reach more of the keys than this is most likely cut off, and others serve better. */
     private static final double MOST_MISSING = 0.5;
 
@@ -107,6 +110,7 @@ public final class HealthVerdict {
             return List.of("the node is " + state.standing() + ": " + state.explanation());
         }
         List<String> found = new ArrayList<>(messages(annulus, Problem::stopsService));
+        List<String> hung = messages(annulus, problem -> problem.message().startsWith(HUNG_DISK));
         for (KeyspaceSettings keyspace : annulus.keyspaces()) {
             double missing = Quorums.missing(annulus, keyspace);
             if (missing > mostMissing) {
@@ -115,6 +119,10 @@ public final class HealthVerdict {
                         "too few replicas are up for %.0f %% of the keys of keyspace %s",
                         100 * missing,
                         keyspace.name()));
+            } else if (!hung.isEmpty()
+                    && !found.containsAll(hung)
+                    && Quorums.missingWithoutSelf(annulus, keyspace) > mostMissing) {
+                found.addAll(hung);
             }
             if (state.ring()
                     .filter(ring -> Quorums.inDoubt(ring, keyspace) > mostMissing)

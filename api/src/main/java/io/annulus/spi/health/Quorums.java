@@ -3,12 +3,14 @@ package io.annulus.spi.health;
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.consensus.LostArcs;
+import java.util.List;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
@@ -24,10 +26,25 @@ public final class Quorums {
 
     /** For how large a part of the keys reads and writes that name no quorum of their own fail, 0 to 1; 1 while there is no ring. */
     public static double missing(Annulus annulus, KeyspaceSettings keyspace) {
+        return missing(annulus, keyspace, annulus.members());
+    }
+
+    /** The same if this node's own replica does not answer. */
+    static double missingWithoutSelf(Annulus annulus, KeyspaceSettings keyspace) {
+        NodeId self = annulus.status().self().node();
+        return missing(
+                annulus,
+                keyspace,
+                annulus.members().stream()
+                        .filter(view -> !view.member().node().equals(self))
+                        .toList());
+    }
+
+    private static double missing(Annulus annulus, KeyspaceSettings keyspace, List<MemberView> views) {
         return annulus.ring()
                 .ring()
                 .filter(ring -> ring.owningMembers() > 0)
-                .map(ring -> (double) missing(ring, keyspace, Owners.of(ring, annulus.members())) / LOOKS)
+                .map(ring -> (double) missing(ring, keyspace, Owners.of(ring, views)) / LOOKS)
                 .orElse(1.0);
     }
 

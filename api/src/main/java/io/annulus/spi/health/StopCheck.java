@@ -59,7 +59,7 @@ final class StopCheck {
             found.add("the node is handing over its data; kv:jobs shows the progress");
         }
         ring.movement()
-                .filter(job -> !job.paused() && participants().contains(self))
+                .filter(job -> (isDisposable || !job.paused()) && participants().contains(self))
                 .ifPresent(job -> found.add(
                         "job " + job.id() + " is changing the ring; wait for it with kv:job --follow " + job.id()));
         if (isDisposable && ring.owningMembers() > 1) {

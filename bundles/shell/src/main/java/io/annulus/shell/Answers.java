@@ -36,7 +36,7 @@ public final class Answers {
         return within(stage, timeoutMillis + GRACE_MILLIS)
                 .orElseThrow(() -> new CommandException("The node did not respond within "
                         + (timeoutMillis + GRACE_MILLIS) + " ms, although the timeout was " + timeoutMillis
-                        + " ms. The operation may still take effect. Check log:display."));
+                        + " ms. The operation may still take effect. Check the node's log."));
     }
 
     /**

@@ -8,6 +8,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
+import io.annulus.spi.health.HealthVerdict;
 import io.annulus.spi.membership.SlowDisk;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -37,7 +38,8 @@ public final class DiskWatch {
             "The disk is slow: small synced writes take more than " + DiskProbe.SLOW_MILLIS + " ms." + ADVICE);
     private static final Problem HUNG = Problem.degraded(
             Problem.SLOW_DISK,
-            "The disk hangs: a small synced write has not finished within " + DiskProbe.SLOW_TICKS + " s." + ADVICE);
+            HealthVerdict.HUNG_DISK + ": a small synced write has not finished within " + DiskProbe.SLOW_TICKS + " s."
+                    + ADVICE);
 
     private final NodeContext node;
     private final DiskProbe probe;

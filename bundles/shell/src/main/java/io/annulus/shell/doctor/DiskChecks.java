@@ -90,10 +90,11 @@ final class DiskChecks {
         return patient.annulus().stream()
                 .map(annulus -> annulus.status().storage())
                 .filter(storage -> storage.state() != StorageStatus.State.OPEN)
-                .flatMap(storage -> Fault.error(
-                        "the storage engine is " + storage.state() + ": " + storage.cause(),
-                        "The node cannot acknowledge writes.",
-                        "Fix the disk, then restart Karaf. The other replicas hold the writes that this node missed."));
+                .flatMap(
+                        storage -> Fault.error(
+                                "the storage engine is " + storage.state() + ": " + storage.cause(),
+                                "The node cannot acknowledge writes.",
+                                "Fix the disk, then restart the node. The other replicas hold the writes that this node missed."));
     }
 
     private static Stream<Fault> damage(Patient patient) {

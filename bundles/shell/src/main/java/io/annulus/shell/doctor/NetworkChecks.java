@@ -111,7 +111,7 @@ final class NetworkChecks {
                 : Fault.warning(
                         plain + " unencrypted datagrams were dropped, and " + refused + " handshakes were refused",
                         "A node has no cluster key or a different one, a machine was cloned, or an unknown host is probing the port.",
-                        "Find the addresses with log:display. If they are your nodes, copy the key file to them (see kv:cluster-key).");
+                        "Find the addresses in the node's log. If they are your nodes, copy the key file to them (see kv:cluster-key).");
     }
 
     private static Stream<Fault> httpDown(Patient patient) {

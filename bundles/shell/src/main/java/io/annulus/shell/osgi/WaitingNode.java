@@ -46,7 +46,7 @@ public abstract class WaitingNode implements Node {
     public Annulus annulus() throws CommandException, InterruptedException {
         Annulus annulus = await(Annulus.class);
         while (isStopping(annulus)) {
-            sleepOr("The node is stopping and did not restart within " + waitSeconds + " s. Check log:display.");
+            sleepOr("The node is stopping and did not restart within " + waitSeconds + " s. Check the node's log.");
             annulus = await(Annulus.class);
         }
         used = Optional.of(annulus);
@@ -124,7 +124,8 @@ public abstract class WaitingNode implements Node {
         Optional<T> service = now(type);
         while (service.isEmpty()) {
             sleepOr("The node did not start within " + waitSeconds
-                    + " s. Check log:display for the cause and scr:list for unsatisfied components." + startProblems());
+                    + " s. The node's log has the cause. In Karaf, scr:list shows unsatisfied components."
+                    + startProblems());
             service = now(type);
         }
         return service.get();

@@ -12,6 +12,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.repair.Repairs;
 import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.DiskSettings;
 import io.annulus.spi.health.HealthVerdict;
 import java.time.Duration;
 import java.util.List;
@@ -170,6 +171,19 @@ class ReadinessTest {
         app.ring.seconds(10);
 
         assertTrue(HealthVerdict.notStoppable(app.ring.annulus(3)).toString().contains("cannot hand over"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void aHungDiskEndsReadinessOnlyIfTheQuorumNeedsIt(int count) {
+        SimulatedRing ring = nodes(count).start();
+        long nanos = Duration.ofMinutes(5).toNanos();
+
+        ring.node(1).store().set(new DiskSettings(nanos, nanos, 100_000, 65_536));
+        ring.seconds(15);
+
+        assertEquals(count == 3, isReady(ring, 1));
+        assertEquals(List.of(), HealthVerdict.notLive(ring.annulus(1)));
     }
 
     private static boolean mayStop(SimulatedRing ring, int i) {
