@@ -99,7 +99,7 @@ final class Soak {
     private static void drive(Plan plan, Cluster cluster, RunRecord run) throws IOException, InterruptedException {
         try (Monitor monitor = new Monitor(cluster, run, plan.directory().resolve(Cluster.DATA));
                 Load load = new Load(new Target.Monitored(cluster, monitor), run, plan.callsPerSecond(), plan.seed())) {
-            monitor.start(plan.length(), load::expiringKeys);
+            monitor.start(plan.length());
             load.start(Duration.ofSeconds(Math.min(60, plan.length().toSeconds() / 6)));
             new Schedule(cluster, load, monitor, run).play(plan.length(), plan.seed());
             load.stop();

@@ -3,15 +3,15 @@ package io.annulus.itests.soak.check;
 /** What must not keep growing, with its noise and the bounds of its known growth. docs/soak.md gives the reasons for the numbers. */
 public enum Resource {
     /** The heap in use after a full collection, without the block cache, which takes up to half an hour to fill. */
-    HEAP("Heap without the block cache", "MiB", 1.5, 12, 3, 0.1),
+    HEAP("Heap without the block cache", "MiB", 1.5, 12, 0.1),
     /** All resident pages, including mapped files. The heap is resident from the start, so it adds a constant. */
-    RESIDENT("Resident memory", "MiB", 12, 64, 0, 6.4),
+    RESIDENT("Resident memory", "MiB", 12, 64, 6.4),
     /** The threads of the process. */
-    THREADS("Threads", "", 1, 8, 0, 0),
+    THREADS("Threads", "", 1, 8, 0),
     /** The open file descriptors. */
-    DESCRIPTORS("Descriptors", "", 4, 24, 0, 7),
+    DESCRIPTORS("Descriptors", "", 4, 24, 7),
     /** The data directory and Aeron's files. */
-    DISK("Disk", "MiB", 16, 64, 300, 6.4);
+    DISK("Disk", "MiB", 16, 64, 6.4);
 
     public static final double MIB = 1 << 20;
 
@@ -21,14 +21,12 @@ public enum Resource {
     private final String label;
     private final double warmNoise;
     private final double coldNoise;
-    private final double bytesPerDeadKey;
     private final double perPeer;
 
-    Resource(String name, String unit, double warmNoise, double coldNoise, double bytesPerDeadKey, double perPeer) {
+    Resource(String name, String unit, double warmNoise, double coldNoise, double perPeer) {
         this.label = unit.isEmpty() ? name : name + " (" + unit + ")";
         this.warmNoise = warmNoise;
         this.coldNoise = coldNoise;
-        this.bytesPerDeadKey = bytesPerDeadKey;
         this.perPeer = perPeer;
     }
 
@@ -41,7 +39,6 @@ public enum Resource {
     }
 
     double knownGrowth(Sample from, Sample to) {
-        return (to.deadKeys() - from.deadKeys()) * bytesPerDeadKey / MIB
-                + Math.max(0, to.peers() - from.peers()) * perPeer;
+        return Math.max(0, to.peers() - from.peers()) * perPeer;
     }
 }

@@ -5,10 +5,9 @@ import java.util.Map;
 /**
  * The resources of one process at one time.
  *
- * @param deadKeys the expiring keys that the run has written so far
  * @param peers the other nodes of the cluster
  */
-public record Sample(String node, long pid, long millis, long deadKeys, int peers, Map<Resource, Double> usage) {
+public record Sample(String node, long pid, long millis, int peers, Map<Resource, Double> usage) {
 
     public double of(Resource resource) {
         return usage.get(resource);

@@ -35,6 +35,14 @@ public final class Cluster implements AutoCloseable {
     /** Each is named after its mode. */
     public static final List<String> KEYSPACES = List.of(CAUSAL, "last-write-wins", LINEARIZABLE);
 
+    private static final String EXPIRING = "expiring-";
+
+    /** Those with a greatest TTL. Each name ends with its mode. */
+    public static final List<String> EXPIRING_KEYSPACES =
+            List.of(EXPIRING + "last-write-wins", EXPIRING + LINEARIZABLE);
+
+    public static final long MAX_TTL_MILLIS = 20_000;
+
     public static final int FOUNDERS = 3;
     public static final String FIRST = "node0";
     public static final String KARAF = "karaf";
@@ -83,6 +91,8 @@ public final class Cluster implements AutoCloseable {
                 .set("annulus.backup/path", Files.createDirectories(data.resolve("backups")))
                 .withKeyspace("default", CAUSAL);
         KEYSPACES.forEach(mode -> local.withKeyspace(mode, mode));
+        EXPIRING_KEYSPACES.forEach(name -> local.withKeyspace(name, name.substring(EXPIRING.length()))
+                .set("annulus.keyspace-" + name + "/maxTtlMillis", MAX_TTL_MILLIS));
     }
 
     public void start() throws IOException, InterruptedException {

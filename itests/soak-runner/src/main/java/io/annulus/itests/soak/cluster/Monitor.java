@@ -11,7 +11,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.LongSupplier;
 import java.util.regex.Pattern;
 
 /** Holds errors, problems and health checks against what the events have announced, and samples resources. Any thread. */
@@ -38,14 +37,13 @@ public final class Monitor implements AutoCloseable {
         stalls = new Stalls(run, directory.resolve("stall-probe"));
     }
 
-    public void start(Duration length, LongSupplier deadKeys) {
+    public void start(Duration length) {
         every(250, () -> stalls.probe(cluster.running()));
         every(1_000, () -> cluster.running().forEach(this::checkHealth));
         every(Math.max(1_000, length.toMillis() / INTERVALS), run::endInterval);
         every(Math.max(5_000, length.toMillis() / SAMPLES), () -> {
             for (Node node : cluster.running()) {
-                node.sample(run.millis(), deadKeys.getAsLong(), cluster.size() - 1)
-                        .ifPresent(run::add);
+                node.sample(run.millis(), cluster.size() - 1).ifPresent(run::add);
             }
         });
     }

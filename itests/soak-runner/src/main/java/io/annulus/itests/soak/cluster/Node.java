@@ -182,12 +182,12 @@ public final class Node {
         sampled = wanted;
     }
 
-    synchronized Optional<Sample> sample(long millis, long deadKeys, int peers) throws IOException {
+    synchronized Optional<Sample> sample(long millis, int peers) throws IOException {
         if (!sampled) {
             return Optional.empty();
         }
         Map<Resource, Double> used = usage.measure(files);
         used.put(Resource.HEAP, Long.parseLong(operate("heap").get(0)) / Resource.MIB);
-        return Optional.of(new Sample(name, usage.pid(), millis, deadKeys, peers, used));
+        return Optional.of(new Sample(name, usage.pid(), millis, peers, used));
     }
 }

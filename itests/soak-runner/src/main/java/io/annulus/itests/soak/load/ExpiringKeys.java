@@ -2,15 +2,15 @@ package io.annulus.itests.soak.load;
 
 import io.annulus.itests.soak.check.Ending;
 import io.annulus.itests.soak.check.KeyModel;
+import io.annulus.itests.soak.cluster.Cluster;
 import io.annulus.itests.soak.cluster.Reply;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicLong;
 
 /** Writes keys that expire and never recur. It remembers only those that may be alive; every lower number must read as absent. */
 final class ExpiringKeys implements Workload {
-    private static final long TTL_MILLIS = 20_000;
+    private static final long TTL_MILLIS = Cluster.MAX_TTL_MILLIS;
     private static final int VALUE_BYTES = 100;
 
     /** For the cluster's confirmed time, and for a write that is applied after its call has failed. */
@@ -21,15 +21,13 @@ final class ExpiringKeys implements Workload {
     private final Caller caller;
     private final String keyspace;
     private final String prefix;
-    private final AtomicLong written;
     private final Deque<Put> alive = new ArrayDeque<>();
     private int next;
 
-    ExpiringKeys(Caller caller, String keyspace, String prefix, AtomicLong written) {
+    ExpiringKeys(Caller caller, String keyspace, String prefix) {
         this.caller = caller;
         this.keyspace = keyspace;
         this.prefix = prefix;
-        this.written = written;
     }
 
     @Override
@@ -37,7 +35,6 @@ final class ExpiringKeys implements Workload {
         long start = caller.millis();
         Reply reply = caller.call("put", keyspace, prefix + next, 1, VALUE_BYTES, TTL_MILLIS);
         alive.add(new Put(next++, reply.ending(), start, caller.millis()));
-        written.incrementAndGet();
         int expired = countExpired(start);
         if (expired > 0 && caller.draw(2) == 0) {
             checkExpired(caller.draw(expired));

@@ -14,7 +14,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -44,7 +43,6 @@ public final class Load implements AutoCloseable {
             Stream.generate(CounterModel::new).limit(SHARED_KEYS).toList();
     private final List<LockModel> locks =
             Stream.generate(LockModel::new).limit(SHARED_KEYS).toList();
-    private final AtomicLong expiringKeys = new AtomicLong();
     private final List<Lane> lanes = new ArrayList<>();
     private final ExecutorService threads = Executors.newFixedThreadPool(LANES);
     private CompletableFuture<Void> running = CompletableFuture.completedFuture(null);
@@ -66,8 +64,9 @@ public final class Load implements AutoCloseable {
         int keys = Math.max(1, callsPerSecond / 4);
         for (String keyspace : Cluster.KEYSPACES) {
             mix.addAll(Collections.nCopies(20, new Overwrites(caller, keyspace, "small-" + number + "-", keys, 200)));
-            mix.addAll(Collections.nCopies(
-                    8, new ExpiringKeys(caller, keyspace, "expiring-" + number + "-", expiringKeys)));
+        }
+        for (String keyspace : Cluster.EXPIRING_KEYSPACES) {
+            mix.addAll(Collections.nCopies(12, new ExpiringKeys(caller, keyspace, "expiring-" + number + "-")));
         }
         mix.add(new Overwrites(
                 caller, Cluster.KEYSPACES.get(number % Cluster.KEYSPACES.size()), "large-" + number + "-", 1, 300_000));
@@ -85,10 +84,6 @@ public final class Load implements AutoCloseable {
     /** Runs at a multiple of the fixed rate from now on. */
     public void multiplyRate(int times) {
         factor = times;
-    }
-
-    public long expiringKeys() {
-        return expiringKeys.get();
     }
 
     public void stop() {
