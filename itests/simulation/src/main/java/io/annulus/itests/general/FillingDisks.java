@@ -6,9 +6,9 @@ import io.annulus.api.ReplicaHolding;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.storage.StorageStatus;
+import io.annulus.replication.space.LocalDisk;
 import io.annulus.rig.sim.TestData;
 import io.annulus.simulator.SimulatedNode;
-import io.annulus.spi.storage.DiskSpace;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.List;
@@ -135,11 +135,11 @@ final class FillingDisks implements Procedure {
                 .isPresent();
     }
 
-    /** A failed commit log frees nothing until its node restarts. */
+    /** Whether less than half a value's space has returned. A failed commit log frees nothing until its node restarts. */
     private static boolean isFull(SimulatedAnnulus node) {
         return node.serves()
                 && node.node().storage().status().state() == StorageStatus.State.OPEN
-                && node.node().storage().space().pressure() == DiskSpace.Pressure.FULL;
+                && LocalDisk.roomIn(node.node().storage().space()) < VALUE_BYTES / 2;
     }
 
     private <T> boolean command(Region region, String what, Function<Annulus, CompletionStage<T>> command) {
