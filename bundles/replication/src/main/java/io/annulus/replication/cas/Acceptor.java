@@ -23,6 +23,7 @@ import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.LostArcs;
+import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.Reserve;
 import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.version.RecordFormat;
@@ -336,13 +337,23 @@ final class Acceptor {
             }
         }
 
-        /** Promises need the proposer's word, or refused puts would fill the reserve with them. Below feature level 4 it cannot be sent. */
+        /** Promises need the proposer's claim, or refused puts would fill the reserve with them. */
         private SpaceClaim claimOver(AcceptorState state) {
-            boolean addsNothing = isPrepare()
-                    ? node.ring().featureLevel() < FeatureLevel.FOURTH
-                    : asked.value().value().isEmpty()
-                            || asked.value().version() == state.value().version();
-            return addsNothing ? SpaceClaim.DELETE : claim;
+            boolean isDelete = !isPrepare() && asked.value().value().isEmpty();
+            return isDelete || node.ring().featureLevel() < FeatureLevel.FOURTH && mayServeReadOrDelete(state)
+                    ? SpaceClaim.DELETE
+                    : claim;
+        }
+
+        /** Below feature level 4 no claim can be sent. Promises for absent keys then stop at half of what deletes may use. */
+        private boolean mayServeReadOrDelete(AcceptorState state) {
+            if (!isPrepare()) {
+                return asked.value().version() == state.value().version();
+            }
+            DiskSpace space = local.disk().space();
+            return state.value().value().isPresent()
+                    || space.freeBytes()
+                            > (space.reserveBytes() + SpaceClaim.DELETE.floorBytes(space.reserveBytes())) / 2;
         }
 
         private Completion<Durability> vote(boolean counts, byte[] state) {

@@ -407,9 +407,10 @@ final class ReadAttempt {
     private void writeBack() {
         state = state.to(State.WRITING_BACK);
         hedge.cancel();
+        WriteBack copies = new WriteBack(node, link, joined.orElseThrow(), this::onWrittenBack);
         for (RingMember owner : placement.writers()) {
             if (state == State.WRITING_BACK && !holders.contains(owner.node()) && node.isReachable(owner)) {
-                link.writeNeeded(owner, joined.orElseThrow(), status -> onWrittenBack(owner, status));
+                copies.sendTo(owner);
             }
         }
     }

@@ -21,6 +21,7 @@ import io.annulus.replication.load.ReplicaTimes;
 import io.annulus.replication.replica.Answer;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.scan.OutlineRequest;
+import io.annulus.spi.storage.DiskFullException;
 import io.annulus.spi.storage.Reserve;
 import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.version.RecordFormat;
@@ -134,15 +135,18 @@ public final class ReplicaLink {
 
     /** Writes a joined record to a replica. Returns false, and no answer follows, if it was certainly not sent. */
     boolean writeBack(RingMember replica, byte[] record, Consumer<ReplicaStatus> receiver) {
-        return writeBack(replica, record, local.disk().claimOf(record), receiver);
+        return writeBack(replica, record, false, receiver, () -> receiver.accept(ReplicaStatus.OVERLOADED));
     }
 
-    /** The same for a record without which the read cannot end, so that it may use the disk reserve. */
-    void writeNeeded(RingMember replica, byte[] record, Consumer<ReplicaStatus> receiver) {
-        writeBack(replica, record, SpaceClaim.DELETE, receiver);
-    }
-
-    private boolean writeBack(RingMember replica, byte[] record, SpaceClaim claim, Consumer<ReplicaStatus> receiver) {
+    /**
+     * @param usesReserve only for a replica that has reported a full disk
+     * @param full runs instead of the receiver if the replica's disk has no room
+     */
+    boolean writeBack(
+            RingMember replica, byte[] record, boolean usesReserve, Consumer<ReplicaStatus> receiver, Runnable full) {
+        if (closed) {
+            return false;
+        }
         Consumer<ReplicaStatus> guarded = status -> {
             if (!closed) {
                 receiver.accept(status);
@@ -154,42 +158,39 @@ public final class ReplicaLink {
                     command.token(),
                     command.key(),
                     record,
-                    claim,
+                    usesReserve ? SpaceClaim.DELETE : local.disk().claimOf(record),
                     Completion.of(
                             durability -> local.beforeAcknowledging(
                                     () -> guarded.accept(local.acknowledge(placement.epoch()))),
-                            cause -> guarded.accept(ReplicaStatus.FAILED)));
+                            cause -> {
+                                if (DiskFullException.isCauseOf(cause) && !closed) {
+                                    full.run();
+                                } else {
+                                    guarded.accept(ReplicaStatus.FAILED);
+                                }
+                            }));
             return true;
         }
         long id = node.requests().register(replica.node(), answer -> {
-            if (answer instanceof WriteReply
-                    || claim == SpaceClaim.ORDINARY
-                    || !writeIntoReserve(replica, record, guarded)) {
-                guarded.accept(statusOf(replica, answer));
+            if (answer instanceof WriteReply reply) {
+                guarded.accept(learned(replica, reply.status()));
+            } else {
+                full.run();
             }
         });
         return sent(
                 replica,
                 id,
-                new WriteRequest(id, placement.epoch(), keyspace.wireName(), Optional.empty(), command.key(), record));
-    }
-
-    private boolean writeIntoReserve(RingMember replica, byte[] record, Consumer<ReplicaStatus> receiver) {
-        long id = node.requests().register(replica.node(), answer -> receiver.accept(statusOf(replica, answer)));
-        return sent(
-                replica,
-                id,
-                new Reserve.Write(
-                        id,
-                        placement.epoch(),
-                        TimeLeft.until(deadlineNanos, node.now()),
-                        keyspace.wireName(),
-                        command.key(),
-                        record));
-    }
-
-    private ReplicaStatus statusOf(RingMember replica, Message answer) {
-        return answer instanceof WriteReply reply ? learned(replica, reply.status()) : ReplicaStatus.OVERLOADED;
+                usesReserve
+                        ? new Reserve.Write(
+                                id,
+                                placement.epoch(),
+                                TimeLeft.until(deadlineNanos, node.now()),
+                                keyspace.wireName(),
+                                command.key(),
+                                record)
+                        : new WriteRequest(
+                                id, placement.epoch(), keyspace.wireName(), Optional.empty(), command.key(), record));
     }
 
     /** Asks an owner to bar a version that it has not seen. No answer follows if the request fails. */

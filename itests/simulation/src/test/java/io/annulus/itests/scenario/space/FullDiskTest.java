@@ -112,6 +112,30 @@ class FullDiskTest {
     }
 
     @Test
+    void anAtomicReadSparesTheReserveIfOthersFormAMajority() {
+        ring = setup(3, "last-write-wins").start();
+        fill(List.of(3));
+        ring.put(1, KEY, "v", STRICT);
+
+        ring.all().forEach(i -> assertEquals(List.of("v"), ring.read(i, KEY, ReadOptions.atomic())));
+
+        ring.seconds(3);
+        assertFalse(ring.holds(3, KEY));
+    }
+
+    @Test
+    void refusedPutsLeaveRoomForDeletesBeforeTheUpgrade() {
+        ring = setup(3, "linearizable").featureLevel(FeatureLevel.THIRD).start();
+        ring.put(1, "old", "v", STRICT);
+        ring.all().forEach(i -> ring.node(i).store().setRoom(OptionalLong.of(-140_000)));
+
+        ring.failure(ring.keyspace(1).put(KEY, bytes("v")));
+
+        assertTrue(ring.all().noneMatch(i -> ring.holds(i, KEY)));
+        ring.await(ring.keyspace(1).delete(bytes("old"), STRICT));
+    }
+
+    @Test
     void aProposalThatAllRefuseAfterTheirPromisesIsNotApplied() {
         ring = setup(3, "linearizable").start();
         ring.put(1, KEY, "old", STRICT);
