@@ -42,7 +42,7 @@ final class OpenKeyspace {
             Consumer<OpenKeyspace> changed) {}
 
     /** What the disk must be prepared for. */
-    private record Shape(String mode, boolean hasFeed) {}
+    private record Shape(String mode, boolean hasFeed, long maxTtlMillis) {}
 
     private static final int WIPE_MILLIS = 20;
     private static final int RETRY_MILLIS = 1_000;
@@ -59,7 +59,7 @@ final class OpenKeyspace {
     private Optional<KeyspaceDefinition> installed = Optional.empty();
     private Optional<Shape> prepared = Optional.empty();
 
-    /** The generation in which the table was found to have records, so that it cannot take another mode. */
+    /** The generation in which the table was found to have records, so that it cannot take another mode or a greatest TTL. */
     private OptionalLong occupied = OptionalLong.empty();
 
     private Optional<String> diskTrouble = Optional.empty();
@@ -122,7 +122,10 @@ final class OpenKeyspace {
         return file.filter(any -> agreed().isEmpty() && !generation().isDropped())
                 .map(this::ownTerms)
                 .filter(terms -> !needsAnotherMode(terms.mode()))
-                .filter(terms -> terms.maxTtlMillis() == 0 || ring().isPresent());
+                .filter(terms -> terms.maxTtlMillis() == 0
+                        || ring().isPresent()
+                                && prepared.filter(shape -> shape.maxTtlMillis() == terms.maxTtlMillis())
+                                        .isPresent());
     }
 
     /** Whether the file has named another mode than was in force at the time. */
@@ -195,7 +198,7 @@ final class OpenKeyspace {
         boolean lacksMaxTtl = ring().filter(
                         ring -> ring.featureLevel() < FeatureLevel.FOURTH || !Definitions.areAgreed(ring))
                 .isPresent();
-        Terms filed = lacksMaxTtl ? own.terms().withoutMaxTtl() : own.terms();
+        Terms filed = lacksMaxTtl || isOccupied() ? own.terms().withoutMaxTtl() : own.terms();
         return means.path()
                 .used
                 .terms(name)
@@ -264,7 +267,10 @@ final class OpenKeyspace {
     }
 
     private static Shape shapeOf(KeyspaceDefinition definition) {
-        return new Shape(definition.settings().modeText(), definition.rules().hasFeed());
+        return new Shape(
+                definition.settings().modeText(),
+                definition.rules().hasFeed(),
+                definition.rules().maxTtl().millis());
     }
 
     private boolean needsAnotherMode(String mode) {
@@ -284,7 +290,8 @@ final class OpenKeyspace {
         isPreparing = true;
         prepared = Optional.empty();
         long generation = generation().epoch();
-        if (!needsAnotherMode(wanted.terms().mode())) {
+        boolean proposesMaxTtl = wanted.rules().maxTtl().isSet() && agreed().isEmpty();
+        if (!needsAnotherMode(wanted.terms().mode()) && !proposesMaxTtl) {
             claim(wanted);
         } else if (!isWiped()) {
             node.after(WIPE_MILLIS, this::endPreparation);

@@ -66,7 +66,7 @@ public final class UsedDefinitions {
     /** Takes over what an earlier release has recorded. */
     public void inherit(String keyspace, Terms terms) {
         if (!used.containsKey(Definitions.KEYSPACE + keyspace)) {
-            remember(keyspace, terms);
+            remember(keyspace, terms.withoutMaxTtl());
         }
     }
 

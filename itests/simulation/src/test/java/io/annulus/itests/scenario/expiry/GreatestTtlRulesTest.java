@@ -28,6 +28,7 @@ import io.annulus.api.bulk.StoredRecord;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.support.config.HistoryCodec;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -136,6 +137,45 @@ class GreatestTtlRulesTest {
 
             assertInForce(ring, next);
         }
+    }
+
+    /** An earlier release recorded no definition, and the file was away during the upgrade. */
+    @Test
+    void aFirstDefinitionDoesNotLimitOlderRecords() {
+        SimulatedRing ring =
+                ordinary(1, LATEST).featureLevel(FeatureLevel.SECOND).start();
+        ring.await(ring.keyspace(1).delete(KEY, WriteOptions.defaults()));
+        ring.<String>call(
+                1,
+                done -> ring.node(1).storage().system().write("used-definitions", HistoryCodec.encode(Map.of()), done));
+        ring.installNewest();
+        ring.edit(1, "annulus.keyspace-other/mode=causal");
+        ring.seconds(5);
+        ring.await(ring.topology(1).commitUpgrade());
+        ring.seconds(5);
+        assertEquals(Optional.empty(), ring.ring(1).agreed().get("definition/default"));
+
+        ring.edit(1, FILE + "mode=" + LATEST, FILE + SETTING + "=1000");
+        ring.seconds(DEAD_SECONDS);
+
+        assertInForce(ring, "0");
+        assertTrue(ring.holds(1, KEY));
+    }
+
+    @Test
+    void itOutlastsARestartAndComesBackWithTheFileOfADroppedKeyspace() {
+        SimulatedRing ring = limited(3, LATEST).start();
+        ring.put(1, KEY, "old", WriteOptions.all());
+        ring.powerCycleAll();
+        assertInForce(ring, "60000");
+
+        ring.await(ring.annulus(1).dropKeyspace("default"));
+        ring.stopAndStart(2);
+        ring.seconds(5);
+        ring.await(ring.annulus(1).reuseKeyspace("default"));
+        ring.awaitSteady();
+
+        assertInForce(ring, "60000");
     }
 
     @Test
