@@ -89,7 +89,8 @@
             </goals>
             <configuration>
               <includeArtifactIds>jctools-core</includeArtifactIds>
-              <includes>org/jctools/queues/*,org/jctools/util/*,META-INF/maven/**/pom.properties</includes>
+              <!-- Only the two queues in use, with the classes that they need. -->
+              <includes>**/MpscArrayQueue*,**/MpscUnboundedArrayQueue*,**/BaseMpscLinkedArrayQueue*,**/ConcurrentCircularArrayQueue*,**/IndexedQueueSizeUtil*,**/LinkedArrayQueueUtil*,**/MessagePassingQueue*,**/QueueProgressIndicators*,**/SupportsIterator*,org/jctools/util/*,META-INF/maven/**/pom.properties</includes>
               <excludes>**/package-info.class</excludes>
               <outputDirectory>${project.build.outputDirectory}</outputDirectory>
               <overWriteReleases>true</overWriteReleases>
