@@ -21,7 +21,7 @@ class ReportTest {
 
     @Test
     void theVerdictNamesTheEventsThatDidNotOccur() {
-        List.of("restart", "kill", "redeploy", "fill", "join", "repair", "client", "burst")
+        List.of("restart", "kill", "redeploy", "fill", "join", "repair", "client", "burst", "narrowing")
                 .forEach(event -> run.mark(event, "", 0));
 
         assertEquals(
