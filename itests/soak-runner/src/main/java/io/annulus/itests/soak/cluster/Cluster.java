@@ -90,6 +90,10 @@ public final class Cluster implements AutoCloseable {
                 .withProgram(plan.program(), jvmOptions)
                 .set("annulus.backup/path", Files.createDirectories(data.resolve("backups")))
                 .withKeyspace("default", CAUSAL);
+        addKeyspacesOfLoad(local);
+    }
+
+    static void addKeyspacesOfLoad(LocalCluster local) {
         KEYSPACES.forEach(mode -> local.withKeyspace(mode, mode));
         EXPIRING_KEYSPACES.forEach(name -> local.withKeyspace(name, name.substring(EXPIRING.length()))
                 .set("annulus.keyspace-" + name + "/maxTtlMillis", MAX_TTL_MILLIS));

@@ -73,7 +73,7 @@ public final class Deployment implements Target, AutoCloseable {
                         EmbeddedHost.class,
                         Stream.concat(JavaCommand.SMALL.stream(), JVM_OPTIONS.stream())
                                 .toList());
-        Cluster.KEYSPACES.forEach(mode -> local.withKeyspace(mode, mode));
+        Cluster.addKeyspacesOfLoad(local);
         machines = Machines.of(local);
         names = machines.nameServer();
         for (LocalNode founder : local.nodes()) {
@@ -115,6 +115,9 @@ public final class Deployment implements Target, AutoCloseable {
 
     private Slot slotOf(LocalNode process) throws IOException, InterruptedException {
         process.property(Agent.SOCKET, sockets.resolve(process.name()));
+        // Linux shares the CPU between sessions, so a JVM that starts cannot starve the others, as with containers.
+        process.under(builder -> builder.command(
+                Stream.concat(Stream.of("setsid"), builder.command().stream()).toList()));
         return new Slot(process, machines.path(process).host());
     }
 
