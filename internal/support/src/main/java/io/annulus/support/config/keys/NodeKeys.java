@@ -49,7 +49,7 @@ public final class NodeKeys {
             Types.ENDPOINTS,
             "",
             "For a new cluster, its initial members, listed identically on each of them. For a node that "
-                    + "joins later, any members or a host name that resolves to several, but not the node itself. "
+                    + "joins later, any members or a host name that resolves to several; if it lists itself, it joins automatically. "
                     + "If empty, the node forms a cluster of one.");
 
     public static final Setting<Optional<Path>> DATA_DIRECTORY = FILE.declare(
