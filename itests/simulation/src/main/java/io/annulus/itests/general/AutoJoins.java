@@ -136,7 +136,9 @@ final class AutoJoins {
                 counts.clear();
                 present = List.of();
             }
-            region.ring().filter(ring -> ring.epoch() > epoch).ifPresent(this::count);
+            region.ring()
+                    .filter(ring -> ring.epoch() > epoch && !region.settings.keys.containsKey(Redeploys.SETTING))
+                    .ifPresent(this::count);
         }
 
         private void count(Ring ring) {

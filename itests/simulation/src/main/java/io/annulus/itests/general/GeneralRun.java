@@ -68,6 +68,10 @@ public final class GeneralRun {
         operator.work();
         backups.endFaults();
         operator.tidyUp();
+        if (stage.plan.has(Ingredient.REDEPLOY)
+                && reach("the operator to finish", () -> operator.tendAll() ? List.of() : List.of("work is left"))) {
+            new Redeploys(stage, clients, this::reach).run();
+        }
         clients.end();
         stage.note("The faults have ended.");
         Supplier<List<String>> unrest = () -> Stream.of(

@@ -99,7 +99,9 @@ public enum Ingredient {
     /** Some or all disks fill to their reserve. Data is deleted, truncated or dropped, or the disks stay full during later steps. */
     FILLING_DISKS(Kind.ACTION, 15),
     /** The keyspaces without siblings have a greatest TTL, and the clients rest until their keys are dropped. */
-    GREATEST_TTL(Kind.ACTION, 2, LAST_WRITE_WINS, LINEARIZABLE, EXPIRY);
+    GREATEST_TTL(Kind.ACTION, 2, LAST_WRITE_WINS, LINEARIZABLE, EXPIRY),
+    /** In the end the first ring becomes disposable, and its nodes are replaced, killed and scaled during faults. */
+    REDEPLOY(Kind.FEATURE, 5);
 
     enum Kind {
         FEATURE,

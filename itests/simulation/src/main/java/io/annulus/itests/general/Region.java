@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
+import io.annulus.rig.sim.SimulatedDns;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedRandom;
@@ -28,6 +29,8 @@ final class Region {
     final String name;
     final List<SimulatedAnnulus> nodes;
     final Settings settings;
+    final SimulatedRing rig;
+    final SimulatedDns dns = new SimulatedDns();
 
     /** Rises when the operator replaces data, as by a restore. Operations that span a change of era are not judged. */
     int era;
@@ -96,13 +99,13 @@ final class Region {
             settings.keys.put("join.settle.seconds", Integer.toString(stage.anyOf(List.of(1, 2, 5))));
             settings.automatic.addAll(machines.subList(0, founders));
         }
-        nodes = SimulatedRing.of(founders)
+        rig = SimulatedRing.of(founders)
                 .in(stage.world, name)
                 .wiring(settings::wiring)
-                .seams(seams.under(settings))
+                .seams(seams.under(settings).under(dns))
                 .upkeep(settings.upkeep())
-                .bootOn(machines)
-                .nodes();
+                .bootOn(machines);
+        nodes = rig.nodes();
     }
 
     List<SimulatedNode> machines() {

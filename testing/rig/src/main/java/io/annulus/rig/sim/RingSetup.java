@@ -223,7 +223,13 @@ public final class RingSetup {
     }
 
     SimulatedNode machine(int number, int ownWeight, Stream<Endpoint> seeds) {
-        Endpoint endpoint = SimulatedWorld.endpoint(world.nodes().size() + 1);
+        // A node may have moved to the next address.
+        Endpoint endpoint = IntStream.iterate(world.nodes().size() + 1, next -> next + 1)
+                .mapToObj(SimulatedWorld::endpoint)
+                .filter(free -> world.nodes().stream()
+                        .noneMatch(node -> node.settings().endpoint().equals(free)))
+                .findFirst()
+                .orElseThrow();
         Path directory = Path.of("/simulated/" + name + number);
         return world.addNode(new NodeSettings(
                 new NodeId(name + number), endpoint, "r" + number, ownWeight, seeds.toList(), directory));

@@ -1,0 +1,264 @@
+package io.annulus.itests.general;
+
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.admin.Problem;
+import io.annulus.api.cluster.NodeId;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.ring.Topology;
+import io.annulus.rig.sim.SimulatedDns;
+import io.annulus.simulator.SimulatedLoop;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.ring.Disposables;
+import io.annulus.spi.ring.Leavers;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
+
+/**
+ * Makes the nodes of the first ring disposable, and replaces, kills and scales them during storms. It comes after the operator's other steps, which
+ * expect a stopped node to stay a member. The ring must then heal without a command, unless faults have destroyed a majority.
+ */
+final class Redeploys {
+
+    static final String SETTING = "disposable.members";
+
+    private static final Duration LOOK = Duration.ofMillis(100);
+    private static final Duration STOP = Duration.ofSeconds(40);
+
+    private final Stage stage;
+    private final Clients clients;
+    private final BiPredicate<String, Supplier<List<String>>> reach;
+    private final Region region;
+    private final NodeWork nodes;
+    private final Weather weather;
+
+    /** The nodes that the ring has given up, each with the epoch in which it did. */
+    private final Map<SimulatedAnnulus, Long> givenUp = new LinkedHashMap<>();
+
+    private final Set<Long> dead = new HashSet<>();
+    private Set<NodeId> leavers = Set.of();
+    private long epoch;
+
+    /** @param reach waits until no obstacle is left, or reports a violation */
+    Redeploys(Stage stage, Clients clients, BiPredicate<String, Supplier<List<String>>> reach) {
+        this.stage = stage;
+        this.clients = clients;
+        this.reach = reach;
+        region = stage.regions.get(0);
+        nodes = new NodeWork(stage, new RingWork(stage));
+        weather = new Weather(stage);
+    }
+
+    void run() {
+        nodes.upgrade(region);
+        if (region.isAt(FeatureLevel.FOURTH)) {
+            convert();
+            watch();
+            for (int left = 2 + stage.random.nextInt(2); heal() && left > 0; left--) {
+                step();
+                stage.met.add(Ingredient.REDEPLOY);
+            }
+        }
+        weather.end();
+    }
+
+    private void convert() {
+        stage.note("OPERATOR makes the nodes of " + region + " disposable");
+        region.settings.automatic.clear();
+        region.settings.keys.put(SETTING, "3");
+        region.settings.keys.put("disposable.grace.seconds", stage.anyOf(List.of("5", "5", "12")));
+        region.dns.answer(
+                asker -> instances().stream().map(SimulatedAnnulus::node).toList());
+        for (SimulatedAnnulus node : instances()) {
+            node.node().stop();
+            node.node().moveTo(node.node().settings().endpoint(), List.of(SimulatedDns.SEED));
+            nodes.start(region, node);
+            stage.pause(500, 1_500);
+        }
+    }
+
+    private List<SimulatedAnnulus> instances() {
+        return region.nodes.stream().filter(node -> !node.node().isDead()).toList();
+    }
+
+    /** Links, partitions between regions and backup directories know the machines by name. */
+    private boolean keepsNames() {
+        return stage.regions.size() > 1 || stage.plan.has(Ingredient.BACKUPS);
+    }
+
+    private void step() {
+        clients.wake();
+        stage.pause(0, 500);
+        List<SimulatedAnnulus> old = Stream.generate(() -> stage.anyOf(instances()))
+                .limit(stage.oneIn(3) ? 2 : 1)
+                .distinct()
+                .toList();
+        int missing = keepsNames()
+                ? 0
+                : Math.max(0, 3 + stage.random.nextInt(3) - instances().size() + old.size());
+        int early = stage.random.nextInt(missing + 1);
+        add(early);
+        boolean kills = region.bearsLoss() && stage.oneIn(3);
+        if (kills) {
+            stage.note("OPERATOR kills " + old.get(0).node());
+            old.get(0).node().kill();
+            region.lose(old.get(0).node().toString());
+            discard(old.get(0));
+        }
+        List<SimulatedAnnulus> stopping = old.subList(kills ? 1 : 0, old.size());
+        stage.note("OPERATOR stops " + stopping.stream().map(Region::idOf).toList());
+        List<Stop> stops = stopping.stream()
+                .map(node ->
+                        new Stop(node, node.node().loop(), node.node().drain().toCompletableFuture()))
+                .toList();
+        weather.change();
+        for (int i = 0; i < 2; i++) {
+            stage.pause(1_000, 7_000);
+            clients.wake();
+        }
+        weather.calm();
+        stops.forEach(this::finish);
+        add(missing - early);
+    }
+
+    private record Stop(SimulatedAnnulus node, SimulatedLoop life, CompletableFuture<Void> drained) {}
+
+    /** A node that has handed over is destroyed, and no loss is excused. Any other starts again on its disk. */
+    private void finish(Stop stop) {
+        SimulatedAnnulus node = stop.node();
+        stage.poll(() -> stop.drained().isDone() || !stop.life().isRunning(), STOP);
+        if (!stop.life().isRunning()) {
+            return;
+        }
+        Ring ring = node.annulus().orElseThrow().ring().ring().orElseThrow();
+        boolean hasLeft = !new Disposables(ring.agreed())
+                .include(node.node().storage().identity().storeId());
+        stage.note(node.node() + (hasLeft ? " has left" : " has not left"));
+        node.node().kill();
+        if (hasLeft) {
+            discard(node);
+        } else {
+            nodes.start(region, node);
+        }
+    }
+
+    private void discard(SimulatedAnnulus node) {
+        if (keepsNames() || stage.oneIn(4)) {
+            // Its change log goes, which explains a gap in a feed but no lost write.
+            region.losses++;
+            node.node().wipe();
+            nodes.start(region, node);
+        } else {
+            node.node().die();
+        }
+    }
+
+    private void add(int count) {
+        for (int i = 0; i < count; i++) {
+            region.rig.add(100, Stream.of(SimulatedDns.SEED));
+            SimulatedAnnulus node = region.nodes.get(region.nodes.size() - 1);
+            stage.note("OPERATOR starts " + node.node());
+            // The rig knows only the upkeep from before the operator's edits.
+            node.node().kill();
+            nodes.start(region, node);
+        }
+    }
+
+    private boolean heal() {
+        nodes.restartFailed(region);
+        return reach.test("the disposable members to heal", () -> {
+            nodes.rescue(region);
+            new Decisions(stage).take(region);
+            if (region.reports(Problem.VOTERS) || region.reports("disposable")) {
+                recover();
+            }
+            return instances().stream()
+                    .filter(node -> !isSettled(node))
+                    .map(node -> node.node() + " "
+                            + node.annulus()
+                                    .map(annulus -> annulus.ring().explanation() + annulus.diagnose())
+                                    .orElse("is down"))
+                    .toList();
+        });
+    }
+
+    private boolean isSettled(SimulatedAnnulus node) {
+        if (!node.serves()) {
+            return false;
+        }
+        Ring ring = Region.ringOf(node);
+        return node.annulus().orElseThrow().ring().standing() == RingState.Standing.OWNER
+                && ring.movement().isEmpty()
+                && ring.owningMembers() == instances().size()
+                && ring.members().stream().allMatch(member -> new Disposables(ring.agreed()).include(member.storeId()));
+    }
+
+    /** Only for members whose data is really gone. */
+    private void recover() {
+        for (SimulatedAnnulus node : region.present().toList()) {
+            Topology topology = node.topology().orElseThrow();
+            stage.command("OPERATOR plans a recovery at " + node.node(), topology::planRecovery)
+                    .filter(plan -> Stream.concat(
+                                    Region.ringOf(node).members().stream(),
+                                    Region.ringOf(node).targetMembers().stream())
+                            .filter(member -> plan.changes().contains(new RingChange.Remove(member.node())))
+                            .allMatch(this::isDestroyed))
+                    .ifPresent(plan -> region.change(Excuse.ACCEPTED_LOSS, key -> key.space() == Space.DECIDED, () -> {
+                        stage.ledger.loseMajority(region);
+                        stage.ledger.release(region, fact -> fact.write().key.space() == Space.DECIDED);
+                        stage.command("OPERATOR recovers " + region, () -> topology.recover(plan));
+                    }));
+        }
+    }
+
+    private boolean isDestroyed(RingMember member) {
+        SimulatedNode node = region.node(member.node()).node();
+        return node.isDead() || node.storage().identity().storeId() != member.storeId();
+    }
+
+    /** As after {@code kv:remove}, what only a removed node has acknowledged is not owed, until that node has heard of its removal. */
+    private void watch() {
+        stage.world.after(LOOK, this::watch);
+        region.ring().filter(ring -> ring.epoch() > epoch).ifPresent(ring -> {
+            epoch = ring.epoch();
+            ring.members().stream()
+                    .filter(member -> ring.isDead(member) && dead.add(member.storeId()))
+                    .forEach(member -> giveUp(member.node()));
+            dead.removeIf(id -> ring.members().stream().noneMatch(member -> member.storeId() == id));
+            Set<NodeId> listed = new Leavers(ring.agreed()).jobs().keySet();
+            leavers.stream()
+                    .filter(node -> !listed.contains(node) && !knows(region.node(node), epoch - 1))
+                    .forEach(this::giveUp);
+            leavers = listed;
+        });
+        for (SimulatedAnnulus node : List.copyOf(givenUp.keySet())) {
+            if (node.node().isDead() || knows(node, givenUp.get(node))) {
+                givenUp.remove(node);
+                region.lose(node.node().toString());
+                region.writtenOff.remove(node.node().toString());
+            }
+        }
+    }
+
+    private static boolean knows(SimulatedAnnulus node, long ringEpoch) {
+        return node.serves() && Region.ringOf(node).epoch() >= ringEpoch;
+    }
+
+    private void giveUp(NodeId node) {
+        stage.note("ring " + epoch + " gives up " + node);
+        givenUp.put(region.node(node), epoch);
+        region.writtenOff.add(node.name());
+        region.lose(node.name());
+    }
+}
