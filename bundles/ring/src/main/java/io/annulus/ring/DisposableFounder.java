@@ -132,8 +132,7 @@ final class DisposableFounder {
     private boolean isLost(RingValue ring) {
         Disposables disposables = new Disposables(ring.agreed());
         return !Links.existIn(ring.agreed())
-                && ring.layout().members().stream()
-                        .filter(member -> member.weight() > 0)
+                && DisposalSteps.owners(ring)
                         .allMatch(owner -> disposables.include(owner.storeId())
                                 && !formation.whereabouts().isPresent(owner)
                                 && owner.storeId() != formation.directoryCheck().admittedId());

@@ -1,8 +1,6 @@
 package io.annulus.ring;
 
 import io.annulus.api.admin.Problem;
-import io.annulus.api.cluster.Endpoint;
-import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
@@ -37,6 +35,7 @@ final class DisposableRemoval {
     private final RingFormation formation;
     private final RingMover mover;
     private final Agreement agreement;
+    private final ListedInstances instances;
     private Map<Disposables.Entry, Integer> absentSeconds = Map.of();
     private Cancellable reporting = () -> {};
     private boolean isVoting;
@@ -49,6 +48,7 @@ final class DisposableRemoval {
         this.formation = formation;
         this.mover = mover;
         this.agreement = agreement;
+        instances = new ListedInstances(peers);
     }
 
     void start() {
@@ -162,18 +162,7 @@ final class DisposableRemoval {
         if (!new ForeignHolders(ring.agreed()).includeLostVoters()) {
             return mover.leads(ring);
         }
-        List<Endpoint> listed = new Disposables(ring.agreed())
-                        .include(formation.directoryCheck().storeId())
-                ? formation.whereabouts().listInstances()
-                : List.of();
-        return listed.contains(peers.messenger().local())
-                && formation
-                        .whereabouts()
-                        .running()
-                        .filter(node -> node.ringHash() == ring.hash())
-                        .map(Member::endpoint)
-                        .collect(Collectors.toSet())
-                        .containsAll(listed);
+        return new Disposables(ring.agreed()).include(formation.directoryCheck().storeId()) && instances.allUse(ring);
     }
 
     private void vote(EvenRing ring, UnaryOperator<RingValue> step, Runnable agreed) {

@@ -30,6 +30,14 @@ final class DisposalSteps {
                 .flatMap(members -> members);
     }
 
+    /** The members that hold whole arcs: the present owners, and after a switch the new ones too. */
+    static Stream<RingMember> owners(RingValue ring) {
+        return Stream.concat(
+                        ring.layout().members().stream(),
+                        ring.move().filter(Move::isSwitched).stream().flatMap(move -> move.target().members().stream()))
+                .filter(member -> member.weight() > 0);
+    }
+
     /** The changes of the running job, and then the waiting ones. */
     static Stream<RingChange> pending(RingValue ring) {
         return Stream.concat(ring.move().stream().flatMap(move -> move.changes().stream()), ring.waiting().stream());

@@ -13,8 +13,6 @@ import io.annulus.spi.ring.RingKeyspaces;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.stream.Collectors;
 
 /**
  * The ring with which disposable nodes start without data. Pure.
@@ -44,11 +42,9 @@ record EmptyStart(List<RingMember> members, int graceSeconds, long millis) {
     RingValue after(EvenRing lost) {
         RingValue old = lost.value();
         long epoch = old.epoch() + RingFacts.RECOVERY_EPOCHS + 1;
-        Set<NodeId> owners = old.layout().members().stream()
-                .filter(member -> member.weight() > 0)
-                .map(RingMember::node)
-                .collect(Collectors.toSet());
-        AgreedValues values = LostDirectories.with(LostDirectories.withoutAny(old.at(epoch, old.level())), owners)
+        AgreedValues values = LostDirectories.with(
+                        LostDirectories.withoutAny(old.at(epoch, old.level())),
+                        DisposalSteps.owners(old).toList())
                 .agreed();
         for (KeyspaceSettings keyspace : RingKeyspaces.of(lost)) {
             values = new Generation(epoch, millis, Generation.Cause.TRUNCATED).addTo(values, keyspace.name());

@@ -27,11 +27,17 @@ final class LostDirectories {
 
     /** The same epoch, with the directories of some members given up. */
     static RingValue with(RingValue ring, Set<NodeId> lost) {
+        return with(
+                ring,
+                ring.layout().members().stream()
+                        .filter(member -> lost.contains(member.node()))
+                        .toList());
+    }
+
+    static RingValue with(RingValue ring, List<RingMember> lost) {
         AgreedValues values = ring.agreed().with(RECOVERED, Long.toString(ring.epoch()));
-        for (RingMember member : ring.layout().members()) {
-            values = lost.contains(member.node())
-                    ? values.with(name(member.storeId()), member.node().name())
-                    : values;
+        for (RingMember member : lost) {
+            values = values.with(name(member.storeId()), member.node().name());
         }
         return ring.with(values);
     }

@@ -18,8 +18,10 @@ import io.annulus.support.peer.Majority;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * The way out when a majority of the voters is lost for good, so that no ring change can be voted on. One node declares the lost
@@ -60,7 +62,7 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
             return;
         }
         upgrade.whenAllSupport(
-                RingSteps.recovered(withLossAccepted(now), plan.changes()),
+                recovered(now, plan.changes()),
                 Completions.then(
                         completion,
                         recovered -> agreement.impose(
@@ -77,6 +79,14 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
                     "The ring or its members changed after the recovery was planned. Nothing was changed. Review"
                             + " the plan again with kv:recover.");
         }
+    }
+
+    /** New owners get their votes when their job ends, so it ends here if no old owner is left. */
+    private RingValue recovered(RingValue ring, List<RingChange> changes) {
+        RingValue next = RingSteps.recovered(withLossAccepted(ring), changes);
+        return leastPresent(ring, ring.layout().members().stream()).isPresent()
+                ? next
+                : LostDirectories.with(RingSteps.settled(next), Move.deadOf(changes));
     }
 
     private boolean canVote(RingValue ring) {
@@ -142,14 +152,19 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
                 .toList();
     }
 
-    private void requireLeastSurvivor(RingValue ring) {
+    private Optional<NodeId> leastPresent(RingValue ring, Stream<RingMember> members) {
         Set<Long> dead = ring.dead();
-        NodeId least = ring.layout().members().stream()
-                .filter(member -> member.weight() > 0
+        return members.filter(member -> member.weight() > 0
                         && !dead.contains(member.storeId())
                         && formation.whereabouts().isPresent(member))
                 .map(RingMember::node)
-                .min(Comparator.naturalOrder())
+                .min(Comparator.naturalOrder());
+    }
+
+    private void requireLeastSurvivor(RingValue ring) {
+        NodeId least = leastPresent(ring, ring.layout().members().stream())
+                .or(() -> leastPresent(ring, DisposalSteps.owners(ring))
+                        .filter(any -> !lostDisposables(ring).isEmpty()))
                 .orElseThrow(() -> new IllegalStateException(
                         "No member is running on the data directory recorded in the ring, so there is nothing to"
                                 + " recover from. Start such a member, or restore all nodes from snapshots with kv:restore"

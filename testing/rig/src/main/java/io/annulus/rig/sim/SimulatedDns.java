@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 
 /** A DNS name for the nodes that use these seams. By default it lists those that run, as a headless service does. */
 public final class SimulatedDns implements Seams {
@@ -35,6 +36,7 @@ public final class SimulatedDns implements Seams {
 
     private final Set<SimulatedNode> nodes = new LinkedHashSet<>();
     private Function<SimulatedNode, List<SimulatedNode>> answers = asker -> running();
+    private UnaryOperator<String> spelling = address -> address;
 
     public List<SimulatedNode> running() {
         nodes.removeIf(SimulatedNode::isDead);
@@ -59,14 +61,23 @@ public final class SimulatedDns implements Seams {
                 (host, found) -> real.loop().execute(() -> resolve(node, host, found)));
     }
 
+    /** Spells every address in another way, as a resolver does with those of IPv6. No message reaches such an address. */
+    public void spell(UnaryOperator<String> other) {
+        spelling = other;
+    }
+
     private void resolve(SimulatedNode asker, String host, Completion<List<String>> found) {
-        List<SimulatedNode> listed = host.equals(SEED.host()) ? answers.apply(asker) : List.of();
+        boolean isSeed = host.equals(SEED.host());
+        List<String> listed = (isSeed ? answers.apply(asker) : running())
+                .stream()
+                        .map(node -> node.settings().endpoint().host())
+                        .filter(address -> isSeed || address.equals(host))
+                        .map(spelling)
+                        .toList();
         if (listed.isEmpty()) {
             found.onFailure(new UnknownHostException(host));
         } else {
-            found.onResult(listed.stream()
-                    .map(node -> node.settings().endpoint().host())
-                    .toList());
+            found.onResult(listed);
         }
     }
 }

@@ -3,6 +3,7 @@ package io.annulus.itests.scenario.ring;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.ring.RingState;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -59,6 +60,23 @@ class DisposableRemovalTest {
         assertEquals(3, app.ring.ring(1).targetMembers().size());
     }
 
+    @Test
+    void newcomersThatServeReadsKeepTheDataOfLostMembers() {
+        Deployment app = Deployment.of(3);
+        app.scaleTo(1);
+        List<Integer> newcomers = List.of(app.start(), app.start(), app.start());
+        app.ring.until("the switch", () -> newcomers.stream()
+                .allMatch(i -> app.ring.serves(i) && app.ring.standing(i) == RingState.Standing.OWNER));
+        app.kill(3);
+        app.ring.seconds(35);
+        assertTrue(app.ring.problems(4, "voters").toString().contains("kv:recover"));
+
+        app.ring.recover(4);
+
+        app.awaitOwners(3);
+        app.assertIntact();
+    }
+
     /** Of five members the voters keep their majority, but some arcs do not. */
     @ParameterizedTest
     @ValueSource(ints = {3, 5})
@@ -86,6 +104,7 @@ class DisposableRemovalTest {
     @Test
     void noLeaseIsGrantedWhileAMajorityThatWasGivenUpStillRuns() {
         Deployment app = Deployment.of(3);
+        app.dns.spell(address -> "::ffff:" + address);
         app.ring.isolate(3);
         app.ring.seconds(5);
         app.ring.recover(3);
