@@ -8,6 +8,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.repair.RangeDrop;
+import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.loop.Steps;
@@ -20,6 +21,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /**
  * One attempt to drop the leftover arcs of a keyspace under one ring. The order is what makes it safe:
@@ -167,7 +169,11 @@ final class Cleanup {
             commit();
             return;
         }
-        KeyspaceRange arc = todo.remove();
+        List<KeyspaceRange> arcs = Stream.generate(todo::remove)
+                .limit(goesInOnePiece() ? todo.size() : 1)
+                .toList();
+        KeyspaceRange arc = new KeyspaceRange(
+                keyspace.name(), arcs.get(0).first(), arcs.get(arcs.size() - 1).last());
         Steps owners = new Steps();
         for (RingMember owner : ownersOf(arc)) {
             Completion<Optional<String>> ended = owners.add(failure -> failure.ifPresent(why -> waitFor(owner, why)));
@@ -176,10 +182,18 @@ final class Cleanup {
         handovers.forEach(Handover::start);
         owners.then(() -> {
             if (ownersOf(arc).stream().noneMatch(any -> failed.contains(any.node()))) {
-                confirmed.add(arc);
+                confirmed.addAll(arcs);
             }
             handOverNext();
         });
+    }
+
+    /** The stop of a disposable node waits for this, so it saves the round trips of each arc if all arcs have the same owners. */
+    private boolean goesInOnePiece() {
+        return new Disposables(ring.agreed())
+                        .include(environment.membership().self().storeId())
+                && ring.movement().isEmpty()
+                && ownersOf(todo.element()).size() == ring.owningMembers();
     }
 
     private void commit() {

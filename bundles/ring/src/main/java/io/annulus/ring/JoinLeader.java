@@ -11,7 +11,9 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Joining;
+import io.annulus.spi.ring.Leavers;
 import io.annulus.support.peer.Majority;
 import io.annulus.support.peer.Peers;
 import java.util.List;
@@ -35,6 +37,9 @@ final class JoinLeader {
     /** An attempt takes messages to every node. */
     private static final long RETRY_MILLIS = 5_000;
 
+    /** How long a join yields to a handover. */
+    private static final long YIELD_MILLIS = 15_000;
+
     private final Peers peers;
     private final RingFormation formation;
     private final RingMover mover;
@@ -45,6 +50,8 @@ final class JoinLeader {
     private Cancellable listening = () -> {};
     private Cancellable timer = () -> {};
     private boolean isBusy;
+    private long yieldedEpoch;
+    private long yieldedNanos;
     private String lastFailure = "";
 
     JoinLeader(Peers peers, RingFormation formation, RingMover mover, Agreement agreement, RingOperator operator) {
@@ -84,11 +91,24 @@ final class JoinLeader {
         applicant.filter(node -> objection.isEmpty()).ifPresent(node -> queue.add(node, request, peers.now()));
         if (mover.leads(ring)) {
             Optional<String> obstacle = objection.or(() -> obstacle(ring.value()));
-            if (obstacle.isEmpty() && !isBusy) {
+            if (obstacle.isEmpty() && !isBusy && !yieldsToHandover(ring)) {
                 attempt(ring, queue.due(ring.hash(), peers.now()));
             }
             peers.messenger().send(from.endpoint(), new Joining.Reply(obstacle.orElse(lastFailure)));
         }
+    }
+
+    /** A job would suspend the handover for which the stop of a disposable node waits. */
+    private boolean yieldsToHandover(EvenRing ring) {
+        if (yieldedEpoch != ring.settledEpoch()) {
+            yieldedEpoch = ring.settledEpoch();
+            yieldedNanos = peers.now();
+        }
+        return peers.millisSince(yieldedNanos) < YIELD_MILLIS
+                && new Disposables(ring.agreed())
+                        .all().stream()
+                                .anyMatch(node -> new Leavers(ring.agreed()).include(node.node())
+                                        && formation.whereabouts().isPresent(node.node(), node.storeId()));
     }
 
     private Optional<String> obstacle(RingValue ring) {

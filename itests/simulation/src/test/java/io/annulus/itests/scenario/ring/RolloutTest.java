@@ -4,8 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.ReadOptions;
+import io.annulus.api.message.Message;
+import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingState;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
@@ -79,6 +82,25 @@ class RolloutTest {
         assertTrue(app.ring.explanation(last).contains("started empty"));
         lost.forEach(key ->
                 assertTrue(app.ring.get(last, key, ReadOptions.all()).value().isEmpty(), key));
+    }
+
+    @Test
+    void aHandoverTakesFewRequestsAndGoesBeforeTheNextJoin() {
+        Deployment app = Deployment.of(4);
+        app.ring.seconds(15);
+        List<Message> requests = new ArrayList<>();
+        app.ring
+                .world
+                .network()
+                .deliverOnly((from, message) -> message.verb() != Verb.HANDOVER_REQUEST || requests.add(message));
+        int newcomer = app.start();
+
+        app.stop(List.of(1));
+
+        assertTrue(requests.size() <= 12, requests.size() + " requests");
+        assertEquals(RingState.Standing.CLIENT, app.ring.standing(newcomer));
+        app.awaitReady();
+        app.assertIntact();
     }
 
     @Test
