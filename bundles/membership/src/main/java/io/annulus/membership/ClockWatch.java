@@ -13,6 +13,7 @@ import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
+import io.annulus.spi.time.ClockTrust;
 import io.annulus.spi.time.ConfirmedClockReply;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -140,7 +141,7 @@ final class ClockWatch {
     }
 
     private boolean isContradicted() {
-        return !runtime.clock().isTrusted() && !runtime.clock().isUndecided();
+        return ClockTrust.isWrong(runtime.clock());
     }
 
     private void onMessage(Sender from, Message message) {

@@ -2,6 +2,7 @@ package io.annulus.runtime;
 
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.time.ClockTrust;
 import io.annulus.spi.time.ConfirmedTime;
 import java.util.concurrent.TimeUnit;
 
@@ -85,7 +86,7 @@ final class CarriedTime implements ConfirmedTime {
 
     /** Nodes without a vote can still show that the only voter's clock is wrong. */
     private boolean followsOwnClock() {
-        return isSoleVoter && (clock.isTrusted() || clock.isUndecided());
+        return isSoleVoter && !ClockTrust.isWrong(clock);
     }
 
     private long carriedMillis() {

@@ -17,6 +17,7 @@ import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.consensus.RecentWrites;
 import io.annulus.spi.consensus.Votes;
+import io.annulus.spi.time.ClockTrust;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.MachineState;
 import java.util.ArrayDeque;
@@ -166,7 +167,7 @@ final class Proposer extends Underway {
         if (!hasMajority) {
             refuseUnproposed(
                     "A linearizable keyspace needs a majority of the key's owners, and too few are reachable. Start the others, or fix the network.");
-        } else if (!node.clock().isTrusted() && !node.clock().isUndecided()) {
+        } else if (ClockTrust.isWrong(node.clock())) {
             refuseUnproposed(
                     "This node's clock differs from the other nodes', so its ballots and versions would be wrong. Correct the clock, or use another node.");
         }

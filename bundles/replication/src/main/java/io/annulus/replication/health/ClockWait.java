@@ -3,6 +3,7 @@ package io.annulus.replication.health;
 import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceKind;
 import io.annulus.api.runtime.HybridClock;
+import io.annulus.spi.time.ClockTrust;
 import java.util.List;
 
 /** Fails readiness while the node refuses consensus because of its clock. Other keyspaces forward their writes, so they do not count. */
@@ -13,7 +14,7 @@ public final class ClockWait {
 
     /** Event loop only. */
     public void observe(HybridClock clock) {
-        isWrong = !clock.isTrusted() && !clock.isUndecided();
+        isWrong = ClockTrust.isWrong(clock);
     }
 
     /** Any thread. */
