@@ -24,6 +24,8 @@ import org.apache.karaf.shell.api.action.lifecycle.Service;
 public final class NetCommand extends ListAction {
 
     private static final long PATIENCE_MILLIS = 10_000;
+    private static final List<String> COLUMNS =
+            List.of("Peer", "Kind", "Sent", "Received", "Queued", "Rejected", "Round trip", "MTU");
 
     @Option(
             name = "--counters",
@@ -39,12 +41,10 @@ public final class NetCommand extends ListAction {
         }
         List<PeerTraffic> peers = Answers.ask(node.loop(), network::peers, PATIENCE_MILLIS);
         Map<Endpoint, Integer> mtus = network.pathMtus();
-        printList(
-                out,
-                peers,
-                peer -> fields(peer, mtus),
-                List.of("Peer", "Kind", "Sent", "Received", "Queued", "Rejected", "Round trip", "MTU"),
-                peer -> row(peer, mtus));
+        // Scripts rely on the columns of the unformatted table, so they find the MTU in the JSON.
+        int columns = COLUMNS.size() - (noFormat ? 1 : 0);
+        printList(out, peers, peer -> fields(peer, mtus), COLUMNS.subList(0, columns), peer -> row(peer, mtus)
+                .subList(0, columns));
     }
 
     private static List<Object> row(PeerTraffic peer, Map<Endpoint, Integer> mtus) {
