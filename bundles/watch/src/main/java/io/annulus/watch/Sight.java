@@ -6,6 +6,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.Job;
 import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.spi.time.ClockTrust;
 import io.annulus.watch.metrics.LoopProbe;
 import java.util.List;
 import java.util.Objects;
@@ -48,6 +49,6 @@ public record Sight(
 
     /** A clock that has not been compared with others yet counts as correct. */
     private static Pulse pulse(HybridClock clock) {
-        return clock.isTrusted() || clock.isUndecided() ? Pulse.STEADY : Pulse.DOUBTS_CLOCK;
+        return ClockTrust.isWrong(clock) ? Pulse.DOUBTS_CLOCK : Pulse.STEADY;
     }
 }

@@ -132,7 +132,7 @@ record DefinitionChanges(NodeContext node, RingService rings) {
                 || !new Links(ring.agreed()).of(keyspace).isEmpty();
         return isInUse
                 ? Optional.of(
-                        "another mode or maxTtlMillis needs an empty keyspace without hints, links or a running job. Use a new keyspace, or delete all data with kv:truncate")
+                        "another mode or maxTtlMillis needs an empty keyspace without hints, links or a running job. Use a new keyspace, or export the data, run kv:truncate, and import it after the change")
                 : Optional.empty();
     }
 

@@ -45,7 +45,7 @@ public final class DefinitionProblems {
         if (keys.contains(KeyspaceKeys.MAX_TTL_MILLIS.key())) {
             outlook =
                     "maxTtlMillis changes only at feature level 4, when all members have the same file, and while the keyspace is empty and has"
-                            + " no hints or links. Use a new keyspace, or delete all data with kv:truncate.";
+                            + " no hints or links. Use a new keyspace, or export the data, run kv:truncate, and import it after the change.";
         }
         if (!file.mode().equals(inForce.mode())) {
             outlook =

@@ -38,7 +38,7 @@ record RecordLimits(KeyspaceSettings settings, MaxTtl maxTtl, long clientBytes) 
     String tooLongLived(long expiryMillis) {
         return "Its value " + MaxTtl.describe(expiryMillis) + ", but keyspace '" + settings.name()
                 + "' has maxTtlMillis = " + maxTtl.millis()
-                + ". Import it into a keyspace with a higher limit, or none.";
+                + ". Import it into a keyspace without that limit, or from JSON Lines without expiresMillis, which gives it the default TTL.";
     }
 
     Optional<String> ofPuts(byte[] key, List<StoredValue> live) {

@@ -18,6 +18,7 @@ import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.read.Reads;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.time.ClockTrust;
 import io.annulus.spi.write.WriteReplies;
 
 /**
@@ -169,7 +170,7 @@ public final class Writes {
     private void withoutOwner(Put put, Placement placement) {
         PutCommand command = put.command();
         boolean needsClock = put.keyspace().needsTrustedClock();
-        if (needsClock && node.clock().isUndecided() && command.timeoutMillis() > CLOCK_PAUSE_MILLIS) {
+        if (needsClock && !ClockTrust.isWrong(node.clock()) && command.timeoutMillis() > CLOCK_PAUSE_MILLIS) {
             // Shortly after the node's start, it is not known yet whether the clock can be trusted.
             node.delay(
                     CLOCK_PAUSE_MILLIS, () -> put.handBack(command.timeoutMillis() - CLOCK_PAUSE_MILLIS), put::abandon);
