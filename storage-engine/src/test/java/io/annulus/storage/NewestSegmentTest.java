@@ -66,8 +66,8 @@ class NewestSegmentTest {
         append(1);
         engine.engine().flush();
         engine.world().settle();
-        engine.disk().setUsableBytes(100);
         append(2, Durability.MEMORY);
+        engine.disk().setUsableBytes(100);
         engine.world().ring();
         engine.world().settle();
         engine.disk().setUsableBytes(Long.MAX_VALUE);
