@@ -18,8 +18,12 @@ record FlushJob(List<Unit> units, long segment, long segmentBytes) {
 
     /** Whether they are written out since memory or log were full, and not for their age or since somebody asked for it. */
     boolean isFull(EngineConfig config) {
-        long bytes = units.stream().mapToLong(unit -> unit.memtable().bytes()).sum();
-        return config.isFull(bytes, segmentBytes);
+        return config.isFull(bytes(), segmentBytes);
+    }
+
+    /** Their size in memory. */
+    long bytes() {
+        return units.stream().mapToLong(unit -> unit.memtable().bytes()).sum();
     }
 
     /** Entries to be written out. */

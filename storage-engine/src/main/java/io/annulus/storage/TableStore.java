@@ -43,6 +43,7 @@ final class TableStore {
     private final LogSegments segments;
     private final SSTableFiles files;
     private final FlushQueue flushes;
+    private final FlushRoom room = new FlushRoom();
     private final Retries retries;
     private final Compactor compactor;
     private final Set<LsmTable> unmerged = new LinkedHashSet<>();
@@ -196,12 +197,14 @@ final class TableStore {
         } catch (ScarceException e) {
             // Nothing counts that no manifest names.
             SSTableFiles.discard(made.opened(), e);
+            room.failed(job, e);
             throw e;
         }
         compactor.flushed(job);
     }
 
     private Prepared written(FlushJob job, RunningJob progress) throws IOException {
+        room.require(parts.root().usableBytes());
         // A second try writes the same entries.
         LongConsumer advanced = entries -> progress.advance(Math.min(entries, progress.total() - progress.done()));
         List<SSTable> opened = new ArrayList<>();
@@ -211,6 +214,7 @@ final class TableStore {
             return new Prepared(job, files.write(job, advanced, opened), opened);
         } catch (ScarceException e) {
             SSTableFiles.discard(opened, e);
+            room.failed(job, e);
             throw e;
         }
     }

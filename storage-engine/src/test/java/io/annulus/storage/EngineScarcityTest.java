@@ -60,6 +60,27 @@ class EngineScarcityTest extends EngineFixture {
     }
 
     @Test
+    void aFlushThatDidNotFitWaitsForMoreSpace() throws IOException {
+        Table table = start().table();
+        write(table, 1);
+        engine.engine().flush();
+        world.settleLog();
+        disk.setCapacity(disk.usedBytes() + 10);
+        world.settle();
+        age();
+        long changes = disk.changes();
+
+        age();
+        age();
+
+        assertEquals(changes, disk.changes());
+        assertStatusSays("memtables cannot be flushed");
+        disk.setCapacity(Long.MAX_VALUE);
+        age();
+        assertEquals(1, engine.engine().status().sstables());
+    }
+
+    @Test
     void aRequestedFlushTellsWhetherAllIsWrittenOut() throws IOException {
         Table table = start().table();
         write(table, 1);

@@ -6,8 +6,10 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -49,9 +51,10 @@ public record QuarantineState(List<DamagedRange> damaged, List<HealedRange> heal
 
     /** With ranges that were made good. */
     public QuarantineState withHealed(List<HealedRange> more) {
-        List<HealedRange> all = new ArrayList<>(healed);
+        // A drop may be repeated for as long as a disk is full.
+        Set<HealedRange> all = new LinkedHashSet<>(healed);
         all.addAll(more);
-        return new QuarantineState(damaged, all);
+        return new QuarantineState(damaged, List.copyOf(all));
     }
 
     /** Without what does not pass. */

@@ -4,6 +4,7 @@ import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.spi.storage.DiskFullException;
 import java.util.List;
@@ -33,14 +34,27 @@ final class TableWipe {
             if (DiskFullException.isCauseOf(cause)) {
                 flushAndDrop();
             } else {
-                completion.onFailure(cause);
+                dropFlushedAndFail(cause);
             }
         }));
     }
 
     private void flushAndDrop() {
-        storage.flushNow().onEnd(then(flushed -> storage.integrity()
-                .prepareDrop(table.name(), then(drop -> drop.commit(List.of(all), then(dropped -> endQuarantine()))))));
+        storage.flushNow().onEnd(Completion.of(flushed -> drop(this::endQuarantine), this::dropFlushedAndFail));
+    }
+
+    /** Dropping what is already flushed takes no flush, and makes room for that of the next attempt. */
+    private void dropFlushedAndFail(Throwable cause) {
+        if (cause instanceof StorageFullException) {
+            drop(() -> completion.onFailure(cause));
+        } else {
+            completion.onFailure(cause);
+        }
+    }
+
+    private void drop(Runnable next) {
+        storage.integrity()
+                .prepareDrop(table.name(), then(drop -> drop.commit(List.of(all), then(dropped -> next.run()))));
     }
 
     private void endQuarantine() {
