@@ -44,7 +44,7 @@ public final class NodeRing {
         Messenger messenger = new GuardedMessenger(transport, membership);
         copyNote = new CopyNote(storage, runtime);
         formation = new RingFormation(settings, runtime, messenger, membership, storage, config);
-        elector = new Elector(messenger, storage.system(), new RingInUse());
+        elector = new Elector(messenger, storage.system(), new RingInUse(), runtime.time()::nanos);
         formation.alsoTell(elector::trouble);
         election = new Election(runtime, messenger);
         restore = new RestoreVote(runtime, membership, formation);

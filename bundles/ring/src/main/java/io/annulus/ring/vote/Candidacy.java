@@ -160,7 +160,9 @@ final class Candidacy {
                 .filter(node -> !lately.contains(node))
                 .collect(Collectors.toCollection(TreeSet::new)));
         return needed + ", but " + (lately.isEmpty() ? "none" : "only " + names(lately)) + " answered; check that "
-                + silent + " can be reached and can write to disk; if they are permanently lost, see kv:recover"
+                + silent
+                + " can be reached and can write to disk (a voter with no free disk space does not answer; see its kv:status);"
+                + " if they are permanently lost, see kv:recover"
                 + (strangers.isEmpty()
                         ? ""
                         : "; " + names(strangers)

@@ -12,6 +12,7 @@ import io.annulus.api.storage.SystemStore;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /**
  * Votes on the ring that follows the one its node uses. A vote leaves once it is synced; where that fails, there is no vote. Each
@@ -23,16 +24,22 @@ public final class Elector {
     private static final String NAME = "vote";
     private static final byte[] NO_RING = new byte[0];
 
+    /** A failed vote is not repeated unless a proposer asks again, so its report has to end by itself. */
+    private static final long TROUBLE_NANOS = 15_000_000_000L;
+
+    private final LongSupplier nanos;
     private final Messenger messenger;
     private final SystemStore store;
     private final Decided decided;
     private Vote vote = Vote.none(0);
     private Cancellable listening = () -> {};
     private boolean closed;
+    private long failedNanos;
     private Optional<String> trouble = Optional.empty();
 
     /** An elector that votes on nothing before {@link #start}. */
-    public Elector(Messenger messenger, SystemStore store, Decided decided) {
+    public Elector(Messenger messenger, SystemStore store, Decided decided, LongSupplier nanos) {
+        this.nanos = Objects.requireNonNull(nanos, "nanos");
         this.messenger = Objects.requireNonNull(messenger, "messenger");
         this.store = Objects.requireNonNull(store, "store");
         this.decided = Objects.requireNonNull(decided, "decided");
@@ -54,9 +61,9 @@ public final class Elector {
         listening.cancel();
     }
 
-    /** Why the last vote was not given, when it could not be stored. */
+    /** Why the last vote was not given, if it could not be stored a moment ago. */
     public Optional<String> trouble() {
-        return trouble;
+        return trouble.filter(any -> nanos.getAsLong() - failedNanos < TROUBLE_NANOS);
     }
 
     private void onMessage(Sender from, Message message) {
@@ -101,10 +108,12 @@ public final class Elector {
                 next.promised(),
                 next.accepted(),
                 accepting ? NO_RING : next.ring());
-        store.write(
-                NAME,
-                VoteCodec.encode(next),
-                Completion.of(name -> stored(from, reply), failure -> trouble = Optional.of(failure.getMessage())));
+        store.write(NAME, VoteCodec.encode(next), Completion.of(name -> stored(from, reply), this::notStored));
+    }
+
+    private void notStored(Throwable failure) {
+        trouble = Optional.of(failure.getMessage());
+        failedNanos = nanos.getAsLong();
     }
 
     private void stored(Sender from, RingVoteReply reply) {

@@ -81,7 +81,8 @@ class ElectionTest {
 
         assertEquals(
                 "no agreement on the ring of epoch 2: 2 of 3 voters are needed, but only n1 answered; check that n2, n3 can be"
-                        + " reached and can write to disk; if they are permanently lost, see kv:recover",
+                        + " reached and can write to disk (a voter with no free disk space does not answer; see its kv:status);"
+                        + " if they are permanently lost, see kv:recover",
                 failure());
         assertInstanceOf(UnavailableException.class, failures.get(0));
     }

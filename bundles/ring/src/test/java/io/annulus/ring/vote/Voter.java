@@ -43,7 +43,7 @@ final class Voter implements Decided, Messenger {
         become(node.storage().system().read(RING).map(VotedValue::of).orElse(first));
         this.election = new Election(flaw.runtime(node), this);
         election.start();
-        this.elector = new Elector(this, flaw.store(node.storage().system()), this);
+        this.elector = new Elector(this, flaw.store(node.storage().system()), this, node.time()::nanos);
         elector.start();
         node.messenger().listen(Set.of(Verb.RING_REQUEST, Verb.RING_REPLY), this::onRing);
     }
