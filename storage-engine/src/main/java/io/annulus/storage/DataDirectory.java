@@ -237,7 +237,9 @@ public final class DataDirectory {
         long least = DiskRoom.leastBytes(parts.config());
         if (usable < least) {
             throw new StorageOpenException("data directory " + root.path() + " cannot be opened: its file system has "
-                    + usable + " bytes left, but a commit log segment needs " + least + "; free some disk space");
+                    + usable + " bytes left, but a commit log segment needs " + least
+                    + "; free some disk space: delete other files on it, or the whole folder of a snapshot in "
+                    + root.sub(SnapshotFolders.FOLDER).path() + ", but nothing else in the data directory");
         }
     }
 

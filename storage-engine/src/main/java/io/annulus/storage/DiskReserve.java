@@ -36,6 +36,9 @@ final class DiskReserve {
     /** What the compaction in the reserve has written; set by its thread. */
     private volatile long borrowed;
 
+    /** What all files on the disk take; set by the store thread. */
+    private volatile long used;
+
     /** Set by any thread that measures, read by the event loop. */
     private volatile DiskSpace latest = DiskSpace.UNLIMITED;
 
@@ -83,12 +86,18 @@ final class DiskReserve {
         // It grows only into free space, so that its growth never blocks deletes.
         long bytes = reserve.updateAndGet(before -> Math.min(wanted, Math.max(before, usable)));
         long untouched = bytes == 0 ? 0 : Math.max(bytes / 16, DiskRoom.leastBytes(parts.config())) + memory.bytes();
-        Reading reading = new Reading(new DiskSpace(parts.root().path(), free, bytes), usable - untouched);
+        Reading reading = new Reading(new DiskSpace(parts.root().path(), free, bytes, used), usable - untouched);
         latest = reading.space();
         if (reading.isLow()) {
             onPressure.run();
         }
         return reading;
+    }
+
+    /** As {@link #measure}, and also renews the used bytes, which only reports need. */
+    Reading measureAll() {
+        used = parts.root().usedBytes();
+        return measure();
     }
 
     /** The last measurement. */

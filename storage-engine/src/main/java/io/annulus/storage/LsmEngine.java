@@ -147,7 +147,7 @@ public final class LsmEngine implements StorageEngine {
         logTail.goOnAfter(recovered);
         store.tidy(recovered);
         snapshots.tidy();
-        reserve.measure();
+        reserve.measureAll();
         parts.loop().execute(this::scheduleTasks);
     }
 

@@ -41,7 +41,7 @@ final class SpaceWatch {
     }
 
     private void tick() {
-        DiskReserve.Reading reading = reserve.measure();
+        DiskReserve.Reading reading = reserve.measureAll();
         report(reading);
         boolean isRefusing = untilCalm > 0;
         boolean isTight = isRefusing || reading.isTight(reserve.memory().bytes());

@@ -12,12 +12,10 @@ public final class DiskFullException extends RuntimeException {
 
     /** The refusal of a write, which names the directory, its free bytes and the reserve. */
     public static StorageFullException refusal(DiskSpace space) {
-        String message = "the disk of " + space.directory() + " has " + space.freeBytes() + " bytes left, "
+        String message = space.place() + " has " + space.freeBytes() + " bytes left, "
                 + (space.pressure() == DiskSpace.Pressure.FULL ? "less than" : "too little for this write and")
                 + " the reserve of " + space.reserveBytes() + " bytes; "
-                + (space.directory().equals(DiskSpace.MEMORY)
-                        ? "delete data or raise in.memory.bytes"
-                        : "free some disk space");
+                + space.remedy();
         return new StorageFullException(message, new DiskFullException(message));
     }
 

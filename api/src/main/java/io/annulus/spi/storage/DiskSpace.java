@@ -6,8 +6,9 @@ package io.annulus.spi.storage;
  * @param directory its path, for messages
  * @param freeBytes what the file system still offers, plus what a compaction has borrowed from the reserve
  * @param reserveBytes the free bytes below which ordinary writes are refused
+ * @param usedBytes what all files on the file system take, foreign ones too; 0 if that is not known
  */
-public record DiskSpace(String directory, long freeBytes, long reserveBytes) {
+public record DiskSpace(String directory, long freeBytes, long reserveBytes, long usedBytes) {
     /** The directory of a node that keeps its files on the heap. */
     public static final String MEMORY = "memory";
 
@@ -22,6 +23,24 @@ public record DiskSpace(String directory, long freeBytes, long reserveBytes) {
         LOW,
         /** Less than the reserve is free. Ordinary writes are refused. */
         FULL,
+    }
+
+    public DiskSpace(String directory, long freeBytes, long reserveBytes) {
+        this(directory, freeBytes, reserveBytes, 0);
+    }
+
+    public boolean isInMemory() {
+        return directory.equals(MEMORY);
+    }
+
+    /** Where the data is, as part of a sentence. */
+    public String place() {
+        return isInMemory() ? "the in-memory store" : "the disk of " + directory;
+    }
+
+    /** How to get space, as part of a sentence. */
+    public String remedy() {
+        return isInMemory() ? "delete data or raise in.memory.bytes" : "free some disk space";
     }
 
     public Pressure pressure() {

@@ -35,7 +35,7 @@ final class EmbeddedDoctor {
                 others,
                 new Connections(node.peerTraffic(), node.networkCounters(), List.of(), Optional.empty()),
                 0,
-                0,
+                Patient.Sizes.UNKNOWN,
                 Optional.empty(),
                 List.of(),
                 Optional.empty(),

@@ -64,19 +64,16 @@ final class LoggedEvents implements EngineEvents {
     @Override
     public void refusingWrites(DiskSpace space) {
         LOG.warn(
-                "Storage rejects writes: the disk of {} has {} bytes free, and the reserve is {} bytes."
-                        + " Delete data or snapshots, or add space.",
-                space.directory(),
+                "Storage rejects writes: {} has {} bytes free, and the reserve is {} bytes; {}.",
+                space.place(),
                 space.freeBytes(),
-                space.reserveBytes());
+                space.reserveBytes(),
+                space.remedy());
     }
 
     @Override
     public void acceptingWrites(DiskSpace space) {
-        LOG.info(
-                "Storage accepts writes again: the disk of {} has {} bytes free.",
-                space.directory(),
-                space.freeBytes());
+        LOG.info("Storage accepts writes again: {} has {} bytes free.", space.place(), space.freeBytes());
     }
 
     @Override

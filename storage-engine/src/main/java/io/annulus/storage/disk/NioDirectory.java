@@ -171,6 +171,11 @@ final class NioDirectory implements Directory {
         return freeSpace.bytes();
     }
 
+    @Override
+    public long usedBytes() {
+        return path.toFile().getTotalSpace() - path.toFile().getFreeSpace();
+    }
+
     /** Makes a directory and those around it, and the names of all that were made durable. */
     static void makeAll(Path directory, Syncer syncer) throws IOException {
         List<Path> missing = new ArrayList<>();

@@ -285,4 +285,9 @@ final class OwnFiles implements Directory {
     public long usableBytes() throws IOException {
         return all.usableBytes();
     }
+
+    @Override
+    public long usedBytes() {
+        return all.usedBytes();
+    }
 }

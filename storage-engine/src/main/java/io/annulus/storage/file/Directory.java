@@ -84,4 +84,9 @@ public interface Directory {
 
     /** Bytes that may still be written to the disk. */
     long usableBytes() throws IOException;
+
+    /** Bytes that all files on the disk take, also those outside this directory; 0 if that is not known. */
+    default long usedBytes() {
+        return 0;
+    }
 }

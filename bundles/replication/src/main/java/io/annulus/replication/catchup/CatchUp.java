@@ -12,6 +12,7 @@ import io.annulus.replication.context.Routes;
 import io.annulus.replication.hint.HintIntake;
 import io.annulus.replication.journal.Journal;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.replication.space.LocalDisk;
 import io.annulus.spi.journal.JournalOffer;
 import io.annulus.spi.journal.JournalReply;
 import io.annulus.spi.repair.MissedWrites;
@@ -28,13 +29,18 @@ public final class CatchUp {
 
     private static final Problem CATCHING_UP = Problem.degraded(
             "catching-up",
-            "This node missed writes while it was away and is copying them. It takes writes, and serves reads only where too few"
+            "This node missed writes and is copying them. It takes writes, and serves reads only where too few"
                     + " other replicas are up. Wait, or raise hint.bytes.per.second in annulus.replication.");
+    private static final Problem AWAITING_SPACE = Problem.degraded(
+            "catching-up",
+            "This node missed writes, and cannot copy them while its disk is full. It serves reads only where too few"
+                    + " other replicas are up. Free some space (docs/runbooks/disk-full.md).");
 
     private final NodeContext node;
     private final JournalSender sender;
     private final JournalReceiver receiver;
     private final Arrears arrears;
+    private final LocalDisk disk;
     private final Consumer<Boolean> announcer;
     private Cancellable timer = () -> {};
 
@@ -54,6 +60,7 @@ public final class CatchUp {
             MissedWrites missed,
             Consumer<Boolean> announcer) {
         this.node = node;
+        this.disk = local.disk();
         this.sender = new JournalSender(node, versioning, journal, local);
         this.receiver = new JournalReceiver(node, versioning, journal, local, intake, missed);
         this.arrears = new Arrears(node, missed, local.mayHaveBeenAway());
@@ -63,7 +70,7 @@ public final class CatchUp {
     public void register(Routes routes) {
         routes.on(Verb.JOURNAL_OFFER, JournalOffer.class, this::onOffer);
         routes.replies(Verb.JOURNAL_REPLY, JournalReply.class, JournalReply::requestId);
-        routes.add(node.runtime().problems().add(() -> isBehind ? List.of(CATCHING_UP) : List.of()));
+        routes.add(node.runtime().problems().add(() -> isBehind ? List.of(problem()) : List.of()));
         routes.add(node.runtime().problems().add(() -> stuck.stream().toList()));
     }
 
@@ -75,6 +82,10 @@ public final class CatchUp {
     public void close() {
         timer.cancel();
         sender.close();
+    }
+
+    private Problem problem() {
+        return LocalDisk.isFull(disk.space()) ? AWAITING_SPACE : CATCHING_UP;
     }
 
     private void tick() {

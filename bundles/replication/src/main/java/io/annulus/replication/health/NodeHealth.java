@@ -10,6 +10,7 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.replication.client.Clients;
 import io.annulus.spi.health.ProblemBoard;
+import io.annulus.spi.storage.DiskSpace;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -44,11 +45,13 @@ public final class NodeHealth {
     /** The worst first. */
     public List<Problem> problems() {
         RingState ring = annulus.ring();
+        // Before the board, because it measures the free space.
+        Optional<Problem> ofStorage = storage();
         return Stream.of(
                         board.current().stream().map(this::weighed),
                         drain().stream(),
                         standing(ring).stream(),
-                        storage().stream(),
+                        ofStorage.stream(),
                         reads.problem(ring, storage.identity().node(), annulus).stream(),
                         corruption().stream(),
                         handoff.problems().stream(),
@@ -101,7 +104,8 @@ public final class NodeHealth {
                     Impact.NEEDS_RESTART,
                     "Storage accepts no writes until the node is restarted: " + status.cause()));
         }
-        return status.cause().isEmpty()
+        // The board reports a full disk, in more detail.
+        return status.cause().isEmpty() || storage.space().pressure() == DiskSpace.Pressure.FULL
                 ? Optional.empty()
                 : Optional.of(Problem.degraded(Problem.STORAGE, "Storage: " + status.cause()));
     }

@@ -44,6 +44,6 @@ public final class FullDisks {
 
     public OverloadedException notApplied(Receipt receipt) {
         return new OverloadedException(
-                "The operation was not applied, because a disk is full." + explanation(), receipt);
+                "The operation was not applied, because storage is full." + explanation(), receipt);
     }
 }

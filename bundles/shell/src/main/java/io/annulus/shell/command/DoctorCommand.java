@@ -108,8 +108,10 @@ public final class DoctorCommand extends NodeAction {
                         .map(storage -> storage.integrity().quarantined().size())
                         .orElse(0),
                 node.now(StorageEngine.class)
-                        .map(storage -> storage.figures().memory().indexes())
-                        .orElse(0L),
+                        .map(storage -> new Patient.Sizes(
+                                storage.figures().memory().indexes(),
+                                storage.space().reserveBytes()))
+                        .orElse(Patient.Sizes.UNKNOWN),
                 node.now(StrayFiles.class),
                 keys,
                 keyProblem,

@@ -27,7 +27,8 @@ final class DiskChecks {
     private static Stream<Fault> space(Patient patient) {
         long usable = patient.host().usableBytes(patient.dataDirectory());
         ConfigurationFile storage = patient.file("annulus.storage");
-        long reserve = storage.number("reserve.bytes", 512 << 20);
+        long inForce = patient.sizes().reserveBytes();
+        long reserve = inForce > 0 ? inForce : storage.number("reserve.bytes", 512 << 20);
         if (usable < 0 || usable >= 4 * reserve) {
             return Stream.empty();
         }
@@ -37,7 +38,9 @@ final class DiskChecks {
         return usable < reserve
                 ? Fault.error(
                         evidence,
-                        "Writes are refused while free space is below " + storage.place("reserve.bytes") + ".",
+                        "Writes are refused while free space is below " + Spans.size(reserve) + ": "
+                                + storage.place("reserve.bytes")
+                                + ", or more if compacting the largest files takes more.",
                         mend)
                 : Fault.warning(
                         evidence,

@@ -57,10 +57,11 @@ final class MemoryChecks {
 
     /** Warns at three quarters of the room, so that the operator can act before the data outgrows the heap. */
     private static Stream<Fault> indexes(Patient patient, long roomBytes) {
-        return patient.indexBytes() <= roomBytes / 4 * 3
+        return patient.sizes().indexBytes() <= roomBytes / 4 * 3
                 ? Stream.empty()
                 : Fault.warning(
-                        "SSTable indexes and Bloom filters use " + Spans.size(patient.indexBytes())
+                        "SSTable indexes and Bloom filters use "
+                                + Spans.size(patient.sizes().indexBytes())
                                 + ", and the maximum heap of "
                                 + Spans.size(patient.host().maxHeapBytes()) + " leaves "
                                 + Spans.size(roomBytes) + " for them",

@@ -14,7 +14,7 @@ import java.util.Optional;
  * @param others what the nodes say and use
  * @param connections its use of the network
  * @param damagedRanges ranges that its storage cannot answer for
- * @param indexBytes heap that SSTable indexes and Bloom filters use
+ * @param sizes what its storage sets aside
  * @param strayFiles entries of its data directory that it does not use; empty when its storage is not open
  * @param keys names of the cluster keys
  * @param keyProblem why the file of these cannot be used, and how that is mended; empty when it can, or there is none
@@ -25,11 +25,20 @@ public record Patient(
         Others others,
         Connections connections,
         int damagedRanges,
-        long indexBytes,
+        Sizes sizes,
         Optional<StrayFiles> strayFiles,
         List<String> keys,
         Optional<String> keyProblem,
         Startup startup) {
+
+    /**
+     * @param indexBytes heap that SSTable indexes and Bloom filters use
+     * @param reserveBytes the disk reserve in force
+     */
+    public record Sizes(long indexBytes, long reserveBytes) {
+        /** For storage that is not open. */
+        public static final Sizes UNKNOWN = new Sizes(0, 0);
+    }
 
     /** Files of our configuration. */
     List<ConfigurationFile> files() {

@@ -42,6 +42,7 @@ class DoctorTest {
     private boolean hasStarted = true;
     private int damaged;
     private long indexBytes;
+    private long reserveBytes;
     private final List<String> openHttpAddresses = new ArrayList<>();
     private Optional<String> httpFailure = Optional.empty();
     private final Strays strays = new Strays(new ArrayList<>(), new ArrayList<>());
@@ -62,6 +63,14 @@ class DoctorTest {
         host.texts.put("/proc/sys/net/core/rmem_max", "4096");
         host.usable.put("/tmp", 4L << 20);
         assertEquals(List.of(), examine());
+    }
+
+    @Test
+    void freeSpaceIsComparedWithTheReserveInForce() {
+        host.usable.put("/data", 3L << 30);
+        assertFound();
+        plant("disk-space", () -> reserveBytes = 1L << 30);
+        assertFound();
     }
 
     @Test
@@ -405,7 +414,7 @@ class DoctorTest {
                 new Others(opinions, reports, reach),
                 new Connections(peers, counters, openHttpAddresses, httpFailure),
                 damaged,
-                indexBytes,
+                new Patient.Sizes(indexBytes, reserveBytes),
                 Optional.of(strays),
                 keys,
                 Optional.empty(),

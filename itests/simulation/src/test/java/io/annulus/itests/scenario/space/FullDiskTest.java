@@ -259,6 +259,11 @@ class FullDiskTest {
 
         assertTrue(
                 ring.within(Duration.ofMinutes(1), () -> ring.table(3).read(KEY).orElseThrow().length < 1_000));
+        if (hasJournal) {
+            ring.until(
+                    "the advice",
+                    () -> ring.problems(3, "catching-up").toString().contains("while its disk is full"));
+        }
         free();
         ring.until(
                 "the missed values",
