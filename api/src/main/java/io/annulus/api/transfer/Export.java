@@ -76,7 +76,7 @@ public final class Export {
             throws IOException, InterruptedException {
         Export work = new Export(keyspace, file, format, progress);
         work.startMillis = Retries.nowMillis(progress, keyspace);
-        try (PartialFile partial = new PartialFile(file)) {
+        try (PartialFile partial = new PartialFile(file, keyspace.records())) {
             partial.lock();
             if (partial.size() > 0) {
                 progress.note("Discarded " + partial.size()
@@ -92,7 +92,7 @@ public final class Export {
                 progress.note("The file may lack writes, because nodes " + hiding
                         + " do not reply or their hints are not delivered.");
             }
-            return work.write(partial, Cursor.start()).keys();
+            return work.writeOrExplain(partial, Cursor.start()).keys();
         }
     }
 
@@ -110,9 +110,9 @@ public final class Export {
             throw none.get();
         }
         Export work = new Export(keyspace, file, format, progress);
-        try (PartialFile partial = new PartialFile(file)) {
+        try (PartialFile partial = new PartialFile(file, keyspace.records())) {
             partial.lock();
-            return work.write(
+            return work.writeOrExplain(
                     partial, work.restore(partial, work.checkpoint.load(7).orElseThrow(none)));
         }
     }
@@ -149,12 +149,20 @@ public final class Export {
         refusesDoubt = true;
         startMillis = wholeStartMillis;
         isResumable = false;
-        try (PartialFile partial = new PartialFile(file)) {
+        try (PartialFile partial = new PartialFile(file, keyspace.records())) {
             partial.lock();
             partial.keep(0);
             format.begin(
                     partial.out(), new FileFormat.Origin(keyspace.settings().modeText(), startMillis));
             return write(partial, slice).keys();
+        }
+    }
+
+    private Summary writeOrExplain(PartialFile partial, Cursor from) throws IOException, InterruptedException {
+        try {
+            return write(partial, from);
+        } catch (IOException e) {
+            throw partial.explained(e);
         }
     }
 

@@ -1,5 +1,7 @@
 package io.annulus.api.transfer;
 
+import io.annulus.api.bulk.Records;
+import io.annulus.spi.storage.OnDisk;
 import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -14,6 +16,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.zip.CRC32;
 import java.util.zip.CheckedOutputStream;
 
@@ -30,12 +33,16 @@ final class PartialFile implements Closeable {
     private final OutputStream out;
     private Object fileKey;
 
-    PartialFile(Path target) throws IOException {
+    PartialFile(Path target, Records source) throws IOException {
         this.target = target;
         requireNoTarget();
         path = Checkpoint.beside(target, SUFFIX);
+        Optional<OnDisk> shared =
+                ReserveGuard.sharedDisk(source, path.toAbsolutePath().getParent());
         channel = FileChannel.open(path, StandardOpenOption.CREATE, StandardOpenOption.READ, StandardOpenOption.WRITE);
-        out = new CheckedOutputStream(new BufferedOutputStream(Channels.newOutputStream(channel), BUFFER_BYTES), crc);
+        OutputStream plain = Channels.newOutputStream(channel);
+        OutputStream guarded = shared.isPresent() ? new ReserveGuard(plain, shared.get()) : plain;
+        out = new CheckedOutputStream(new BufferedOutputStream(guarded, BUFFER_BYTES), crc);
     }
 
     void lock() throws IOException {
@@ -76,6 +83,17 @@ final class PartialFile implements Closeable {
     void sync() throws IOException {
         out.flush();
         channel.force(true);
+    }
+
+    /** Adds what is left behind to a failed write. A subclass is returned as it is, since callers may catch it. */
+    IOException explained(IOException failure) throws IOException {
+        if (failure.getClass() != IOException.class || !Files.exists(path)) {
+            return failure;
+        }
+        return new IOException(
+                String.valueOf(failure.getMessage()).replaceFirst("\\.$", "") + ". The export has left " + path + " ("
+                        + Files.size(path) + " bytes). Delete it, unless you repeat or resume the export.",
+                failure);
     }
 
     /** Renames the synced file, and syncs its directory. */

@@ -236,7 +236,13 @@ final class RequestPath {
                 clients,
                 typed,
                 new KeyspaceRecords(
-                        keys, pages, agreedRetention.retention(), writes, leases, annulus.hintWaits()::awaitStandIns),
+                        keys,
+                        pages,
+                        agreedRetention.retention(),
+                        writes,
+                        leases,
+                        annulus.hintWaits()::awaitStandIns,
+                        environment.storage()::space),
                 new Notifications(keys, environment.versioning(), subscriptions),
                 other -> newHandle(own, typed, other));
     }

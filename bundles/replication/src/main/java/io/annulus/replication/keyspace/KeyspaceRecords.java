@@ -28,6 +28,8 @@ import io.annulus.replication.scan.PageScan;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.storage.DiskSpace;
+import io.annulus.spi.storage.OnDisk;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.spi.version.RecordKinds;
 import io.annulus.support.config.KeyspaceValues;
@@ -47,7 +49,7 @@ import java.util.function.BiFunction;
 import java.util.stream.Collectors;
 
 /** Exports and imports whole records for one consumer. Any thread; never blocks. */
-public final class KeyspaceRecords implements Records {
+public final class KeyspaceRecords implements Records, OnDisk {
     /** Waits on the event loop for the hints that could hide a write. */
     @FunctionalInterface
     public interface StandIns {
@@ -59,12 +61,20 @@ public final class KeyspaceRecords implements Records {
     private final Caller caller;
     private final StandIns standIns;
     private final Pages pages;
+    private final OnDisk disk;
     private final RecordFormat versioning;
     private final Retention retention;
     private final ByKind<Importer> importers;
 
     public KeyspaceRecords(
-            CheckedKeys keys, Pages pages, Retention retention, Writes writes, NodeLeases leases, StandIns standIns) {
+            CheckedKeys keys,
+            Pages pages,
+            Retention retention,
+            Writes writes,
+            NodeLeases leases,
+            StandIns standIns,
+            OnDisk disk) {
+        this.disk = disk;
         this.standIns = standIns;
         this.caller = keys.caller();
         this.pages = pages;
@@ -73,6 +83,11 @@ public final class KeyspaceRecords implements Records {
         this.importers = new ByKind<>(
                 new QuorumImporter(keys, retention, versioning, writes),
                 new ConsensusImporter(keys, retention, leases));
+    }
+
+    @Override
+    public DiskSpace space() {
+        return disk.space();
     }
 
     @Override
