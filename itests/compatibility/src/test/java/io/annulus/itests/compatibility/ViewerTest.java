@@ -66,10 +66,10 @@ class ViewerTest {
             Annulus.status Annulus.tombstones Backups.list Backups.status Backups.verify EventLoop.fault
             EventLoop.tryExecute HybridClock.confirmed HybridClock.isTrusted HybridClock.isUndecided Integrity.quarantined Keyspace.changes
             Keyspace.get Keyspace.getTimed Keyspace.iterate Keyspace.leases Keyspace.records Keyspace.settings Keyspace.watch Leases.list
-            JvmAccess.description Network.counters Network.peers Network.stages NodeRuntime.clock NodeRuntime.loop NodeRuntime.problems
-            NodeRuntime.stages NodeWatch.events Records.open Regions.catchUp Regions.name Regions.survey Repairs.cleanup
+            JvmAccess.description Network.counters Network.pathMtus Network.peers Network.stages NodeRuntime.clock NodeRuntime.loop NodeRuntime.problems
+            NodeRuntime.stages NodeWatch.events Records.configuration Records.open Regions.catchUp Regions.name Regions.survey Repairs.cleanup
             Repairs.doubts Repairs.stages Repairs.status Snapshots.list StorageEngine.figures StorageEngine.integrity
-            StorageEngine.jobs StorageEngine.snapshots StorageEngine.stages StorageEngine.status Topology.jobs
+            StorageEngine.jobs StorageEngine.snapshots StorageEngine.stages StorageEngine.status StorageEngine.usage Topology.jobs
             Topology.plan Topology.upgradeStatus
             """.split("\\s+"));
 

@@ -43,6 +43,7 @@ class WiringDriftTest {
 
     /** Services come and go in Karaf, and files change while a node runs. */
     private static final Set<String> ONLY_IN_KARAF = Set.of(
+            "MemoryStorage.limitBytes",
             "Replication.withdraw",
             "Replication.unlisten",
             "Replication.expectSingleton",
