@@ -69,7 +69,7 @@ class ViewerTest {
             JvmAccess.description Network.counters Network.pathMtus Network.peers Network.stages NodeRuntime.clock NodeRuntime.loop NodeRuntime.problems
             NodeRuntime.stages NodeWatch.events Records.configuration Records.open Regions.catchUp Regions.name Regions.survey Repairs.cleanup
             Repairs.doubts Repairs.stages Repairs.status Snapshots.list StorageEngine.figures StorageEngine.integrity
-            StorageEngine.jobs StorageEngine.snapshots StorageEngine.stages StorageEngine.status StorageEngine.usage Topology.jobs
+            StorageEngine.jobs StorageEngine.snapshots StorageEngine.space StorageEngine.stages StorageEngine.status StorageEngine.usage Topology.jobs
             Topology.plan Topology.upgradeStatus
             """.split("\\s+"));
 

@@ -63,6 +63,7 @@ class WiringDriftTest {
             "BackupConfig.of",
             "StorageKeys.FILE",
             "DiskStorageConfig.of",
+            "MemoryStorage.open",
             "TransportKeys.FILE",
             "TransportConfig.of",
             "TransportConfig.bindAddress",
