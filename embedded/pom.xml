@@ -251,8 +251,9 @@
                   <shadedPattern>io.annulus.commands.shaded.karaf</shadedPattern>
                 </relocation>
                 <relocation>
+                  <!-- This class comes inside Karaf's jar, which is the library that the notices list. -->
                   <pattern>org.apache.felix.gogo</pattern>
-                  <shadedPattern>io.annulus.commands.shaded.gogo</shadedPattern>
+                  <shadedPattern>io.annulus.commands.shaded.karaf.gogo</shadedPattern>
                 </relocation>
                 <relocation>
                   <pattern>com.fasterxml.jackson</pattern>
