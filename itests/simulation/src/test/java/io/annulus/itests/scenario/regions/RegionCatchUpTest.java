@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Guarantee;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
@@ -108,6 +109,29 @@ class RegionCatchUpTest {
         }
         west.catchUp(east);
         assertEquals(returns ? Set.of("tea") : Set.of(), west.get(key));
+    }
+
+    @Test
+    void anAmnesiacThatIsCutOffIsAwaitedUntilItIsRemoved() {
+        SimulatedRegion east = rings.region("east", carts(4));
+        SimulatedRegion west = rings.region("west", carts(1));
+        rings.link(east, west);
+        String key = keyWhere(east, owners -> owners.contains(4));
+        east.loseDisk(4);
+        rings.seconds(5);
+        east.isolate(4);
+        rings.seconds(10);
+        assertHas(west.failToCatchUp(east), "did not catch up");
+
+        east.commit(new RingChange.Remove(east.id(4)));
+        rings.until(() -> east.ring(1).members().size() == 3);
+        WriteResult stray = east.put(4, key, "milk", WriteOptions.acks(1));
+        east.put(key, "tea");
+        west.catchUp(east);
+
+        assertEquals(Guarantee.EVENTUAL, stray.receipt().guarantee());
+        assertEquals(Set.of("tea"), east.get(key));
+        assertEquals(Set.of("tea"), west.get(key));
     }
 
     @Test
