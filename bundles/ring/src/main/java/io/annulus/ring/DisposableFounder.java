@@ -134,8 +134,12 @@ final class DisposableFounder {
         return !Links.existIn(ring.agreed())
                 && DisposalSteps.owners(ring)
                         .allMatch(owner -> disposables.include(owner.storeId())
-                                && !formation.whereabouts().isPresent(owner)
-                                && owner.storeId() != formation.directoryCheck().admittedId());
+                                && (ring.dead().contains(owner.storeId())
+                                        || !formation.whereabouts().isPresent(owner)
+                                                && owner.storeId()
+                                                        != formation
+                                                                .directoryCheck()
+                                                                .admittedId()));
     }
 
     private void onMessage(Sender from, Message message) {
@@ -196,7 +200,8 @@ final class DisposableFounder {
             formation
                     .ring()
                     .ifPresentOrElse(
-                            lost -> formation.adopt(start.after(lost)), () -> formation.form(members, start::addTo));
+                            lost -> formation.adopt(start.after(lost, byNode.keySet())),
+                            () -> formation.form(members, start::addTo));
         }
         return "Waiting until all " + members.size() + " nodes have heard each other, and "
                 + members.get(0).node() + " creates the ring.";

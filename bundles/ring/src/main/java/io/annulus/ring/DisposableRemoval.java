@@ -148,7 +148,12 @@ final class DisposableRemoval {
     private static AgreedValues without(AgreedValues agreed, List<Disposables.Entry> gone) {
         AgreedValues values = agreed;
         for (Disposables.Entry entry : gone) {
-            values = new Leavers(new Disposables(values).without(entry.storeId())).without(entry.node());
+            values = new Disposables(values).without(entry.storeId());
+            // Leavers are listed by name, which a successor may have taken.
+            if (new Disposables(values)
+                    .all().stream().noneMatch(other -> other.node().equals(entry.node()))) {
+                values = new Leavers(values).without(entry.node());
+            }
         }
         return values;
     }

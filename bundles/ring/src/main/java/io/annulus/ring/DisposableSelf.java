@@ -7,6 +7,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.spi.identity.Lineage;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Leavers;
 import io.annulus.support.peer.Majority;
@@ -37,6 +38,12 @@ final class DisposableSelf {
     private Cancellable timer = () -> {};
     private Optional<String> notice = Optional.empty();
     private boolean isVoting;
+
+    /** Whether this node was a leaver at the last look. */
+    private boolean wasLeaver;
+
+    /** Whether the owners have confirmed all its records and hints since the ring last named it. */
+    private boolean isConfirmed;
 
     /** Written on the event loop, read by health checks. */
     private volatile List<Problem> problems = List.of();
@@ -122,6 +129,7 @@ final class DisposableSelf {
 
     private void look(long startNanos) {
         Optional<EvenRing> ring = formation.ring();
+        ring.ifPresent(this::followHandover);
         if (ring.isEmpty()
                 || !holdsData(ring.get())
                         && (!canVote(ring.get()) || !new Disposables(ring.get().agreed()).include(storeId()))) {
@@ -141,6 +149,14 @@ final class DisposableSelf {
         }
     }
 
+    /** A leaver takes itself off the list when it is done. Members that give it up delete its entry too. */
+    private void followHandover(EvenRing ring) {
+        boolean isLeaver = new Leavers(ring.agreed()).include(peers.self());
+        boolean hasEntry = new Disposables(ring.agreed()).include(storeId());
+        isConfirmed = !isNamed(ring) && !isLeaver && (isConfirmed || wasLeaver && hasEntry);
+        wasLeaver = isLeaver && !isNamed(ring);
+    }
+
     private void giveUp(String why) {
         LOG.warn("This node stops without a complete handover, because {}", why);
         handedOver.complete(false);
@@ -149,6 +165,16 @@ final class DisposableSelf {
     /** The vote that deletes the entry also voids a request to join that is still in flight. */
     private void leave(EvenRing ring) {
         declare(ring, holdsData(ring));
+        if (!isVoting
+                && !wasLeaver
+                && !isNamed(ring)
+                && holdsData(ring)
+                && formation.state().standing() == RingState.Standing.CLIENT) {
+            vote(
+                    ring,
+                    value -> RingSteps.agreed(
+                            value, new Leavers(value.agreed()).with(peers.self(), ring.settledEpoch())));
+        }
         RingChange leave = new RingChange.Leave(peers.self());
         if (isVoting || !isNamed(ring) || DisposalSteps.pending(ring.value()).anyMatch(leave::equals)) {
             return;
@@ -192,8 +218,11 @@ final class DisposableSelf {
         return Majority.among(ring.voters(), formation.whereabouts()::isPresent);
     }
 
+    /** A member that was removed in its absence may have the only copy of a write. */
     private boolean holdsData(EvenRing ring) {
-        return isNamed(ring) || new Leavers(ring.agreed()).include(peers.self());
+        return isNamed(ring)
+                || wasLeaver
+                || !isConfirmed && formation.directoryCheck().admittedId() != Lineage.NEVER;
     }
 
     private boolean isNamed(EvenRing ring) {

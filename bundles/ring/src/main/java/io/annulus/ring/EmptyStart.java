@@ -4,7 +4,7 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.ring.witness.RingFacts;
-import io.annulus.spi.consensus.LeaseBreaks;
+import io.annulus.spi.consensus.Holders;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Generation;
@@ -13,6 +13,7 @@ import io.annulus.spi.ring.RingKeyspaces;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 
 /**
  * The ring with which disposable nodes start without data. Pure.
@@ -38,13 +39,19 @@ record EmptyStart(List<RingMember> members, int graceSeconds, long millis) {
         return values;
     }
 
-    /** The successor of a ring that has lost all owners: a recovery and a truncation of every keyspace, which the nodes that hold that ring can follow. */
-    RingValue after(EvenRing lost) {
+    /**
+     * The successor of a ring that has lost all owners: a recovery and a truncation of every keyspace, which the nodes that hold that ring can follow.
+     *
+     * @param survivors the running nodes, whose leases last until they learn of it
+     */
+    RingValue after(EvenRing lost, Set<NodeId> survivors) {
         RingValue old = lost.value();
         long epoch = old.epoch() + RingFacts.RECOVERY_EPOCHS + 1;
         AgreedValues values = LostDirectories.with(
                         LostDirectories.withoutAny(old.at(epoch, old.level())),
-                        DisposalSteps.owners(old).toList())
+                        DisposalSteps.owners(old)
+                                .filter(owner -> !lost.isDead(owner) || !survivors.contains(owner.node()))
+                                .toList())
                 .agreed();
         for (KeyspaceSettings keyspace : RingKeyspaces.of(lost)) {
             values = new Generation(epoch, millis, Generation.Cause.TRUNCATED).addTo(values, keyspace.name());
@@ -60,6 +67,10 @@ record EmptyStart(List<RingMember> members, int graceSeconds, long millis) {
                 fresh.members(),
                 Rebalance.fresh(bits, fresh.members()),
                 old.layout().quorums());
+        Holders holders = new Holders(values);
+        List<NodeId> gone = holders.nodes().orElse(List.of()).stream()
+                .filter(node -> !survivors.contains(node))
+                .toList();
         return new RingValue(
                 epoch,
                 old.origin(),
@@ -70,6 +81,6 @@ record EmptyStart(List<RingMember> members, int graceSeconds, long millis) {
                 Optional.empty(),
                 List.of(),
                 List.of(),
-                addTo(new LeaseBreaks(values).withStopped(epoch)));
+                addTo(holders.without(gone).agreed()));
     }
 }

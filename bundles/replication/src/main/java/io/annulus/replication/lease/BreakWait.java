@@ -5,6 +5,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.consensus.Holders;
 import io.annulus.spi.consensus.LeaseBreaks;
 import java.util.List;
 import java.util.Map;

@@ -10,6 +10,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.consensus.Holders;
 import io.annulus.spi.consensus.LeaseBreaks;
 import java.util.Map;
 import java.util.Optional;

@@ -4,6 +4,7 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.consensus.Holders;
 import io.annulus.support.peer.Majority;
 import java.util.List;
 import java.util.Map;

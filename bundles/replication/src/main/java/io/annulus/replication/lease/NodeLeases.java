@@ -14,6 +14,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.lease.RingContact.Contact;
 import io.annulus.spi.consensus.ForeignHolders;
+import io.annulus.spi.consensus.Holders;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;

@@ -1,4 +1,4 @@
-package io.annulus.replication.lease;
+package io.annulus.spi.consensus;
 
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Token;
@@ -18,9 +18,9 @@ import java.util.stream.IntStream;
  * <p>Agreed values: {@code leases/holders} has the names of the nodes, separated by spaces, or {@code *} for any node. {@code lease-allowance/GROUP}
  * has the allowance of one of {@value #GROUPS} groups of names in minutes, the epoch in which it was last raised, and the allowance before that.
  */
-record Holders(AgreedValues agreed) {
+public record Holders(AgreedValues agreed) {
     /** The allowance of a name that needs no entry. */
-    static final int LEAST_MINUTES = 1;
+    public static final int LEAST_MINUTES = 1;
 
     private static final int MOST_NODES = 64;
     private static final int GROUP_BITS = 6;
@@ -35,47 +35,47 @@ record Holders(AgreedValues agreed) {
     private static final String ANY = "*";
 
     /** The allowance that a lease needs. */
-    static int minutesFor(long durationMillis) {
+    public static int minutesFor(long durationMillis) {
         return (int) ((durationMillis + SPARE_MILLIS + MINUTE_MILLIS - 1) / MINUTE_MILLIS);
     }
 
-    static int groupOf(Token token) {
+    public static int groupOf(Token token) {
         return token.arc(GROUP_BITS);
     }
 
     /** Empty if any node may hold a lease. */
-    Optional<List<NodeId>> nodes() {
+    public Optional<List<NodeId>> nodes() {
         SortedSet<String> names = names();
         return names.contains(ANY)
                 ? Optional.empty()
                 : Optional.of(names.stream().map(NodeId::new).toList());
     }
 
-    boolean has(NodeId node) {
+    public boolean has(NodeId node) {
         SortedSet<String> names = names();
         return names.contains(ANY) || names.contains(node.name());
     }
 
     /** The allowance of a group in the ring of an epoch, or more. */
-    int minutesAt(int group, long epoch) {
+    public int minutesAt(int group, long epoch) {
         return agreed.get(ALLOWANCE + group)
                 .map(text -> text.split(" "))
                 .map(words -> Integer.parseInt(words[Long.parseLong(words[1]) <= epoch ? 0 : 2]))
                 .orElse(LEAST_MINUTES);
     }
 
-    int minutes(int group) {
+    public int minutes(int group) {
         return minutesAt(group, Long.MAX_VALUE);
     }
 
-    int longestMinutesAt(long epoch) {
+    public int longestMinutesAt(long epoch) {
         return IntStream.range(0, GROUPS)
                 .map(group -> minutesAt(group, epoch))
                 .max()
                 .orElseThrow();
     }
 
-    Holders with(NodeId node) {
+    public Holders with(NodeId node) {
         SortedSet<String> names = names();
         names.add(node.name());
         return has(node)
@@ -83,14 +83,14 @@ record Holders(AgreedValues agreed) {
                 : new Holders(agreed.with(NODES, names.size() > MOST_NODES ? ANY : String.join(" ", names)));
     }
 
-    Holders without(Collection<NodeId> nodes) {
+    public Holders without(Collection<NodeId> nodes) {
         SortedSet<String> names = names();
         nodes.forEach(node -> names.remove(node.name()));
         return new Holders(names.isEmpty() ? agreed.without(NODES) : agreed.with(NODES, String.join(" ", names)));
     }
 
     /** @param epoch of the ring that will hold the result */
-    Holders withAllowance(int group, int minutes, long epoch) {
+    public Holders withAllowance(int group, int minutes, long epoch) {
         return minutes <= minutes(group)
                 ? this
                 : new Holders(agreed.with(ALLOWANCE + group, minutes + " " + epoch + " " + minutes(group)));
