@@ -4,7 +4,6 @@ import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.Member;
-import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.StorageStatus;
@@ -67,23 +66,7 @@ public final class HealthVerdict {
         if (!failing.isEmpty()) {
             return failing;
         }
-        // The waits come first: one for a join ends only after the ring shows that join.
-        List<String> waits =
-                new ArrayList<>(annulus instanceof Monitored node ? node.board().waits() : List.of());
-        if (annulus.ring()
-                .ring()
-                .filter(ring -> owns(ring.targetMembers(), self) && !owns(ring.members(), self))
-                .isPresent()) {
-            waits.add("the node does not hold its share of the data yet; kv:jobs shows the progress");
-        }
-        return List.copyOf(waits);
-    }
-
-    /** A newcomer serves reads before its job ends, but has its vote only afterwards. */
-    private static boolean owns(List<RingMember> members, Member self) {
-        return members.stream()
-                .anyMatch(member ->
-                        member.node().equals(self.node()) && member.storeId() == self.storeId() && member.weight() > 0);
+        return annulus instanceof Monitored node ? node.board().waits() : List.of();
     }
 
     /** Why the node should keep running for now. The answer reserves nothing, so ask and stop one node at a time. */

@@ -15,7 +15,10 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
-/** The part of a node with a {@link JoinReason} that asks the voters to add it, and reports why they do not. Owned by the event loop. */
+/**
+ * A newcomer's part of a join, which its readiness waits for. With a {@link JoinReason} it asks the voters to add it, and reports why they do not.
+ * Owned by the event loop.
+ */
 final class JoinApplicant {
 
     private static final String PROBLEM = "join";
@@ -40,7 +43,10 @@ final class JoinApplicant {
     private volatile List<Problem> problems = List.of();
 
     /** Likewise. */
-    private volatile boolean awaitsJoin = true;
+    private volatile boolean awaitsJoin;
+
+    /** Likewise. A node that has served from outside the ring stays ready when an operator adds it. */
+    private volatile boolean wasClient;
 
     JoinApplicant(
             Peers peers,
@@ -55,6 +61,7 @@ final class JoinApplicant {
         this.reason = reason;
         this.settleSeconds = reason == JoinReason.DISPOSABLE ? 1 : settleSeconds;
         this.disposable = disposable;
+        awaitsJoin = reason != JoinReason.NONE;
     }
 
     void start() {
@@ -62,14 +69,11 @@ final class JoinApplicant {
             reply = ((Joining.Reply) message).obstacle();
             silentSeconds = 0;
         }));
+        subscriptions.add(peers.runtime().problems().addWaits(this::waits));
+        subscriptions.add(formation.listen(state -> noteRing()));
+        noteRing();
         if (reason != JoinReason.NONE) {
             subscriptions.add(peers.runtime().problems().add(() -> problems));
-            subscriptions.add(peers.runtime()
-                    .problems()
-                    .addWaits(() -> awaitsJoin
-                            ? List.of("the node " + reason.text + " and is not a member of the ring")
-                            : List.of()));
-            subscriptions.add(formation.listen(state -> noteRing()));
             tick();
         }
     }
@@ -79,12 +83,41 @@ final class JoinApplicant {
         subscriptions.forEach(Cancellable::cancel);
     }
 
+    /** Any thread. The ring is read last, because the wait for a join ends only after the ring shows that join. */
+    private List<String> waits() {
+        if (awaitsJoin) {
+            return List.of("the node " + reason.text + " and is not a member of the ring");
+        }
+        // A newcomer serves reads before its job ends, but has its vote only afterwards.
+        return formation
+                .state()
+                .ring()
+                .filter(ring -> !wasClient && owns(ring.targetMembers()) && !owns(ring.members()))
+                .map(any -> List.of("the node does not hold its share of the data yet; kv:jobs shows the progress"))
+                .orElse(List.of());
+    }
+
+    private boolean owns(List<RingMember> members) {
+        long storeId = peers.membership().self().storeId();
+        return members.stream()
+                .anyMatch(member -> peers.isSelf(member) && member.storeId() == storeId && member.weight() > 0);
+    }
+
     private void noteRing() {
         formation.ring().ifPresent(ring -> {
-            mark.note(ring.value(), formation.directoryCheck().storeId());
-            awaitsJoin = ring.targetMembers().stream().noneMatch(peers::isSelf)
-                    && (wantsToJoin(ring)
-                            || Move.newcomersOf(ring.value().waiting()).anyMatch(peers::isSelf));
+            boolean isQueued = Move.newcomersOf(ring.value().waiting()).anyMatch(peers::isSelf);
+            boolean isOutside = ring.targetMembers().stream().noneMatch(peers::isSelf);
+            if (reason != JoinReason.NONE) {
+                mark.note(ring.value(), formation.directoryCheck().storeId());
+                awaitsJoin = isOutside && (wantsToJoin(ring) || isQueued);
+            }
+            if (ring.members().stream().anyMatch(peers::isSelf)) {
+                wasClient = false;
+            } else if (!awaitsJoin
+                    && reason != JoinReason.DISPOSABLE
+                    && formation.state().standing() == RingState.Standing.CLIENT) {
+                wasClient = true;
+            }
         });
     }
 

@@ -94,6 +94,32 @@ class ReadinessTest {
     }
 
     @Test
+    void aNodeThatAlreadyServesStaysReadyWhenAnOperatorJoinsIt() {
+        SimulatedRing ring = nodes(3).spares(1).start();
+        ring.until("readiness", () -> isReady(ring, 4));
+
+        ring.commit(ring.joining(4));
+
+        ring.until("the end of the job", () -> {
+            assertEquals(List.of(), HealthVerdict.notReady(ring.annulus(4)));
+            return ring.ring(4).members().size() == 4;
+        });
+    }
+
+    @Test
+    void aNodeThatStartsDuringItsJoinIsReadyOnlyWithItsShare() {
+        SimulatedRing ring = nodes(3).spares(1).start();
+        ring.commit(ring.joining(4));
+        ring.until("the job", () -> ring.ring(4).movement().isPresent());
+        ring.stop(4);
+        ring.start(4);
+
+        ring.until("readiness", () -> isReady(ring, 4));
+
+        assertEquals(4, ring.ring(4).members().size());
+    }
+
+    @Test
     void aMajorityOfAStoppedClusterBecomesReadyWithoutTheRest() {
         SimulatedRing ring = nodes(3).start();
         ring.stop(1, 2, 3);
