@@ -3,6 +3,7 @@ package io.annulus.ring;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeSettings;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.Topology;
 import io.annulus.api.runtime.Messenger;
@@ -13,9 +14,13 @@ import io.annulus.ring.vote.Decided;
 import io.annulus.ring.vote.Election;
 import io.annulus.ring.vote.Elector;
 import java.util.concurrent.CompletableFuture;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** All that a node does about its ring: finds it, votes on the next, leads movements, takes changes. On the event loop. */
 public final class NodeRing {
+
+    private static final Logger LOG = LoggerFactory.getLogger(NodeRing.class);
 
     private final RingFormation formation;
     private final Elector elector;
@@ -71,6 +76,8 @@ public final class NodeRing {
      * @throws io.annulus.api.storage.CorruptDataException when what is stored is damaged or of a newer release
      */
     public void start() {
+        MovementNews news = new MovementNews();
+        formation.listen(state -> news.of(state.ring().flatMap(Ring::movement)).ifPresent(LOG::info));
         agreement.start();
         elector.start();
         election.start();

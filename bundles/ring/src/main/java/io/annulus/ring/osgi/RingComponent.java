@@ -2,7 +2,6 @@ package io.annulus.ring.osgi;
 
 import io.annulus.api.cluster.Membership;
 import io.annulus.api.cluster.NodeSettings;
-import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Topology;
@@ -68,8 +67,8 @@ public final class RingComponent extends NodePart {
         }
         RingConfig config = RingConfig.of(values);
         NodeRing ring = new NodeRing(node, runtime, messenger, membership, storage, config);
-        MovementNews news = new MovementNews();
-        ring.service().listen(state -> log(state, news));
+
+        ring.service().listen(RingComponent::log);
         resources.startOn(runtime.loop(), () -> ring, NodeRing::start, NodeRing::close);
         resources.offer(RingService.class, ring.service());
         resources.offer(Topology.class, ring.topology());
@@ -86,11 +85,10 @@ public final class RingComponent extends NodePart {
         }
     }
 
-    private static void log(RingState state, MovementNews news) {
+    private static void log(RingState state) {
         switch (state.standing()) {
             case FORMING, OWNER, JOINING, CLIENT -> LOG.info("{}: {}", state.standing(), state.explanation());
             case AMNESIAC, CONFLICT -> LOG.warn("{}: {}", state.standing(), state.explanation());
         }
-        news.of(state.ring().flatMap(Ring::movement)).ifPresent(LOG::info);
     }
 }

@@ -1,4 +1,4 @@
-package io.annulus.ring.osgi;
+package io.annulus.ring;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

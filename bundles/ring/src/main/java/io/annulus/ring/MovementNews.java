@@ -1,4 +1,4 @@
-package io.annulus.ring.osgi;
+package io.annulus.ring;
 
 import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Movement.Phase;
