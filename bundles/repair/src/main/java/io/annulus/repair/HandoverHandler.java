@@ -14,6 +14,9 @@ import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.region.LateCopies;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.repair.Span;
+import io.annulus.spi.ring.Disposables;
+import io.annulus.spi.ring.Leavers;
+import io.annulus.support.scan.Pacer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -86,6 +89,16 @@ final class HandoverHandler {
         return pull;
     }
 
+    /** The stop of a disposable node waits for its handover, which is therefore limited only to one page at a time. */
+    private Copier copierFor(Sender from, long epoch) {
+        if (!new Disposables(environment.agreed()).include(from.storeId())
+                || !new Leavers(environment.agreed()).include(from.node())) {
+            return upkeep.under(epoch);
+        }
+        Pacer unlimited = new Pacer(environment.loop(), environment.runtime().time(), Long.MAX_VALUE, false);
+        return new Copier(environment, upkeep.asking(), unlimited, epoch, 0);
+    }
+
     private void reply(Sender to, HandoverRequest request, ReplicaStatus status) {
         environment.messenger().send(to.endpoint(), new HandoverReply(request.requestId(), status));
     }
@@ -118,7 +131,7 @@ final class HandoverHandler {
             } else {
                 timer = environment.loop().schedule(REPLY_NANOS, () -> reply(from, request, progress()));
                 if (pass.isEmpty()) {
-                    Copier copier = upkeep.under(request.ringEpoch());
+                    Copier copier = copierFor(from, request.ringEpoch());
                     pass = Optional.of(
                             new RangePass(copier, keyspace, source, RangePass.Purpose.HANDOVER, end -> ended(from)));
                     pass.get().start();

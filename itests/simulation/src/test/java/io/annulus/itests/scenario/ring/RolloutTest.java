@@ -1,5 +1,6 @@
 package io.annulus.itests.scenario.ring;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -101,6 +102,18 @@ class RolloutTest {
         assertEquals(RingState.Standing.CLIENT, app.ring.standing(newcomer));
         app.awaitReady();
         app.assertIntact();
+    }
+
+    @Test
+    void theRateLimitOfRepairsDoesNotDelayAStop() {
+        Deployment app = new Deployment(Deployment.disposable().set("annulus.repair/bytes.per.second", 65_536));
+        app.scaleTo(3);
+        app.ring.each(100, key -> app.ring.keyspace(1).put(("key" + key).getBytes(UTF_8), new byte[20_000]));
+        long start = app.ring.world.nanos();
+
+        app.scaleTo(1);
+
+        assertTrue(app.ring.secondsSince(start) < 15);
     }
 
     @Test
