@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 
 /** The soak of a minute, at a rate that leaves room for the modules that are tested beside it. */
 class SoakIT {
-    /** Its events begin with a kill, a join, a decommission and a restart. None stops the Karaf, which reports ready too early. */
+    /** Its events begin with a kill, a join, a decommission and a restart. */
     private static final long SEED = 7754;
 
     @Test

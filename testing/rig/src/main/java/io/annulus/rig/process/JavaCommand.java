@@ -17,6 +17,28 @@ public final class JavaCommand {
 
     private JavaCommand() {}
 
+    /**
+     * Like {@link #SMALL}, for a JVM that encrypts much. Only the optimizing compiler uses the CPU's instructions for AES, so it compiles the
+     * ciphers and nothing else. Writes a file into {@code directory}.
+     */
+    public static List<String> smallWithFastEncryption(Path directory) throws IOException {
+        Path directives = Files.writeString(directory.resolve("compiler.json"), """
+        [{match: "com/sun/crypto/provider/*.*", c2: {Exclude: false}}, {match: "*.*", c2: {Exclude: true}}]
+        """);
+        return List.of(
+                "-Xmx384m",
+                "-XX:+UseSerialGC",
+                "-XX:+UnlockDiagnosticVMOptions",
+                "-XX:CompilerDirectivesFile=" + directives.toAbsolutePath(),
+                "-XX:CompileCommand=quiet",
+                "-XX:-C1ProfileBranches",
+                "-XX:-C1ProfileCalls",
+                "-XX:-C1ProfileCheckcasts",
+                "-XX:TypeProfileLevel=0",
+                "-XX:Tier4InvocationThreshold=30000",
+                "-XX:Tier4CompileThreshold=100000");
+    }
+
     /** The command for a main class on the class path of this JVM. */
     public static List<String> of(Path directory, List<String> options, Class<?> main, List<String> arguments)
             throws IOException {

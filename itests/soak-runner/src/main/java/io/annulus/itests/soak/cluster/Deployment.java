@@ -5,6 +5,7 @@ import io.annulus.itests.soak.agent.Agent;
 import io.annulus.itests.soak.check.Findings;
 import io.annulus.itests.soak.report.RunRecord;
 import io.annulus.rig.process.Await;
+import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.Directories;
 import io.annulus.rig.process.JavaCommand;
 import io.annulus.rig.process.LocalCluster;
@@ -71,7 +72,7 @@ public final class Deployment implements Target, AutoCloseable {
                 .withClusterKey()
                 .withProgram(
                         EmbeddedHost.class,
-                        Stream.concat(JavaCommand.SMALL.stream(), JVM_OPTIONS.stream())
+                        Stream.concat(JavaCommand.smallWithFastEncryption(directory).stream(), JVM_OPTIONS.stream())
                                 .toList());
         Cluster.addKeyspacesOfLoad(local);
         machines = Machines.of(local);
@@ -94,7 +95,7 @@ public final class Deployment implements Target, AutoCloseable {
         startLimit = startLimit.plusSeconds(seconds);
     }
 
-    /** From now on, a failed call is counted but is no finding. */
+    /** From now on, a failed call or an incomplete handover is reported, but is no finding. */
     public void tolerateFailedCalls() {
         toleratesFailures = true;
     }
@@ -135,11 +136,15 @@ public final class Deployment implements Target, AutoCloseable {
     public void beginStop(Node node) {
         serving.remove(node);
         stops.add(stoppers.submit(() -> {
+            ChildProcess process = slots.get(node).process().process();
             long start = run.millis();
             node.stop();
             run.mark("stop", node.name(), start);
             if (run.millis() - start > STOP_LIMIT_MILLIS) {
                 run.find("slow stop", node.name(), "it took " + (run.millis() - start) + " ms");
+            }
+            if (process.output().contains("raise disposable.stop.seconds")) {
+                failed("incomplete handover", node, "the stop ran out of time");
             }
             discard(node);
             return node;
@@ -207,11 +212,17 @@ public final class Deployment implements Target, AutoCloseable {
         String text = reply.fields().get(0) + " [" + keyspace + "]";
         if (!serving.contains(node)) {
             run.count("failed calls on stopping instances");
-        } else if (toleratesFailures) {
-            run.count("failed calls on ready instances");
-            tolerated.add(run.millis(), "tolerated failure", node.name(), text);
         } else {
-            run.find("failed call", node.name(), text);
+            run.count("failed calls on ready instances");
+            failed("failed call", node, text);
+        }
+    }
+
+    private void failed(String kind, Node node, String text) {
+        if (toleratesFailures) {
+            tolerated.add(run.millis(), "tolerated " + kind, node.name(), text);
+        } else {
+            run.find(kind, node.name(), text);
         }
     }
 
