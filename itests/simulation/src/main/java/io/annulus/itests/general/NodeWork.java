@@ -221,8 +221,6 @@ final class NodeWork {
             return false;
         }
         stage.pause(4_000, 6_000);
-        region.writtenOff.add(member.get().node().name());
-        region.lose(member.get().node().name());
         return rings.bury(region, List.of(member.get()));
     }
 

@@ -110,6 +110,13 @@ final class RingWork {
 
     /** Removes members that are dead or said to be, or has other nodes replace them. */
     boolean bury(Region region, List<RingMember> members) {
+        // An absent member cannot hear of its removal, and may go on acknowledging writes.
+        for (RingMember member : members) {
+            if (region.absent.filter(region.node(member.node())::equals).isPresent()) {
+                region.writtenOff.add(member.node().name());
+                region.lose(member.node().name());
+            }
+        }
         Optional<RingMember> successor = free(region).filter(any -> stage.oneIn(2));
         return commit(
                 region,

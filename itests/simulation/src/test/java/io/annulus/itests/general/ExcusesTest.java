@@ -26,6 +26,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -94,6 +95,21 @@ class ExcusesTest {
         assertFalse(others.isEmpty());
         assertEquals(others, puts.stream().filter(put -> isReported(put.key)).toList());
         assertTrue(isReported(put(Space.CAUSAL, "key0").key));
+    }
+
+    @Test
+    void removingAnAbsentAmnesiacExcusesOnlyWhatNoOtherNodeAcknowledged() {
+        SimulatedAnnulus absent = region.nodes.get(4);
+        region.rig.loseDisk(5);
+        pass(1);
+        region.absent = Optional.of(absent);
+        stage.world.network().isolate(absent.node());
+        pass(6);
+        assertTrue(isReported(acknowledgedBy("before", "east5")));
+        new RingWork(stage).tend(region);
+
+        assertFalse(isReported(acknowledgedBy("alone", "east5")));
+        assertTrue(isReported(acknowledgedBy("shared", "east5", "east1")));
     }
 
     @Test
@@ -223,6 +239,13 @@ class ExcusesTest {
                         record,
                         Completion.of(stored::complete, stored::completeExceptionally)));
         stage.command("hold", () -> stored).orElseThrow();
+    }
+
+    private Key acknowledgedBy(String name, String... holders) {
+        Call call = call(Space.CAUSAL);
+        Write write = stage.ledger.begin(call, new Key(Space.CAUSAL, name), writes.newValue(), Set.of());
+        stage.ledger.promise(call, write, false, List.of(holders));
+        return write.key;
     }
 
     private List<Write> putMany(Space space) {
