@@ -327,6 +327,7 @@ final class RequestPath {
         annulus.register(routes);
         routes.add(node.loop().onFault(operations::onLoopFault));
         routes.add(node.runtime().problems().add(generations::problems));
+        routes.add(node.runtime().problems().add(cutoffs::problems));
         routes.add(node.runtime().problems().add(agreedRetention::problems));
         routes.add(node.runtime().problems().add(regionHost::problems));
         onRing(node.ring().state());

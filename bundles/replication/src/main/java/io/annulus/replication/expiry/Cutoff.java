@@ -22,12 +22,15 @@ final class Cutoff implements DeadKeys {
 
     private record Step(long cutoffMillis, long ballot, long plannedNanos) {}
 
+    private static final long REPORT_MILLIS = 60_000;
+
     private final NodeContext node;
     private final RecordFormat records;
     private final BallotFloors floors;
     private final KeyspaceState keyspace;
     private final MaxTtl maxTtl;
     private Step next = new Step(NO_CUTOFF, 0, 0);
+    private long onTimeNanos;
 
     /** Written on the event loop, read by the storage engine's threads. */
     private volatile long millis = NO_CUTOFF;
@@ -38,6 +41,7 @@ final class Cutoff implements DeadKeys {
         this.floors = floors;
         this.keyspace = keyspace;
         this.maxTtl = keyspace.rules().maxTtl();
+        this.onTimeNanos = node.now();
     }
 
     void tick() {
@@ -49,6 +53,14 @@ final class Cutoff implements DeadKeys {
             floors.raiseWithinReservation(keyspace.name(), next.ballot());
             millis = due;
         }
+        if (due >= maxTtl.cutoffMillis(node.time().estimateMillis(), node.time().toleranceMillis())) {
+            onTimeNanos = node.now();
+        }
+    }
+
+    /** Whether a step has been overdue for a minute, by the best guess of the time. */
+    boolean isStalled() {
+        return node.millisSince(onTimeNanos) >= REPORT_MILLIS;
     }
 
     void close() {

@@ -1,9 +1,11 @@
 package io.annulus.replication.expiry;
 
+import io.annulus.api.admin.Problem;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.spi.version.RecordFormat;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -15,6 +17,9 @@ public final class Cutoffs {
     private final RecordFormat records;
     private final BallotFloors floors;
     private final Map<String, Cutoff> byKeyspace = new TreeMap<>();
+
+    /** Written on the event loop, read by any thread. */
+    private volatile List<String> stalled = List.of();
 
     public Cutoffs(NodeContext node, RecordFormat records, BallotFloors floors) {
         this.node = node;
@@ -42,6 +47,23 @@ public final class Cutoffs {
 
     public void tick() {
         byKeyspace.values().forEach(Cutoff::tick);
+        stalled = byKeyspace.isEmpty()
+                ? List.of()
+                : byKeyspace.keySet().stream()
+                        .filter(name -> byKeyspace.get(name).isStalled())
+                        .toList();
+    }
+
+    /** Any thread. */
+    public List<Problem> problems() {
+        List<String> names = stalled;
+        return names.isEmpty()
+                ? List.of()
+                : List.of(Problem.degraded(
+                        "purge",
+                        "Dead keys of the keyspaces " + names
+                                + " stay on disk longer than maxTtlMillis requires, because this node's clock is behind or not confirmed."
+                                + " Synchronize the clocks, and connect the node to most of the ring's voters."));
     }
 
     /** Whether a vote for this record could be dropped before the keyspace's floor covers its ballot. */
