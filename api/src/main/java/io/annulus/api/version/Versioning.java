@@ -69,7 +69,7 @@ public interface Versioning extends RecordJoin {
      */
     byte[] withoutExpired(byte[] record, long nowMillis);
 
-    /** {@inheritDoc} Until then {@link #withoutExpired} gives the record as it is. */
+    /** {@inheritDoc} Until then {@link #withoutExpired} gives the record as it is. It never throws, but its result for a corrupt record is arbitrary. */
     @Override
     long expiryMillis(byte[] record);
 

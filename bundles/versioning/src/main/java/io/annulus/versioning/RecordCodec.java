@@ -201,7 +201,17 @@ final class RecordCodec {
         return !isCausal(record) ? 0 : Bytes.getInt(record, VECTOR_SIZE_AT) + Bytes.getInt(record, CLOUD_SIZE_AT);
     }
 
-    /** The expiry of a value of a record whose {@link #kindOf} was checked, 0 for never, without opening it. */
+    /** Whether any bytes are long enough for all the expiries that their header announces. */
+    static boolean holdsExpiries(byte[] record) {
+        if (record.length < CAUSAL_HEADER_BYTES || !isCausal(record)) {
+            return record.length >= REGISTER_HEADER_BYTES;
+        }
+        long contextBytes = (long) DotTable.PAIR_BYTES * contextSize(record);
+        return contextBytes >= 0
+                && CAUSAL_HEADER_BYTES + contextBytes + (long) SIBLING_BYTES * values(record) <= record.length;
+    }
+
+    /** The expiry of a value of a record that {@link #holdsExpiries}, 0 for never, without opening it. */
     static long expiryOf(byte[] record, int value) {
         if (!isCausal(record)) {
             return Bytes.getLong(record, REGISTER_EXPIRY_AT);

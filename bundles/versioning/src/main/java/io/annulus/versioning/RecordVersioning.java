@@ -54,6 +54,9 @@ public final class RecordVersioning implements RecordFormat {
 
     @Override
     public long expiryMillis(byte[] record) {
+        if (!RecordCodec.holdsExpiries(record)) {
+            return NO_EXPIRY;
+        }
         long first = NO_EXPIRY;
         for (int value = 0; value < RecordCodec.values(record); value++) {
             long expiry = RecordCodec.expiryOf(record, value);

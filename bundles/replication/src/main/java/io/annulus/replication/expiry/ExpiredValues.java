@@ -20,9 +20,8 @@ public record ExpiredValues(NodeContext node, LocalReplica local, RecordFormat r
 
     /** What a promise shows of a verified record. A scan that missed the promise may have reported the absence, so the round must not build on the value. */
     public byte[] unexpired(byte[] record) {
-        return record.length == 0
-                ? record
-                : records.withoutExpired(record, node.time().dropMillis());
+        long nowMillis = node.time().dropMillis();
+        return records.expiryMillis(record) <= nowMillis ? records.withoutExpired(record, nowMillis) : record;
     }
 
     /**
@@ -35,7 +34,7 @@ public record ExpiredValues(NodeContext node, LocalReplica local, RecordFormat r
 
         for (int i = 0; i < entries.size() && keyspace.hasAcceptors(); i++) {
             Entry entry = entries.get(i);
-            if (local.isSound(entry.record()) && records.expiryMillis(entry.record()) <= nowMillis) {
+            if (records.expiryMillis(entry.record()) <= nowMillis && local.isSound(entry.record())) {
                 int place = i;
                 Entry rest = new Entry(entry.token(), entry.key(), records.withoutExpired(entry.record(), nowMillis));
                 Completion<Durability> synced = appends.add(any -> stored.set(place, rest));
