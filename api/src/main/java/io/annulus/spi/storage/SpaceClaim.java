@@ -22,4 +22,10 @@ public enum SpaceClaim {
     public long floorBytes(long reserveBytes) {
         return reserveBytes - reserveBytes / 8 * eighths;
     }
+
+    /** Whether over half of what this claim may use beyond the previous one is free. Writes that only prepare others stop there. */
+    public boolean hasHalfLeft(DiskSpace space) {
+        SpaceClaim previous = values()[Math.max(0, ordinal() - 1)];
+        return space.freeBytes() > (previous.floorBytes(space.reserveBytes()) + floorBytes(space.reserveBytes())) / 2;
+    }
 }

@@ -23,7 +23,6 @@ import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.LostArcs;
-import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.Reserve;
 import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.spi.version.RecordFormat;
@@ -350,10 +349,8 @@ final class Acceptor {
             if (!isPrepare()) {
                 return asked.value().version() == state.value().version();
             }
-            DiskSpace space = local.disk().space();
             return state.value().value().isPresent()
-                    || space.freeBytes()
-                            > (space.reserveBytes() + SpaceClaim.DELETE.floorBytes(space.reserveBytes())) / 2;
+                    || SpaceClaim.DELETE.hasHalfLeft(local.disk().space());
         }
 
         private Completion<Durability> vote(boolean counts, byte[] state) {

@@ -11,7 +11,6 @@ import io.annulus.api.storage.StorageEngine;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.api.storage.TableSpec;
-import io.annulus.spi.storage.DiskSpace;
 import io.annulus.spi.storage.LaterWins;
 import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.support.loop.Completions;
@@ -258,10 +257,7 @@ public final class KeyLog {
 
     /** A purge needs its pages even when deletes have used up their part of the reserve, and must then still have room for its removals. */
     private SpaceClaim pageClaim() {
-        DiskSpace space = storage.space();
-        long floors =
-                SpaceClaim.DELETE.floorBytes(space.reserveBytes()) + SpaceClaim.UPKEEP.floorBytes(space.reserveBytes());
-        return space.freeBytes() > floors / 2 ? SpaceClaim.UPKEEP : SpaceClaim.DELETE;
+        return SpaceClaim.UPKEEP.hasHalfLeft(storage.space()) ? SpaceClaim.UPKEEP : SpaceClaim.DELETE;
     }
 
     private static long endOf(List<Entry> pages) {
