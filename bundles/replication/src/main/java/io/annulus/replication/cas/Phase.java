@@ -159,7 +159,8 @@ final class Phase {
         } else {
             outcome = ReplicaAnswer.Outcome.REFUSED;
         }
-        String durability = node.runtime().isInMemory() && hasVoted(owner) ? Durability.MEMORY.name() : "";
+        Durability reached = node.effective(Durability.SYNCED);
+        String durability = hasVoted(owner) && reached != Durability.SYNCED ? reached.name() : "";
         return new ReplicaAnswer(
                 owner.node().name(), ReplicaAnswer.Role.OWNER, outcome, durability, owner.rack(), hasVoted(owner));
     }

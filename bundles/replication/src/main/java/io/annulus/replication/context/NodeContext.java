@@ -17,6 +17,7 @@ import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
+import io.annulus.api.storage.Durability;
 import io.annulus.replication.load.Pressure;
 import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.load.RequestAges;
@@ -104,6 +105,11 @@ public final class NodeContext implements Peers {
     @Override
     public NodeRuntime runtime() {
         return runtime;
+    }
+
+    /** What a durability that the storage engine reports is worth to a client. A node in memory syncs only to its heap. */
+    public Durability effective(Durability reported) {
+        return runtime.isInMemory() ? Durability.MEMORY : reported;
     }
 
     public HybridClock clock() {

@@ -79,7 +79,7 @@ final class WriteOperation extends Underway {
         this.command = command;
         this.epochSeen = placement.epoch();
         boolean syncs = keyspace.isSynced()
-                && !(node.runtime().isInMemory() && command.demand().spread().synced() > 0);
+                && (command.demand().spread().synced() == 0 || node.effective(Durability.SYNCED) == Durability.SYNCED);
         this.round = new WriteRound(placement, command, syncs, this::canBeAsked);
         round.skipUnreachable();
     }
@@ -462,7 +462,7 @@ final class WriteOperation extends Underway {
             int now = round.whose(asked, replica);
             if (now >= 0) {
                 long epoch = round.placement().epoch();
-                Durability reached = node.runtime().isInMemory() ? Durability.MEMORY : durability;
+                Durability reached = node.effective(durability);
                 round.quorum().acknowledged(now, reached, local.admitsWrite(keyspace, command.token(), epoch));
                 decide();
             }
