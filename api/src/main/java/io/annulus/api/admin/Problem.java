@@ -32,6 +32,8 @@ public record Problem(String kind, Impact impact, String message) {
 
     /** The disk syncs slowly or not at all. */
     public static final String SLOW_DISK = "slow-disk";
+    /** The disk does not sync at all. It is reported together with {@link #SLOW_DISK}. */
+    public static final String HUNG_DISK = "hung-disk";
     /** Ranges of the disk are corrupt and not yet repaired. */
     public static final String CORRUPTION = "corruption";
     /** Hinted handoff makes no progress for an owner. */

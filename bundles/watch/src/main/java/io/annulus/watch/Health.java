@@ -51,7 +51,12 @@ public final class Health {
         found.addAll(messages(
                 annulus,
                 problem -> !HealthVerdict.isIntended(problem)
-                        && !Set.of(Problem.STORAGE, Problem.SLOW_DISK, Problem.CORRUPTION, Problem.DRAIN)
+                        && !Set.of(
+                                        Problem.STORAGE,
+                                        Problem.SLOW_DISK,
+                                        Problem.HUNG_DISK,
+                                        Problem.CORRUPTION,
+                                        Problem.DRAIN)
                                 .contains(problem.kind())));
         return List.copyOf(found);
     }
@@ -72,7 +77,8 @@ public final class Health {
         }
         found.addAll(messages(
                 annulus,
-                problem -> Set.of(Problem.STORAGE, Problem.SLOW_DISK).contains(problem.kind())
+                problem -> Set.of(Problem.STORAGE, Problem.SLOW_DISK, Problem.HUNG_DISK)
+                                .contains(problem.kind())
                         && (storage.cause().isEmpty() || !problem.message().endsWith(storage.cause()))));
         if (damage > 0) {
             found.add(damage + " corrupt ranges are waiting for repair from other replicas; kv:storage lists them");

@@ -73,6 +73,14 @@ class HealthTest {
     }
 
     @Test
+    void aHungDiskFailsTheStorageCheck() {
+        node.diagnosed = List.of(Problem.degraded(Problem.HUNG_DISK, "no sync ends"));
+
+        assertObjections(Question.LIVE);
+        assertObjections(Question.STORAGE, "no sync ends");
+    }
+
+    @Test
     void aNodeInMaintenanceIsNotReady() {
         node.maintenance = Map.of(FakeAnnulus.owner(0).node(), 60_000L);
         assertObjections(Question.LIVE);

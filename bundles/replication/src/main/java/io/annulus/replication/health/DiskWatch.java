@@ -8,7 +8,6 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
-import io.annulus.spi.health.HealthVerdict;
 import io.annulus.spi.membership.SlowDisk;
 import java.util.ArrayDeque;
 import java.util.List;
@@ -37,9 +36,8 @@ public final class DiskWatch {
             Problem.SLOW_DISK,
             "The disk is slow: small synced writes take more than " + DiskProbe.SLOW_MILLIS + " ms." + ADVICE);
     private static final Problem HUNG = Problem.degraded(
-            Problem.SLOW_DISK,
-            HealthVerdict.HUNG_DISK + ": a small synced write has not finished within " + DiskProbe.SLOW_TICKS + " s."
-                    + ADVICE);
+            Problem.HUNG_DISK,
+            "The disk hangs: a small synced write has not finished within " + DiskProbe.SLOW_TICKS + " s." + ADVICE);
 
     private final NodeContext node;
     private final DiskProbe probe;
@@ -70,7 +68,7 @@ public final class DiskWatch {
         routes.add(node.runtime().problems().add(() -> problems));
         routes.add(node.runtime()
                 .problems()
-                .addMetrics(() -> Map.of("disk.slow", (long) problems.size(), "disk.probe.millis", probeMillis)));
+                .addMetrics(() -> Map.of("disk.slow", problems.isEmpty() ? 0L : 1L, "disk.probe.millis", probeMillis)));
         routes.add(() -> timer.cancel());
         timer = node.atNextTick(TICK_MILLIS, this::tick);
     }
@@ -84,12 +82,13 @@ public final class DiskWatch {
         }
         tickNanos = node.now();
         probeMillis = probe.millis();
-        report(probe.isSlow() ? List.of(probe.isHung() ? HUNG : SLOW) : List.of());
         if (probe.isSlow()) {
+            report(probe.isHung() ? List.of(HUNG, SLOW) : List.of(SLOW));
             node.slowDisks().add(node.self(), TICK_MILLIS, node.now());
             onSlow.run();
             announce();
         } else {
+            report(List.of());
             untold.clear();
         }
     }

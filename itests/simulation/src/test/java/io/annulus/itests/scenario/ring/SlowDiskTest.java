@@ -36,6 +36,7 @@ class SlowDiskTest {
 
         assertTrue(ring.within(NOTICED, () -> ring.hasProblem(3, Problem.SLOW_DISK)));
         assertFalse(ring.hasProblem(1, Problem.SLOW_DISK));
+        assertEquals(syncMillis > NOTICED.toMillis(), ring.hasProblem(3, Problem.HUNG_DISK));
         ring.node(3).store().set(DiskSettings.FAST);
         ring.until("the recovery", () -> !ring.hasProblem(3, Problem.SLOW_DISK));
     }
