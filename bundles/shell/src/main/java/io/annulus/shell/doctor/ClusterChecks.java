@@ -196,6 +196,8 @@ final class ClusterChecks {
         return of(patient)
                 .flatMap(annulus -> annulus.hints().entrySet().stream()
                         .filter(entry -> !annulus.maintenance().containsKey(entry.getKey())))
+                // The age is unknown after a restart. The node reports such hints itself if they do not drain.
+                .filter(entry -> entry.getValue().oldestMillis() != Long.MAX_VALUE)
                 .filter(entry -> entry.getValue().oldestMillis() > OLD_HINT_MILLIS)
                 .flatMap(entry -> {
                     HintStatus kept = entry.getValue();

@@ -58,6 +58,13 @@ class DoctorTest {
     }
 
     @Test
+    void hintsFromBeforeARestartAreNotCalledOld() {
+        cluster.hints.put(new NodeId("n2"), new HintStatus(1, 100, Long.MAX_VALUE));
+
+        assertEquals(List.of(), examine());
+    }
+
+    @Test
     void aNodeInMemoryNeedsNoSharedMemoryOrSocketBuffers() {
         host.texts.put(NODE, "in.memory = true\n");
         host.texts.put("/proc/sys/net/core/rmem_max", "4096");
