@@ -49,11 +49,9 @@ public final class KeyspaceDropCommand extends NodeAction {
                     out);
         } else {
             Wipes.confirm(keyspace, confirm);
-            Wipes.await(
-                    node.annulus().dropKeyspace(keyspace),
-                    "Keyspace '" + keyspace + "' is dropped. You can now remove annulus.keyspace-" + keyspace
-                            + ".cfg from every node.",
-                    out);
+            String source = node.annulus().keyspaceSources().getOrDefault(keyspace, "");
+            String advice = source.endsWith(".cfg") ? " You can now remove " + source + " from every node." : "";
+            Wipes.await(node.annulus().dropKeyspace(keyspace), "Keyspace '" + keyspace + "' is dropped." + advice, out);
         }
     }
 }

@@ -353,6 +353,11 @@ final class FakeNode implements Annulus {
     }
 
     @Override
+    public CompletionStage<Set<NodeId>> dropKeyspace(String name) {
+        return CompletableFuture.completedFuture(Set.of());
+    }
+
+    @Override
     public Map<String, String> keyspaceSources() {
         return Map.of("default", "annulus.keyspace-default.cfg");
     }
