@@ -33,9 +33,10 @@ public final class SlowDiskRun {
             load(cluster, SETTLING_SECONDS);
             List<LoadedNode.Result> after = load(cluster, MEASURED_SECONDS);
             for (int i = 0; i < slow.size(); i++) {
-                double ratio = 2.0
-                        * slow.get(i).p99Nanos()
-                        / (before.get(i).p99Nanos() + after.get(i).p99Nanos());
+                double ratio = ratio(
+                        before.get(i).p99Nanos(),
+                        slow.get(i).p99Nanos(),
+                        after.get(i).p99Nanos());
                 System.out.printf(
                         Locale.ROOT,
                         "Node %d: p99 %.1f ms before, %.1f ms with the slow disk, %.1f ms after; ratio %.2f; %d failed%n",
@@ -49,6 +50,11 @@ public final class SlowDiskRun {
             }
             return holds;
         }
+    }
+
+    /** Compares with the faster calm run, because the JVMs may still be warming up in the first. */
+    static double ratio(long beforeNanos, long slowNanos, long afterNanos) {
+        return (double) slowNanos / Math.min(beforeNanos, afterNanos);
     }
 
     private static List<LoadedNode.Result> load(LocalCluster cluster, int seconds)
