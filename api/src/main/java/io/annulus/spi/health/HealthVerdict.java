@@ -23,9 +23,6 @@ import java.util.function.Predicate;
  */
 public final class HealthVerdict {
 
-    /** How the message of a slow disk begins once its syncs do not end at all. */
-    public static final String HUNG_DISK = "The disk hangs";
-
     /** A node that cannot reach more of the keys than this is most likely cut off, and others serve better. */
     private static final double MOST_MISSING = 0.5;
 
@@ -93,7 +90,7 @@ public final class HealthVerdict {
             return List.of("the node is " + state.standing() + ": " + state.explanation());
         }
         List<String> found = new ArrayList<>(messages(annulus, Problem::stopsService));
-        List<String> hung = messages(annulus, problem -> problem.message().startsWith(HUNG_DISK));
+        List<String> hung = messages(annulus, problem -> problem.kind().equals(Problem.HUNG_DISK));
         for (KeyspaceSettings keyspace : annulus.keyspaces()) {
             double missing = Quorums.missing(annulus, keyspace);
             if (missing > mostMissing) {

@@ -18,7 +18,7 @@ public final class Monitor implements AutoCloseable {
     private static final int SAMPLES = 120;
     private static final int INTERVALS = 400;
     private static final Pattern TIMING = Pattern.compile(
-            "(OutcomeUnknown|Unavailable|Overloaded)Exception|(loop|slow-disk|reads|voters|catching-up|ready|live):");
+            "(OutcomeUnknown|Unavailable|Overloaded)Exception|(loop|slow-disk|hung-disk|reads|voters|catching-up|ready|live):");
 
     private final Cluster cluster;
     private final RunRecord run;
