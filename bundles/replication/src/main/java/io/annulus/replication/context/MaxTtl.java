@@ -63,10 +63,15 @@ public record MaxTtl(long millis) {
         return isSet() ? Math.max(0, nowMillis - lifespanMillis()) << COUNTER_BITS : 0;
     }
 
+    /** The age from which a record may be dead. */
+    public long deadAfterMillis(long toleranceMillis) {
+        return lifespanMillis() + SKEW_MILLIS + SKEW_TOLERANCES * toleranceMillis;
+    }
+
     /** See {@link DeadKeys#cutoffMillis}. */
     public long cutoffMillis(long nowMillis, long toleranceMillis) {
         long step = Math.max(LEAST_STEP_MILLIS, millis / PARTS);
-        long latest = nowMillis - lifespanMillis() - SKEW_MILLIS - SKEW_TOLERANCES * toleranceMillis;
+        long latest = nowMillis - deadAfterMillis(toleranceMillis);
         return Math.max(DeadKeys.NO_CUTOFF, latest / step * step);
     }
 

@@ -29,6 +29,7 @@ final class Cutoff implements DeadKeys {
     private final BallotFloors floors;
     private final KeyspaceState keyspace;
     private final MaxTtl maxTtl;
+    private final SteadyTime time;
     private Step next = new Step(NO_CUTOFF, 0, 0);
     private long onTimeNanos;
 
@@ -41,10 +42,12 @@ final class Cutoff implements DeadKeys {
         this.floors = floors;
         this.keyspace = keyspace;
         this.maxTtl = keyspace.rules().maxTtl();
+        this.time = new SteadyTime(node, maxTtl);
         this.onTimeNanos = node.now();
     }
 
     void tick() {
+        time.tick();
         long due = dueMillis();
         millis = Math.min(millis, due);
         if (due != next.cutoffMillis()) {
@@ -53,7 +56,7 @@ final class Cutoff implements DeadKeys {
             floors.raiseWithinReservation(keyspace.name(), next.ballot());
             millis = due;
         }
-        if (due >= maxTtl.cutoffMillis(node.time().estimateMillis(), node.time().toleranceMillis())) {
+        if (due >= maxTtl.cutoffMillis(time.estimateMillis(), node.time().toleranceMillis())) {
             onTimeNanos = node.now();
         }
     }
@@ -72,7 +75,7 @@ final class Cutoff implements DeadKeys {
     }
 
     private long dueMillis() {
-        return maxTtl.cutoffMillis(node.time().dropMillis(), node.time().toleranceMillis());
+        return maxTtl.cutoffMillis(time.dropMillis(), node.time().toleranceMillis());
     }
 
     @Override
