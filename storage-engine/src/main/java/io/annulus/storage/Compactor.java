@@ -233,12 +233,15 @@ final class Compactor {
 
     private Optional<Merge> next(LsmTable table, Era era) {
         List<SSTable> sstables = table.view().sstables();
+        ReclaimSamples sampled = samples.computeIfAbsent(table, key -> new ReclaimSamples(key, parts.wallMillis()));
+        Reclaim reclaim = sampled.of(sstables);
+        if (sstables.isEmpty()) {
+            return Optional.empty();
+        }
         UnifiedStrategy strategy =
                 new UnifiedStrategy(table.options().tuning(), parts.config().flushBytes(), reserve.shardBytes());
         boolean savesSpace = isAtLeisure || shrinking.contains(table);
         Set<Long> garbage = store.garbage(savesSpace ? ValueGarbage.AT_LEISURE : ValueGarbage.STANDARD);
-        ReclaimSamples sampled = samples.computeIfAbsent(table, key -> new ReclaimSamples(key, parts.wallMillis()));
-        Reclaim reclaim = sampled.of(sstables);
         List<SortedFile> files = files(sstables, it -> isFree(it, era), SSTableInfo::sizeBytes);
         Optional<Choice> pressing = strategy.choose(files, reclaim);
         boolean canWait = pressing.isEmpty() && isAtLeisure;

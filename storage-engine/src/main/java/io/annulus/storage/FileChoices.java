@@ -45,6 +45,9 @@ final class FileChoices {
 
     /** The SSTable that points to most bytes in some value files, to be rewritten alone. */
     static Optional<Choice> fullestOf(Set<Long> garbage, List<SSTable> sstables, Predicate<SSTable> isFree) {
+        if (garbage.isEmpty()) {
+            return Optional.empty();
+        }
         List<List<ValueUse>> uses = sstables.stream()
                 .map(it -> isFree.test(it) ? it.info().values() : List.<ValueUse>of())
                 .toList();

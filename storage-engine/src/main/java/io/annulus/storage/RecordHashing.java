@@ -166,9 +166,10 @@ final class RecordHashing {
         while (leaf <= lastLeaf) {
             long next = merged.next() ? Math.min(leaves.leafOf(merged.place().token()), lastLeaf + 1) : lastLeaf + 1;
             if (next > leaf) {
-                for (; leaf < next; leaf++, sum = 0) {
-                    leaves.set(leaf, sum);
-                }
+                leaves.set(leaf, sum);
+                leaves.clear(leaf + 1, next);
+                leaf = next;
+                sum = 0;
                 if (bytesRead >= maxBytes || leaf > lastLeaf) {
                     return;
                 }

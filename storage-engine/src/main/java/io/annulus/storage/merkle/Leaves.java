@@ -136,6 +136,16 @@ public final class Leaves {
         page.stale().clear(offset(leaf));
     }
 
+    /** Gives the leaves from {@code first} to before {@code end} the hash 0, which makes them current. */
+    public void clear(long first, long end) {
+        for (long leaf = first; leaf < end; leaf = endOfPage(leaf)) {
+            Page page = pageOf(leaf);
+            int to = offset(Math.min(end, endOfPage(leaf)) - 1) + 1;
+            Arrays.fill(page.sums(), offset(leaf), to, 0);
+            page.stale().clear(offset(leaf), to);
+        }
+    }
+
     /** Marks one leaf as stale. */
     public void invalidate(long leaf) {
         pageOf(leaf).invalidate(offset(leaf), offset(leaf));
@@ -165,7 +175,9 @@ public final class Leaves {
         pages.forEach((number, page) -> {
             BitSet used = new BitSet(PAGE_LEAVES);
             for (int i = 0; i < PAGE_LEAVES; i++) {
-                used.set(i, page.sums()[i] != 0);
+                if (page.sums()[i] != 0) {
+                    used.set(i);
+                }
             }
             out.putLong(number);
             out.put(Arrays.copyOf(page.stale().toByteArray(), BITMAP_BYTES));

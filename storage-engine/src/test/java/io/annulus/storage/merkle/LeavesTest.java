@@ -18,6 +18,21 @@ class LeavesTest {
             + "00".repeat(128) + "aa".repeat(128) + "01" + "00".repeat(127) + "0000000000000007";
 
     @Test
+    void clearingCrossesPagesAndSparesTheNeighbours() {
+        Leaves leaves = Leaves.stale(12);
+        leaves.set(1_024, 7);
+        leaves.set(3_072, 9);
+
+        leaves.clear(1_000, 3_072);
+        leaves.clear(999, 999);
+
+        assertEquals(999, leaves.firstStale(999, 4_095));
+        assertEquals(3_073, leaves.firstStale(1_000, 4_095));
+        assertEquals(0, leaves.sum(1_024));
+        assertEquals(9, leaves.sum(3_072));
+    }
+
+    @Test
     void sumsStayExactThroughDoublingsChangesAndRestarts() {
         long seed = Long.getLong("annulus.seed", 1);
         SplittableRandom random = new SplittableRandom(seed);
