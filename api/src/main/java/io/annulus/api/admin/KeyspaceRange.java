@@ -1,7 +1,6 @@
 package io.annulus.api.admin;
 
 import io.annulus.api.ring.Token;
-import java.util.Comparator;
 import java.util.Objects;
 
 /**
@@ -12,10 +11,6 @@ import java.util.Objects;
  * @param last last token, inclusive
  */
 public record KeyspaceRange(String keyspace, Token first, Token last) implements Comparable<KeyspaceRange> {
-
-    private static final Comparator<KeyspaceRange> ORDER = Comparator.comparing(KeyspaceRange::keyspace)
-            .thenComparing(KeyspaceRange::first)
-            .thenComparing(KeyspaceRange::last);
 
     public KeyspaceRange {
         Objects.requireNonNull(keyspace, "keyspace");
@@ -44,7 +39,9 @@ public record KeyspaceRange(String keyspace, Token first, Token last) implements
 
     @Override
     public int compareTo(KeyspaceRange other) {
-        return ORDER.compare(this, other);
+        int order = keyspace.compareTo(other.keyspace);
+        order = order != 0 ? order : first.compareTo(other.first);
+        return order != 0 ? order : last.compareTo(other.last);
     }
 
     @Override

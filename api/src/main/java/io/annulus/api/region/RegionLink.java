@@ -9,6 +9,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.regex.Pattern;
 
 /**
  * This region's side of a link. The other region needs the matching one. Immutable.
@@ -30,6 +31,8 @@ public record RegionLink(
     public static final int MOST_KEYSPACES = 256;
 
     private static final long LEAST_BYTES_PER_SECOND = 1_024;
+    private static final Pattern HOST = Pattern.compile("[\\w.:%-]+");
+    private static final Pattern NAME = Pattern.compile("[a-z0-9][a-z0-9-]{0,31}");
 
     /** Which way the writes go, as this region sees it. */
     public enum Direction {
@@ -65,7 +68,7 @@ public record RegionLink(
         checkCount(gateways.size(), MOST_LISTED_GATEWAYS, "gateways");
         checkCount(keyspaces.size(), MOST_KEYSPACES, "keyspaces");
         for (Endpoint gateway : gateways) {
-            if (!gateway.host().matches("[\\w.:%-]+")) {
+            if (!HOST.matcher(gateway.host()).matches()) {
                 throw new IllegalArgumentException(
                         "Gateway '" + gateway + "' has no valid host. Use a host name or an IP address.");
             }
@@ -100,7 +103,7 @@ public record RegionLink(
 
     @Override
     public boolean equals(Object other) {
-        return other instanceof RegionLink that && parts().equals(that.parts());
+        return other == this || other instanceof RegionLink that && parts().equals(that.parts());
     }
 
     @Override
@@ -132,7 +135,7 @@ public record RegionLink(
 
     /** @throws IllegalArgumentException unless the name has 1 to 32 lower-case letters, digits or '-' */
     public static void checkName(String region) {
-        if (!region.matches("[a-z0-9][a-z0-9-]{0,31}")) {
+        if (!NAME.matcher(region).matches()) {
             throw new IllegalArgumentException("Region name '" + region
                     + "' is invalid. Use 1 to 32 lower-case letters, digits or '-', such as eu-west.");
         }

@@ -16,7 +16,7 @@ public final class KeyspaceRanges {
     /** The same tokens as sorted ranges that neither overlap nor touch. */
     public static List<KeyspaceRange> merged(Collection<KeyspaceRange> ranges) {
         List<KeyspaceRange> merged = new ArrayList<>();
-        for (KeyspaceRange range : new TreeSet<>(ranges)) {
+        for (KeyspaceRange range : ranges.stream().sorted().toList()) {
             int last = merged.size() - 1;
             if (last >= 0 && touches(merged.get(last), range)) {
                 merged.set(last, spanning(merged.get(last), range));

@@ -10,6 +10,7 @@ import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
@@ -41,7 +42,7 @@ final class LeftoverSearch {
                 .map(share -> new KeyspaceRange(keyspace, share.first(), share.last()))
                 .toList());
         return KeyspaceRanges.split(new KeyspaceRange(keyspace, new Token(0, 0), new Token(-1, -1)), owned).stream()
-                .filter(part -> !owned.contains(part))
+                .filter(part -> Collections.binarySearch(owned, part) < 0)
                 .toList();
     }
 

@@ -65,14 +65,20 @@ final class RangeTask {
 
     /** Whom to copy from now: first those that were not copied, then, while too few count, those that may count by now. */
     Optional<SourceCopy> next(long nanos, Predicate<RingMember> isUp) {
-        List<SourceCopy> ready = sources.stream()
-                .filter(source -> source.mayBeAskedAt(nanos) && isUp.test(source.member()))
-                .toList();
-        Optional<SourceCopy> open =
-                ready.stream().filter(source -> !source.isEnded()).findFirst();
-        return open.isPresent() || counted() >= copy.enough() || isInDoubt()
-                ? open
-                : ready.stream().filter(source -> !source.isCounted()).findFirst();
+        SourceCopy uncounted = null;
+        for (SourceCopy source : sources) {
+            if (source.mayBeAskedAt(nanos) && isUp.test(source.member())) {
+                if (!source.isEnded()) {
+                    return Optional.of(source);
+                }
+                if (uncounted == null && !source.isCounted()) {
+                    uncounted = source;
+                }
+            }
+        }
+        return uncounted == null || counted() >= copy.enough() || isInDoubt()
+                ? Optional.empty()
+                : Optional.of(uncounted);
     }
 
     /** Whether the range is done. If it can only end in doubt, this begins to store that, and is true once it is stored. */

@@ -29,6 +29,9 @@ final class EvenRing implements Ring {
     private final Optional<Placements> target;
     private final Optional<CopyRule> copyRule;
 
+    /** Computed on first use; a ring always has a voter. */
+    private volatile List<RingMember> voters = List.of();
+
     /** The ring of a value. */
     EvenRing(RingValue value) {
         this(value, Placements::new);
@@ -116,7 +119,10 @@ final class EvenRing implements Ring {
 
     @Override
     public List<RingMember> voters() {
-        return value.voters().electors();
+        if (voters.isEmpty()) {
+            voters = value.voters().electors();
+        }
+        return voters;
     }
 
     @Override
