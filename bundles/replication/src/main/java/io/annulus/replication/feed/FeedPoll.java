@@ -18,6 +18,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.journal.FeedOffsets;
 import io.annulus.spi.consensus.LeaseKeys;
+import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.RestoreRecords;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.support.loop.Steps;
@@ -127,9 +128,10 @@ final class FeedPoll extends Underway {
         }
     }
 
-    /** The history that a restore has discarded need not share any directory with the present ring. */
+    /** The history that a restore or an empty start has discarded need not share any directory with the present ring. */
     private boolean mayBeOfThisCluster() {
         return RestoreRecords.existIn(node.ring().agreed())
+                || !new Disposables(node.ring().agreed()).all().isEmpty()
                 || node.ring().current().orElseThrow().members().stream()
                         .anyMatch(member -> positions
                                         .getOrDefault(member.node().name(), UNKNOWN)
@@ -146,7 +148,8 @@ final class FeedPoll extends Underway {
 
     private void poll(int leftMillis) {
         if (epoch < cursor.ringEpoch()) {
-            gaps.add("The cursor is from a later ring than any that the running nodes have, as after a restore.");
+            gaps.add(
+                    "The cursor is from a later ring than any that the running nodes have, as after a restore or an empty start.");
         } else if (!isNow() && epoch - cursor.ringEpoch() >= EPOCHS_OF_A_MEMBER && hasMovedData()) {
             gaps.add("The ring changed from epoch " + cursor.ringEpoch() + " to " + epoch
                     + " and moved data since the cursor was made.");

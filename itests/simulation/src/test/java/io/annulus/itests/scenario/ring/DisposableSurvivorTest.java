@@ -7,8 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Lease;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
+import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.spi.ring.Leavers;
 import java.time.Duration;
 import java.util.List;
@@ -90,6 +92,19 @@ class DisposableSurvivorTest {
         Lease taken = acquire(founder, Duration.ofSeconds(90)).orElseThrow();
         assertFalse(held.isValid());
         assertTrue(taken.token() > held.token());
+    }
+
+    @Test
+    void aFeedCursorOfTheLostRingGetsAGap() {
+        Deployment fed = new Deployment(
+                SimulatedRing.of(0).set("disposable.members", 3).set("annulus.keyspace-default/feed", true));
+        fed.scaleTo(3);
+        fed.scaleTo(2);
+        FeedCursor cursor =
+                fed.ring.await(fed.ring.keyspace(2).changes(FeedCursor.now())).next();
+        List.of(2, 3).forEach(fed::kill);
+        fed.scaleTo(3);
+        assertTrue(fed.ring.await(fed.ring.keyspace(4).changes(cursor)).gap().isPresent());
     }
 
     private Optional<Lease> acquire(int i, Duration wait) {
