@@ -325,7 +325,8 @@ final class Ledger {
     private boolean areLost(Region region, Key key, List<String> holders, long since) {
         return !holders.isEmpty()
                 && holders.stream()
-                        .allMatch(node -> region.writtenOff.contains(node) || stage.upsets.hasLost(node, key, since));
+                        .allMatch(node -> region.writtenOff.contains(node) && !region.isDisposable()
+                                || stage.upsets.hasLost(node, key, since));
     }
 
     private static boolean holds(Fact fact, Call call) {

@@ -81,7 +81,7 @@ record Recoveries(Stage stage, Clients clients, NodeWork nodes, RingWork rings, 
     }
 
     /** Its holders may have handed it over since. It is safe if one of them survives as an owner, or if most owners survive. */
-    private static boolean mayHaveMovedToLost(Fact fact, Region region, Ring ring) {
+    static boolean mayHaveMovedToLost(Fact fact, Region region, Ring ring) {
         Key key = fact.write().key;
         List<RingMember> owners = ring.replicas(
                         Token.of(key.bytes()),

@@ -15,10 +15,13 @@ import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Leavers;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiPredicate;
@@ -27,7 +30,7 @@ import java.util.stream.Stream;
 
 /**
  * Makes the nodes of the first ring disposable, and replaces, kills and scales them during storms. It comes after the operator's other steps, which
- * expect a stopped node to stay a member. The ring must then heal without a command, unless faults have destroyed a majority.
+ * expect a stopped node to stay a member. The ring must then heal without a command, unless a majority is destroyed.
  */
 final class Redeploys {
 
@@ -65,8 +68,10 @@ final class Redeploys {
         if (region.isAt(FeatureLevel.FOURTH)) {
             convert();
             watch();
-            for (int left = 2 + stage.random.nextInt(2); heal() && left > 0; left--) {
-                step();
+            List<Runnable> steps = new ArrayList<>(List.of(this::step, this::step));
+            steps.add(stage.random.nextInt(3), stage.anyOf(List.<Runnable>of(this::loseMajority, this::loseAll)));
+            for (int i = 0; heal() && i < steps.size(); i++) {
+                steps.get(i).run();
                 stage.met.add(Ingredient.REDEPLOY);
             }
         }
@@ -92,6 +97,12 @@ final class Redeploys {
         return region.nodes.stream().filter(node -> !node.node().isDead()).toList();
     }
 
+    private List<SimulatedAnnulus> members() {
+        return instances().stream()
+                .filter(node -> node.node().settings().weight() > 0)
+                .toList();
+    }
+
     /** Links, partitions between regions and backup directories know the machines by name. */
     private boolean keepsNames() {
         return stage.regions.size() > 1 || stage.plan.has(Ingredient.BACKUPS);
@@ -111,9 +122,7 @@ final class Redeploys {
         add(early);
         boolean kills = region.bearsLoss() && stage.oneIn(3);
         if (kills) {
-            stage.note("OPERATOR kills " + old.get(0).node());
-            old.get(0).node().kill();
-            region.lose(old.get(0).node().toString());
+            kill(old.subList(0, 1));
             discard(old.get(0));
         }
         List<SimulatedAnnulus> stopping = old.subList(kills ? 1 : 0, old.size());
@@ -122,14 +131,76 @@ final class Redeploys {
                 .map(node ->
                         new Stop(node, node.node().loop(), node.node().drain().toCompletableFuture()))
                 .toList();
+        storm();
+        stops.forEach(this::finish);
+        add(missing - early);
+    }
+
+    private void storm() {
         weather.change();
         for (int i = 0; i < 2; i++) {
             stage.pause(1_000, 7_000);
             clients.wake();
         }
         weather.calm();
-        stops.forEach(this::finish);
-        add(missing - early);
+    }
+
+    private void kill(List<SimulatedAnnulus> some) {
+        stage.note("OPERATOR kills " + some.stream().map(Region::idOf).toList());
+        some.forEach(node -> region.lose(node.node().toString()));
+        some.forEach(node -> node.node().kill());
+    }
+
+    /** Two of five leave the voters their majority, but not every arc. */
+    private void loseMajority() {
+        clients.wake();
+        stage.pause(3_000, 4_000);
+        if (!region.bearsLoss()) {
+            return;
+        }
+        Ring ring = region.ring().orElseThrow();
+        List<SimulatedAnnulus> left = new ArrayList<>(instances());
+        List<SimulatedAnnulus> lost = Stream.generate(() -> left.remove(stage.random.nextInt(left.size())))
+                .limit(2 + stage.random.nextInt(left.size() - 2))
+                .toList();
+        kill(lost);
+        stage.ledger.loseMajority(region);
+        stage.ledger.release(
+                region,
+                fact -> fact.write().key.space() != Space.DECIDED && Recoveries.mayHaveMovedToLost(fact, region, ring));
+        replace(lost);
+        storm();
+    }
+
+    /** To the checkers, this restores a ring without data. At times a client passes the lost ring on. Links and backups would need an operator. */
+    private void loseAll() {
+        if (keepsNames()) {
+            loseMajority();
+            return;
+        }
+        List<SimulatedAnnulus> lost = instances();
+        Optional<SimulatedAnnulus> client = stage.oneIn(2) ? Optional.of(start(0)) : Optional.empty();
+        clients.wake();
+        stage.pause(1_000, 4_000);
+        region.change(Excuse.RESTORE, key -> true, () -> {
+            kill(lost);
+            stage.ledger.release(Excuse.RESTORE, region, fact -> true);
+            stage.ledger.writes().forEach(write -> write.generation = OptionalLong.empty());
+            epoch = 0;
+            replace(lost);
+            storm();
+            heal();
+        });
+        stage.note(region + " has started empty" + (client.isPresent() ? " beside a client" : ""));
+        clients.wake();
+        stage.pause(2_000, 4_000);
+        client.ifPresent(node -> node.node().die());
+    }
+
+    private void replace(List<SimulatedAnnulus> lost) {
+        int size = keepsNames() ? 0 : Math.max(3, members().size());
+        lost.forEach(this::discard);
+        add(size - members().size());
     }
 
     private record Stop(SimulatedAnnulus node, SimulatedLoop life, CompletableFuture<Void> drained) {}
@@ -166,13 +237,18 @@ final class Redeploys {
 
     private void add(int count) {
         for (int i = 0; i < count; i++) {
-            region.rig.add(100, Stream.of(SimulatedDns.SEED));
-            SimulatedAnnulus node = region.nodes.get(region.nodes.size() - 1);
-            stage.note("OPERATOR starts " + node.node());
-            // The rig knows only the upkeep from before the operator's edits.
-            node.node().kill();
-            nodes.start(region, node);
+            start(100);
         }
+    }
+
+    private SimulatedAnnulus start(int weight) {
+        region.rig.add(weight, Stream.of(SimulatedDns.SEED));
+        SimulatedAnnulus node = region.nodes.get(region.nodes.size() - 1);
+        stage.note("OPERATOR starts " + node.node());
+        // The rig knows only the upkeep from before the operator's edits.
+        node.node().kill();
+        nodes.start(region, node);
+        return node;
     }
 
     private boolean heal() {
@@ -183,7 +259,7 @@ final class Redeploys {
             if (region.reports(Problem.VOTERS) || region.reports("disposable")) {
                 recover();
             }
-            return instances().stream()
+            return members().stream()
                     .filter(node -> !isSettled(node))
                     .map(node -> node.node() + " "
                             + node.annulus()
@@ -200,7 +276,7 @@ final class Redeploys {
         Ring ring = Region.ringOf(node);
         return node.annulus().orElseThrow().ring().standing() == RingState.Standing.OWNER
                 && ring.movement().isEmpty()
-                && ring.owningMembers() == instances().size()
+                && ring.owningMembers() == members().size()
                 && ring.members().stream().allMatch(member -> new Disposables(ring.agreed()).include(member.storeId()));
     }
 
@@ -227,7 +303,7 @@ final class Redeploys {
         return node.isDead() || node.storage().identity().storeId() != member.storeId();
     }
 
-    /** As after {@code kv:remove}, what only a removed node has acknowledged is not owed, until that node has heard of its removal. */
+    /** Follows the nodes that the ring gives up, until they have heard of it. */
     private void watch() {
         stage.world.after(LOOK, this::watch);
         region.ring().filter(ring -> ring.epoch() > epoch).ifPresent(ring -> {
@@ -245,7 +321,7 @@ final class Redeploys {
         for (SimulatedAnnulus node : List.copyOf(givenUp.keySet())) {
             if (node.node().isDead() || knows(node, givenUp.get(node))) {
                 givenUp.remove(node);
-                region.lose(node.node().toString());
+                miss(Region.idOf(node));
                 region.writtenOff.remove(node.node().toString());
             }
         }
@@ -259,6 +335,12 @@ final class Redeploys {
         stage.note("ring " + epoch + " gives up " + node);
         givenUp.put(region.node(node), epoch);
         region.writtenOff.add(node.name());
-        region.lose(node.name());
+        miss(node);
+    }
+
+    /** Sessions and feeds may miss what only this node has, but the final reads owe it unless its disk is lost too. */
+    private void miss(NodeId node) {
+        region.lose(node.name(), key -> false);
+        stage.upsets.add(Excuse.LOST_NODE, region, key -> true);
     }
 }

@@ -141,6 +141,11 @@ final class Region {
                 .anyMatch(problem -> problem.kind().equals(kind));
     }
 
+    /** A disposable node that was removed returns by itself, so what it has acknowledged must last. */
+    boolean isDisposable() {
+        return settings.keys.containsKey(Redeploys.SETTING);
+    }
+
     boolean isAt(int featureLevel) {
         return ring().filter(ring -> ring.featureLevel() >= featureLevel).isPresent();
     }
