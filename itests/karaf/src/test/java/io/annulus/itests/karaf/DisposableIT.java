@@ -26,6 +26,7 @@ class DisposableIT {
         try (LocalCluster cluster = LocalCluster.inTarget(2).set("annulus.ring/disposable.members", 2);
                 KarafProcess karaf =
                         KarafProcess.unpack(archive, cluster.directory().resolve("karaf"))) {
+            karaf.environment("EXTRA_JAVA_OPTS", ShortRun.FLAGS);
             cluster.node(0)
                     .spawnIn(karaf.configure(
                             "org.ops4j.pax.web.cfg", Map.of("org.osgi.service.http.port", Ports.free())));

@@ -127,7 +127,7 @@ public final class KarafProcess implements AutoCloseable {
         ProcessBuilder client = script("client", "-b").redirectInput(input.toFile());
         client.command().addAll(List.of(options));
         // Keeps the client away from the SSH keys and known hosts of the user.
-        client.environment().put("JAVA_OPTS", "-Xmx64m -XX:TieredStopAtLevel=1 -Duser.home=.");
+        client.environment().put("JAVA_OPTS", "-Xmx64m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Duser.home=.");
         return CommandResult.of(client, home.resolve("client.log"), COMMAND_LIMIT);
     }
 
