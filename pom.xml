@@ -28,15 +28,19 @@
     <url>${annulus.scm.url}</url>
   </scm>
 
+  <!-- Modules that become ready together start in this order, so the slow ones come first. -->
   <modules>
     <module>bom</module>
     <module>api</module>
     <module>internal/support</module>
     <module>internal/crdt</module>
+    <module>internal/isolation</module>
+    <module>storage-engine</module>
+    <module>aeron-transport</module>
+    <module>bundles/versioning</module>
     <module>bundles/runtime</module>
     <module>bundles/membership</module>
     <module>bundles/ring</module>
-    <module>bundles/versioning</module>
     <module>bundles/replication</module>
     <module>bundles/repair</module>
     <module>bundles/regions</module>
@@ -50,9 +54,6 @@
     <module>bundles/jcache</module>
     <module>bundles/resp</module>
     <module>bundles/camel</module>
-    <module>internal/isolation</module>
-    <module>aeron-transport</module>
-    <module>storage-engine</module>
     <module>testing/simulator</module>
     <module>testing/testkit</module>
     <module>examples/page-views</module>
@@ -63,9 +64,10 @@
     <module>examples/features</module>
     <module>embedded</module>
     <module>testing/rig</module>
+    <module>itests/simulation</module>
+    <module>itests/karaf</module>
     <module>spring-boot-starter</module>
     <module>benchmarks</module>
-    <module>itests/simulation</module>
     <module>itests/cluster</module>
     <module>itests/hosts</module>
     <module>itests/jcache</module>
@@ -76,7 +78,6 @@
     <module>testing/pax-exam</module>
     <module>itests/compatibility</module>
     <module>karaf-assembly</module>
-    <module>itests/karaf</module>
     <module>itests/soak-runner</module>
   </modules>
 
@@ -123,7 +124,7 @@
     <annulus.metatype.skip>true</annulus.metatype.skip>
     <!-- How many simulator seeds the build runs. -->
     <annulus.simulation.runs>200</annulus.simulation.runs>
-    <annulus.general.runs>200</annulus.general.runs>
+    <annulus.general.runs>40</annulus.general.runs>
     <annulus.checks>${maven.multiModuleProjectDirectory}/.mvn/checks</annulus.checks>
 
     <aeron.version>1.51.0</aeron.version>
@@ -1010,6 +1011,28 @@
         <maven.source.skip>true</maven.source.skip>
         <maven.javadoc.skip>true</maven.javadoc.skip>
       </properties>
+    </profile>
+    <profile>
+      <!-- The same tests with more seeds and repetitions; see docs/contributing.md. -->
+      <id>thorough</id>
+      <properties>
+        <annulus.general.runs>200</annulus.general.runs>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-surefire-plugin</artifactId>
+            <configuration>
+              <systemPropertyVariables>
+                <annulus.control.seeds>10</annulus.control.seeds>
+                <annulus.damaged.messages>20000</annulus.damaged.messages>
+                <annulus.proof.modelLives>400</annulus.proof.modelLives>
+              </systemPropertyVariables>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
     </profile>
     <profile>
       <!-- Alerts and dashboard against a real Prometheus; see docs/monitoring.md. -->

@@ -12,6 +12,7 @@ import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableOptions;
 import io.annulus.simulator.SimulatedFiles;
 import io.annulus.storage.merge.EntryKey;
+import io.annulus.storage.testkit.ProofSize;
 import io.annulus.storage.testkit.Seed;
 import io.annulus.storage.testkit.SetRecords;
 import io.annulus.storage.testkit.SimulatedEngine;
@@ -45,7 +46,8 @@ class EngineModelTest {
 
     @Test
     void everyAckedOperationSurvivesAnyPowerCut() throws IOException {
-        for (int life = 0; life < 400; life++) {
+        int lives = ProofSize.of("modelLives", 100);
+        for (int life = 0; life < lives; life++) {
             StepWorld world = new StepWorld(random);
             SimulatedEngine engine = SimulatedEngine.open(disk, world, 2048 + random.nextInt(8192));
             Map<String, Table> tables = open(engine);

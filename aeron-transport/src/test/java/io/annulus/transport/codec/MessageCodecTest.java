@@ -29,6 +29,8 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 class MessageCodecTest {
 
+    private static final int DAMAGED_MESSAGES = Integer.getInteger("annulus.damaged.messages", 2_000);
+
     private final MessageEncoder encoder = new MessageEncoder();
     private final MessageDecoder decoder = new MessageDecoder();
 
@@ -95,7 +97,7 @@ class MessageCodecTest {
         RandomMessages messages = new RandomMessages(19);
         Random random = messages.random();
         int refused = 0;
-        for (int i = 0; i < 20_000; i++) {
+        for (int i = 0; i < DAMAGED_MESSAGES; i++) {
             byte[] bytes = bytes(messages.next(verb, 50));
             int damages = 1 + random.nextInt(4);
             for (int k = 0; k < damages; k++) {
@@ -104,7 +106,7 @@ class MessageCodecTest {
             int length = random.nextInt(4) == 0 ? random.nextInt(bytes.length + 1) : bytes.length;
             refused += isRefused(bytes, length) ? 1 : 0;
         }
-        assertTrue(refused > 1_000, "refused " + refused);
+        assertTrue(refused > DAMAGED_MESSAGES / 20, "refused " + refused);
     }
 
     /** Any exception but the one fails the test. */
