@@ -8,7 +8,6 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.repair.RangeDrop;
-import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.loop.Steps;
@@ -16,7 +15,9 @@ import io.annulus.support.peer.Calls;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -170,30 +171,54 @@ final class Cleanup {
             return;
         }
         List<KeyspaceRange> arcs = Stream.generate(todo::remove)
-                .limit(goesInOnePiece() ? todo.size() : 1)
+                .limit(
+                        environment.isStopping(
+                                        environment.self(),
+                                        environment.membership().self().storeId())
+                                ? todo.size()
+                                : 1)
                 .toList();
-        KeyspaceRange arc = new KeyspaceRange(
-                keyspace.name(), arcs.get(0).first(), arcs.get(arcs.size() - 1).last());
         Steps owners = new Steps();
-        for (RingMember owner : ownersOf(arc)) {
-            Completion<Optional<String>> ended = owners.add(failure -> failure.ifPresent(why -> waitFor(owner, why)));
-            handovers.add(new Handover(environment, requests, owner, arc, ring.epoch(), ended::onResult));
-        }
-        handovers.forEach(Handover::start);
+        rangesByOwner(arcs).forEach((owner, ranges) -> handOver(owner, ranges, owners.add()));
         owners.then(() -> {
-            if (ownersOf(arc).stream().noneMatch(any -> failed.contains(any.node()))) {
-                confirmed.addAll(arcs);
-            }
+            arcs.stream()
+                    .filter(arc -> ownersOf(arc).stream().noneMatch(any -> failed.contains(any.node())))
+                    .forEach(confirmed::add);
             handOverNext();
         });
     }
 
-    /** The stop of a disposable node waits for this, so it saves the round trips of each arc if all arcs have the same owners. */
-    private boolean goesInOnePiece() {
-        return new Disposables(ring.agreed())
-                        .include(environment.membership().self().storeId())
-                && ring.movement().isEmpty()
-                && ownersOf(todo.element()).size() == ring.owningMembers();
+    /** Each range costs round trips, so arcs are joined if their owner also has those in between. */
+    private Map<RingMember, Deque<KeyspaceRange>> rangesByOwner(List<KeyspaceRange> arcs) {
+        Map<RingMember, Deque<KeyspaceRange>> byOwner = new LinkedHashMap<>();
+        for (KeyspaceRange arc : arcs) {
+            for (RingMember owner : ownersOf(arc)) {
+                Deque<KeyspaceRange> ranges = byOwner.computeIfAbsent(owner, any -> new ArrayDeque<>());
+                boolean isJoined = !ranges.isEmpty()
+                        && ring.movement().isEmpty()
+                        && Ownership.keeps(
+                                ring, owner.node(), keyspace, ranges.getLast().last(), arc.first());
+                ranges.add(
+                        isJoined
+                                ? new KeyspaceRange(
+                                        keyspace.name(), ranges.removeLast().first(), arc.last())
+                                : arc);
+            }
+        }
+        return byOwner;
+    }
+
+    private void handOver(RingMember owner, Deque<KeyspaceRange> ranges, Runnable done) {
+        Handover handover = new Handover(environment, requests, owner, ranges.remove(), ring.epoch(), failure -> {
+            failure.ifPresent(why -> waitFor(owner, why));
+            if (failure.isPresent() || ranges.isEmpty()) {
+                done.run();
+            } else {
+                handOver(owner, ranges, done);
+            }
+        });
+        handovers.add(handover);
+        handover.start();
     }
 
     private void commit() {

@@ -14,8 +14,6 @@ import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.region.LateCopies;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.repair.Span;
-import io.annulus.spi.ring.Disposables;
-import io.annulus.spi.ring.Leavers;
 import io.annulus.support.scan.Pacer;
 import java.util.Map;
 import java.util.Optional;
@@ -91,8 +89,7 @@ final class HandoverHandler {
 
     /** The stop of a disposable node waits for its handover, which is therefore limited only to one page at a time. */
     private Copier copierFor(Sender from, long epoch) {
-        if (!new Disposables(environment.agreed()).include(from.storeId())
-                || !new Leavers(environment.agreed()).include(from.node())) {
+        if (!environment.isStopping(from.node(), from.storeId())) {
             return upkeep.under(epoch);
         }
         Pacer unlimited = new Pacer(environment.loop(), environment.runtime().time(), Long.MAX_VALUE, false);

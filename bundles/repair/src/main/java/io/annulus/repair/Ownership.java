@@ -29,7 +29,7 @@ final class Ownership {
                         .isPresent();
     }
 
-    private static boolean keeps(Ring ring, NodeId node, KeyspaceSettings keyspace, Token first, Token last) {
+    static boolean keeps(Ring ring, NodeId node, KeyspaceSettings keyspace, Token first, Token last) {
         int bits = ring.arcBits();
         return keeps(ring.replicas(first, keyspace), node)
                 && IntStream.rangeClosed(first.arc(bits) + 1, last.arc(bits))

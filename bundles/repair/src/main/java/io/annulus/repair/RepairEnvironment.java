@@ -21,7 +21,9 @@ import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.repair.Doubts;
 import io.annulus.spi.repair.StaleRecords;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Generation;
+import io.annulus.spi.ring.Leavers;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.peer.Peers;
@@ -159,6 +161,11 @@ public record RepairEnvironment(
 
     boolean isAdmitted(KeyspaceSettings keyspace, Token first, Token last) {
         return Ownership.isAdmitted(rings.state(), self(), keyspace, first, last);
+    }
+
+    /** Whether a node is a disposable one whose stop waits for its handover. */
+    boolean isStopping(NodeId node, long storeId) {
+        return new Disposables(agreed()).include(storeId) && new Leavers(agreed()).include(node);
     }
 
     Cancellable atNextTick(long periodNanos, Runnable task) {
