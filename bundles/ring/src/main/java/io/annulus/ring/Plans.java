@@ -27,8 +27,10 @@ final class Plans {
      */
     static RingPlan of(RingValue ring, List<RingChange> changes, KeyspaceQuorum quorum, long storedBytes) {
         Layout before = ring.last();
-        Layout after =
-                changes.isEmpty() ? before : Target.strictlyAfter(ring, changes).layout();
+        List<RingChange> remaining = RepeatedJoins.remaining(ring, changes);
+        Layout after = remaining.isEmpty()
+                ? before
+                : Target.strictlyAfter(ring, remaining).layout();
         KeyspaceQuorum widest = widest(after, quorum);
         PlacementReport report = PlacementCheck.of(
                 before, before.quorumOf(widest(before, quorum)).copies(), after, widest.copies());
@@ -43,7 +45,7 @@ final class Plans {
                 shares,
                 moved,
                 Math.round(moved * storedBytes),
-                warnings(ring, changes),
+                warnings(ring, remaining),
                 refusals(before, after, quorum));
     }
 

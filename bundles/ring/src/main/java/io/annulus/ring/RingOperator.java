@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -63,7 +64,13 @@ final class RingOperator implements Topology {
 
     @Override
     public CompletionStage<RingPlan> plan() {
-        return whenInformed(completion -> completion.onResult(planOf(planned)));
+        return whenInformed(completion -> {
+            outdated(planned).ifPresent(why -> {
+                throw new IllegalArgumentException(
+                        "The ring has changed since " + planned + " was planned: " + why + " Run kv:plan --discard.");
+            });
+            completion.onResult(planOf(planned));
+        });
     }
 
     @Override
@@ -71,7 +78,9 @@ final class RingOperator implements Topology {
         return onLoop(completion -> {
             List<RingChange> dropped = planned;
             planned = List.of();
-            completion.onResult(planOf(dropped));
+            completion.onResult(outdated(dropped)
+                    .map(why -> new RingPlan(ring().epoch(), dropped, List.of(), 0, 0, List.of(why), List.of()))
+                    .orElseGet(() -> planOf(dropped)));
         });
     }
 
@@ -85,7 +94,13 @@ final class RingOperator implements Topology {
     }
 
     private void commit(boolean despiteRefusals, Consumer<RingValue> versionsCheck, Completion<RingJob> completion) {
-        List<RingChange> changes = planned;
+        List<RingChange> asked = planned;
+        List<RingChange> changes = RepeatedJoins.remaining(ring().value(), asked);
+        if (changes.isEmpty() && !asked.isEmpty()) {
+            planned = List.of();
+            completion.onResult(jobOf(ring().value(), asked));
+            return;
+        }
         KeyspaceQuorum widest = widest(ring());
         agreement.take(
                 ring -> {
@@ -96,7 +111,7 @@ final class RingOperator implements Topology {
                     return RingSteps.committed(ring, changes);
                 },
                 Completions.then(completion, ring -> {
-                    planned = planned.subList(Math.min(changes.size(), planned.size()), planned.size());
+                    planned = planned.subList(Math.min(asked.size(), planned.size()), planned.size());
                     completion.onResult(jobOf(ring, changes));
                 }));
     }
@@ -189,9 +204,24 @@ final class RingOperator implements Topology {
         return upgrade.askMembers(changes);
     }
 
-    /** On the event loop. */
+    /** The changes that a commit would still make. On the event loop. */
     int plannedChanges() {
-        return planned.size();
+        return planned.isEmpty() || outdated(planned).isPresent()
+                ? 0
+                : RepeatedJoins.remaining(ring().value(), planned).size();
+    }
+
+    /** Why changes that were valid when they were planned no longer are. */
+    private Optional<String> outdated(List<RingChange> changes) {
+        List<RingChange> remaining = RepeatedJoins.remaining(ring().value(), changes);
+        try {
+            if (!remaining.isEmpty()) {
+                Target.strictlyAfter(ring().value(), remaining);
+            }
+            return Optional.empty();
+        } catch (IllegalArgumentException e) {
+            return Optional.of(e.getMessage());
+        }
     }
 
     private EvenRing ring() {

@@ -306,13 +306,18 @@ class NodeRingTest {
     @Test
     void planThatHasBecomeNonsenseCanBeDropped() {
         MovingCluster cluster = new MovingCluster(seed, 3, 1);
-        cluster.await(cluster.at(1).topology().add(new RingChange.Join(cluster.member(4))));
+        RingChange replace = new RingChange.Replace(cluster.member(3).node(), cluster.member(4));
+        cluster.await(cluster.at(1).topology().add(replace));
         join(cluster, 2, 4);
         assertTrue(cluster.comesToRestWith(1, 2, 3, 4));
 
-        assertThrows(
+        IllegalStateException outdated = assertThrows(
                 IllegalStateException.class,
-                () -> cluster.await(cluster.at(1).topology().discard()));
+                () -> cluster.await(cluster.at(1).topology().plan()));
+        assertTrue(outdated.getMessage().contains("kv:plan --discard"), outdated.getMessage());
+        assertEquals(
+                List.of(replace),
+                cluster.await(cluster.at(1).topology().discard()).changes());
 
         assertEquals(List.of(), cluster.await(cluster.at(1).topology().plan()).changes());
     }

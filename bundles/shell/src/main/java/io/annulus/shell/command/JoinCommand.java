@@ -3,6 +3,7 @@ package io.annulus.shell.command;
 import io.annulus.api.Annulus;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.osgi.NodeCompleter;
@@ -48,9 +49,18 @@ public final class JoinCommand extends ChangeAction {
                 nodes.isEmpty() ? List.of(annulus.status().self().node().name()) : Names.any(nodes);
         List<RingChange> changes = new ArrayList<>();
         for (String name : names) {
-            changes.add(new RingChange.Join(asked(roster.candidate(name))));
+            boolean isRepeated = roster.isMember(name) && hasListedJoin(node, roster.member(name));
+            changes.add(new RingChange.Join(asked(isRepeated ? roster.member(name) : roster.candidate(name))));
         }
         return changes;
+    }
+
+    /** A seed may have joined by itself before this command. */
+    private static boolean hasListedJoin(Node node, RingMember member) throws CommandException, InterruptedException {
+        return Jobs.ask(node, Topology::jobs).stream()
+                .flatMap(job -> job.changes().stream())
+                .anyMatch(change ->
+                        change instanceof RingChange.Join join && join.member().storeId() == member.storeId());
     }
 
     private RingMember asked(RingMember node) throws CommandException {

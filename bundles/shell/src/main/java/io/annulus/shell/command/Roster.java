@@ -33,6 +33,10 @@ final class Roster {
         return asItSays(node);
     }
 
+    boolean isMember(String typed) throws CommandException {
+        return members.containsKey(id(typed));
+    }
+
     /** A member of the ring. */
     RingMember member(String typed) throws CommandException {
         NodeId node = id(typed);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.osgi.NodeAction;
@@ -58,6 +59,17 @@ class ChangeCommandsTest extends CommandFixture {
         assertEquals("attic", planned.member().rack());
         assertTrue(refusal(weighed(join("n3"), "0")).contains("--weight '0' is out of range. Use 1 to 1000."));
         assertTrue(refusal(weighed(join("n3"), "x")).contains("--weight 'x' is not a whole number."));
+    }
+
+    @Test
+    void aMemberThatAListedJobHasAddedMayBeJoinedAgain() throws Exception {
+        RingChange joined = new RingChange.Join(
+                node.node().annulus().ring().ring().orElseThrow().members().get(0));
+        node.topology.looks.add(FakeTopology.job(6, RingJob.State.DONE, 40, "", joined));
+
+        join("n1").run(node.node(), out);
+
+        assertEquals("[n1 joins]", node.topology.planned.toString());
     }
 
     @Test

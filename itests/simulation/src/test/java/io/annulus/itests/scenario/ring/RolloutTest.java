@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.message.Message;
 import io.annulus.api.message.Verb;
+import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingState;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -105,6 +106,22 @@ class RolloutTest {
     }
 
     @Test
+    void aHandoverToMoreOwnersThanReplicasJoinsNeighbouringArcs() {
+        Deployment app = new Deployment(Deployment.disposable());
+        app.scaleTo(5);
+        app.ring.each(1_000, key -> app.ring.keyspace(1).put(("key" + key).getBytes(UTF_8), new byte[1]));
+        List<Message> requests = new ArrayList<>();
+        app.ring
+                .world
+                .network()
+                .deliverOnly((from, message) -> message.verb() != Verb.HANDOVER_REQUEST || requests.add(message));
+
+        app.scaleTo(4);
+
+        assertTrue(requests.size() < 1 << app.ring.ring(2).arcBits(), requests.size() + " requests");
+    }
+
+    @Test
     void theRateLimitOfRepairsDoesNotDelayAStop() {
         Deployment app = new Deployment(Deployment.disposable().set("annulus.repair/bytes.per.second", 65_536));
         app.scaleTo(3);
@@ -114,6 +131,17 @@ class RolloutTest {
         app.scaleTo(1);
 
         assertTrue(app.ring.secondsSince(start) < 15);
+    }
+
+    @Test
+    void aPlanThatEventsHaveOvertakenHoldsUpNoJoin() {
+        Deployment app = Deployment.of(3);
+        app.ring.await(app.ring.topology(1).add(new RingChange.Remove(app.ring.id(3))));
+        app.kill(3);
+
+        app.scaleTo(3);
+
+        app.assertIntact();
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.rig.sim.RingSetup;
@@ -33,6 +34,20 @@ class SingleCopyTest {
         ring.untilAll("readiness", i -> HealthVerdict.notReady(ring.annulus(i)).isEmpty());
         ring.stop(1);
         assertEquals("value", ring.get(2, "key"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {100, 50})
+    void aScriptMayStillJoinASeedThatHasJoinedByItself(int weight) {
+        SimulatedRing ring = grown(SimulatedRing.of(1), 100);
+        ring.until("the automatic join", () -> ring.ring(1).owningMembers() == 3);
+        RingMember seed = ring.ring(1).members().get(1);
+        RingMember asked = new RingMember(seed.node(), seed.endpoint(), seed.storeId(), seed.rack(), weight);
+
+        RingJob job = ring.commit(new RingChange.Join(asked));
+
+        assertEquals(weight == 100 ? RingJob.State.DONE : RingJob.State.COPYING, job.state());
+        ring.until("the weight", () -> ring.ring(1).members().contains(asked));
     }
 
     @ParameterizedTest
