@@ -111,8 +111,9 @@ final class FoundersCheck {
         }
         if (present.stream().noneMatch(member -> member.weight() > 0)) {
             return Outcome.wait(
-                    "No initial member has a weight above 0, so no node would own data. Set a weight on at least"
-                            + " one of " + founders + " and restart that node.");
+                    "No initial member has a weight above 0, so no node would own data. To use an existing cluster, set seeds to its members, without this node."
+                            + " To create a new cluster instead, set a weight on at least one of " + founders
+                            + " and restart that node.");
         }
         List<RingMember> members = present.stream()
                 .map(member -> new RingMember(

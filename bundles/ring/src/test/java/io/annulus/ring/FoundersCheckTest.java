@@ -44,6 +44,17 @@ class FoundersCheckTest {
     }
 
     @Test
+    void aClientWithoutSeedsIsAdvisedToSetThemFirst() {
+        Member client = new Member(new NodeId("client"), FIRST, 1, "r", 0, 1, 0, 0, FoundersCheck.LOOKED, 0);
+
+        String advice = new FoundersCheck(FIRST, List.of(FIRST))
+                .judge(List.of(new MemberView(client, MemberStatus.UP, 0)))
+                .explanation();
+
+        assertTrue(advice.matches(".*set seeds.*new cluster instead, set a weight.*"), advice);
+    }
+
+    @Test
     void whoseSeedIsANameForSeveralNodesFoundsNothing() {
         FoundersCheck check = new FoundersCheck(FIRST, List.of(NAME));
 
