@@ -43,7 +43,9 @@ final class CommandConnection {
             Thread command = Thread.currentThread();
             CommandServer.thread("kv-command-client", () -> interruptOnDisconnect(command))
                     .start();
-            int exitCode = targetForColumns.apply(columns).run(words, columns > 0 ? new TerminalStream(out) : out);
+            int exitCode = targetForColumns
+                    .apply(columns)
+                    .run(CommandParser.words(words), columns > 0 ? new TerminalStream(out) : out);
             out.flush();
             exit(exitCode);
         } catch (InterruptedException e) {

@@ -187,6 +187,15 @@ class TerminalCommandsTest {
     }
 
     @Test
+    void aCommandLineMayBeOneArgument() {
+        assertEquals(0, run(" kv:put  -w 1 \"a key\" 'a; \"value\"' ").exitCode());
+        assertRefused("separate argument", run("kv:put 'a key' 'open"));
+        assertRefused("separate argument", run("kv:put 'a key' b;kv:status"));
+
+        assertEquals(new Result(0, "a; \"value\"\n", ""), run("kv:get", "a key"));
+    }
+
+    @Test
     void badInputIsRefused() {
         assertRefused("Command not found: kv:stats", run("kv:stats"));
         assertRefused("--loud", run("kv:status", "--loud"));
