@@ -79,9 +79,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -117,6 +115,7 @@ public final class AnnulusNode implements AutoCloseable {
     private NodeBackups backups;
     private NodeMonitor monitor;
     private NodeSnapshots snapshots;
+    private ClusterWait waits;
     private boolean closed;
 
     private AnnulusNode(Configuration keys, TimeSource time) {
@@ -154,7 +153,7 @@ public final class AnnulusNode implements AutoCloseable {
             config.extras().listeners().forEach(node.replication::listen);
             keys.instances(ClientKeys.FILE).values().forEach(node.replication::limit);
             keys.instances(KeyspaceKeys.FILE).forEach(node::open);
-            node.awaitBriefly(EDIT_SECONDS, () -> !node.replication.isFollowingFiles());
+            node.waits.allow(EDIT_SECONDS, () -> !node.replication.isFollowingFiles());
             return node;
         } catch (IOException e) {
             node.closeAfter(e);
@@ -282,6 +281,9 @@ public final class AnnulusNode implements AutoCloseable {
         parts.push(backups::awaitEnd);
         loop.run(backups::start);
         parts.push(() -> loop.run(backups::close));
+        waits = new ClusterWait(
+                loop, settings, membership, () -> rings.service().state().explanation());
+        parts.push(waits::close);
     }
 
     private void serve(Messenger messenger, StorageEngine storage, DotSource dots, ReplicationConfig config)
@@ -433,23 +435,17 @@ public final class AnnulusNode implements AutoCloseable {
      * Waits until the node has a ring and serves. A single node does so within a second, and a new cluster once its initial members have
      * reached each other. If the cluster has yet to vote on a keyspace of this node, it waits a few seconds for that too.
      *
-     * @throws IllegalStateException if the node has no ring in time; the message says what it is waiting for
+     * @throws IllegalStateException if the node is closed, or has no ring in time; the message and the log say what it is waiting for
      */
     public void awaitServing(int seconds) {
-        awaitThat("has no ring", seconds, () -> rings.service().state().ring().isPresent());
-        awaitBriefly(Math.min(seconds, DEFINITION_SECONDS), replication::areKeyspacesOpen);
-    }
-
-    /** What has not happened in time shows as a problem, and does not keep the node from serving otherwise. */
-    private void awaitBriefly(int seconds, BooleanSupplier condition) {
-        long endNanos = runtime.time().nanos() + TimeUnit.SECONDS.toNanos(seconds);
-        LoopThread.await(
-                loop.when(() -> condition.getAsBoolean() || runtime.time().nanos() - endNanos >= 0));
+        waits.require(
+                "has no ring", seconds, () -> rings.service().state().ring().isPresent());
+        waits.allow(Math.min(seconds, DEFINITION_SECONDS), replication::areKeyspacesOpen);
     }
 
     /** Waits until the given number of members, including this one, are up and have announced a ring. */
     public void awaitMembersUp(int count, int seconds) {
-        awaitThat(
+        waits.require(
                 "does not see " + count + " members up",
                 seconds,
                 () -> membership.members().stream()
@@ -457,19 +453,6 @@ public final class AnnulusNode implements AutoCloseable {
                                         && view.member().ringEpoch() > 0)
                                 .count()
                         >= count);
-    }
-
-    private void awaitThat(String otherwise, int seconds, BooleanSupplier condition) {
-        CompletableFuture<String> met = loop.when(condition);
-        try {
-            LoopThread.await(met, seconds, "the node " + otherwise + " within " + seconds + " s");
-        } catch (IllegalStateException e) {
-            throw new IllegalStateException(
-                    e.getMessage() + ": " + rings.service().state().explanation() + "; members " + membership.members(),
-                    e);
-        } finally {
-            met.cancel(false);
-        }
     }
 
     @Override

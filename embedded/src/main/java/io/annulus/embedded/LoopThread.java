@@ -69,16 +69,13 @@ final class LoopThread {
     }
 
     static <T> T await(CompletableFuture<T> done) {
-        return await(done, LIMIT_SECONDS, "the node's loop did not answer within " + LIMIT_SECONDS + " s");
-    }
 
-    static <T> T await(CompletableFuture<T> done, int seconds, String otherwise) {
         try {
-            return Waits.get(done, TimeUnit.SECONDS.toMillis(seconds));
+            return Waits.get(done, TimeUnit.SECONDS.toMillis(LIMIT_SECONDS));
         } catch (ExecutionException e) {
             throw new IllegalStateException(LoopCall.reason(e.getCause()), e.getCause());
         } catch (TimeoutException e) {
-            throw new IllegalStateException(otherwise, e);
+            throw new IllegalStateException("the node's loop did not answer within " + LIMIT_SECONDS + " s", e);
         }
     }
 }

@@ -62,12 +62,23 @@ public final class AnnulusAutoConfiguration {
         int seconds = (int) StarterProperties.of(environment).startTimeout().toSeconds();
         AnnulusNode node = config.start();
         try {
-            node.awaitServing(seconds);
+            awaitServingOrShutdown(node, seconds);
             return node;
         } catch (RuntimeException e) {
             try (node) {
                 throw e;
             }
+        }
+    }
+
+    /** Spring's own shutdown hook waits for the start to end. Adding or removing a hook throws during a shutdown, which also ends the start. */
+    private static void awaitServingOrShutdown(AnnulusNode node, int seconds) {
+        Thread hook = new Thread(node::close, "kv-start-shutdown");
+        Runtime.getRuntime().addShutdownHook(hook);
+        try {
+            node.awaitServing(seconds);
+        } finally {
+            Runtime.getRuntime().removeShutdownHook(hook);
         }
     }
 
