@@ -73,7 +73,7 @@ groups:
         expr: annulus_members{status="down"} > 0
         for: 15m
         labels: {severity: warning}
-        annotations: {summary: "{{ $labels.instance }} has seen members down for 15 minutes", mend: "Start them, or replace them with kv:replace.", runbook: docs/runbooks/node-lost.md}
+        annotations: {summary: "{{ $labels.instance }} has seen members down for 15 minutes", mend: "Start them. If they are permanently lost, kv:doctor says what to do.", runbook: docs/runbooks/node-lost.md}
       - alert: AnnulusRingsDiffer
         expr: >-
           max by (job, cluster_name, own_region) (annulus_ring_epoch * on (job, instance) group_left (cluster_name, own_region) annulus_info)

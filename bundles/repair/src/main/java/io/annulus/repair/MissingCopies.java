@@ -8,6 +8,7 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
+import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
 import java.util.Optional;
@@ -44,6 +45,14 @@ final class MissingCopies {
         return problems;
     }
 
+    private static String advice(Ring ring, List<NodeId> idle) {
+        List<NodeId> disposable = new Disposables(ring.agreed())
+                .all().stream().map(Disposables.Entry::node).toList();
+        return disposable.containsAll(idle)
+                ? "They join by themselves. Run kv:status on them to see what they are waiting for."
+                : "Add them with kv:join, or set weight = 0 on nodes that are only clients.";
+    }
+
     private Optional<Problem> problemOf(Ring ring) {
         List<NodeId> members = ring.members().stream().map(RingMember::node).toList();
         List<NodeId> idle = environment.membership().members().stream()
@@ -60,11 +69,10 @@ final class MissingCopies {
                 .map(keyspace -> ring.alteredQuorum(keyspace.name()).orElseGet(() -> RingKeyspaces.quorumOf(keyspace)))
                 .filter(quorum -> quorum.copies() > ring.owningMembers())
                 .findFirst()
-                .map(
-                        quorum -> Problem.degraded(
-                                "copies",
-                                "Keyspace '" + quorum.keyspace() + "' has " + ring.owningMembers() + " of its "
-                                        + quorum.copies() + " replicas, although " + idle
-                                        + " run outside the ring. Add them with kv:join, or set weight = 0 on nodes that are only clients."));
+                .map(quorum -> Problem.degraded(
+                        "copies",
+                        "Keyspace '" + quorum.keyspace() + "' has " + ring.owningMembers() + " of its "
+                                + quorum.copies() + " replicas, although " + idle
+                                + " run outside the ring. " + advice(ring, idle)));
     }
 }

@@ -8,6 +8,7 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.spi.consensus.ForeignHolders;
+import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.Leavers;
@@ -77,13 +78,7 @@ final class DisposableRemoval {
                 .collect(Collectors.partitioningBy(
                         member -> needed.contains(member.storeId()),
                         Collectors.mapping(RingMember::node, Collectors.toList())));
-        problems = byNeed.get(true).isEmpty()
-                ? List.of()
-                : List.of(
-                        Problem.degraded(
-                                DisposableSelf.PROBLEM,
-                                "The disposable members " + byNeed.get(true)
-                                        + " are down, and are not removed because some arcs have no majority without them. Start them, or accept the loss with kv:recover."));
+        report(ring, byNeed.get(true));
         if (isVoting
                 || formation.votesOnlyOnRequest() && ring.owningMembers() == 1
                 || formation.state().standing() == RingState.Standing.CONFLICT) {
@@ -102,6 +97,22 @@ final class DisposableRemoval {
                             "Removing the disposable members {}, which have gone without a handover.",
                             byNeed.get(false)));
         }
+    }
+
+    private void report(EvenRing ring, List<NodeId> needed) {
+        if (needed.isEmpty()) {
+            problems = List.of();
+            return;
+        }
+        Problem problem = Problem.degraded(
+                DisposableSelf.PROBLEM,
+                "The disposable members " + needed
+                        + " are down, and are not removed because some arcs have no majority without them. Start them, or fix the network. "
+                        + LossAdvice.of(ring, peers.membership().members()).text());
+        if (!problems.contains(problem)) {
+            LOG.warn(problem.message());
+        }
+        problems = List.of(problem);
     }
 
     /** A node that sees no majority may itself be cut off, so its count begins again. */

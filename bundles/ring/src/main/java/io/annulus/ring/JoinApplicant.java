@@ -7,8 +7,10 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.storage.StorageEngine;
+import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.loop.Ticks;
 import io.annulus.spi.ring.Joining;
+import io.annulus.support.peer.Majority;
 import io.annulus.support.peer.Peers;
 import java.util.ArrayList;
 import java.util.List;
@@ -151,8 +153,13 @@ final class JoinApplicant {
         }
         if (reason == JoinReason.SEED
                 && !Progress.concerned(ring.value()).stream().allMatch(peers::isReachable)) {
-            return Optional.of("A member is down. Start it, replace it with kv:replace, or add this node with kv:join.")
-                    .filter(any -> ++waitedSeconds > GRACE_SECONDS);
+            return ++waitedSeconds > GRACE_SECONDS
+                    ? Optional.of("A member is down. Start it"
+                            + (Majority.among(ring.voters(), peers::isReachable)
+                                    ? ", or add this node with kv:join. "
+                                    : ". ")
+                            + LossAdvice.of(ring, peers.membership().members()).text())
+                    : Optional.empty();
         }
         if (reason == JoinReason.AUTO && mark.isSet()) {
             return Optional.of(

@@ -5,6 +5,7 @@ import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Sender;
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.Disposables;
 import java.util.List;
 import java.util.Set;
 
@@ -16,14 +17,21 @@ import java.util.Set;
  */
 final class LostDirectories {
 
-    static final String REFUSAL =
-            "kv:recover gave up this data directory, so its data may contradict the cluster's, and the node serves nothing."
-                    + " Stop it, start it on an empty data directory, and add it with kv:join.";
-
     private static final String PREFIX = "given-up/";
     private static final String RECOVERED = "recovered";
 
     private LostDirectories() {}
+
+    /** Why a node on one of them does not serve. The ring does not record which directories an {@link EmptyStart} gave up. */
+    static String refusal(RingValue ring) {
+        String cause = EmptyStart.notice(ring.agreed()).isPresent()
+                ? "The cluster started empty or was recovered without this data directory"
+                : "kv:recover gave up this data directory";
+        return cause + ", so its data may contradict the cluster's, and the node serves nothing. "
+                + (new Disposables(ring.agreed()).all().isEmpty()
+                        ? "Stop it, start it on an empty data directory, and add it with kv:join."
+                        : "Stop it, and start it on an empty data directory. A disposable node then joins by itself.");
+    }
 
     /** The same epoch, with the directories of some members given up. */
     static RingValue with(RingValue ring, Set<NodeId> lost) {
@@ -87,7 +95,7 @@ final class LostDirectories {
                 .ifPresent(member -> {
                     throw new IllegalArgumentException(
                             member.node()
-                                    + " runs on a data directory that kv:recover gave up. Nothing was changed. Start it on an empty data directory.");
+                                    + " runs on a data directory that the cluster gave up. Nothing was changed. Start it on an empty data directory.");
                 });
     }
 

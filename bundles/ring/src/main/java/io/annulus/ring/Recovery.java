@@ -12,6 +12,7 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.ring.vote.Electorate;
 import io.annulus.spi.consensus.ForeignHolders;
+import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.support.loop.Completions;
 import io.annulus.support.peer.Majority;
@@ -142,7 +143,7 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
         int present = voters.electors().size() - lost.size();
         if (present >= voters.majority()) {
             throw new IllegalStateException("The ring needs no recovery: " + present + " of its "
-                    + voters.electors().size() + " voters are up. Use kv:replace or kv:remove for a dead member.");
+                    + voters.electors().size() + " voters are up. " + advice(ring));
         }
         requireLeastSurvivor(ring);
         Set<Long> dead = ring.dead();
@@ -150,6 +151,10 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
                 .filter(voter -> !dead.contains(voter.storeId()))
                 .map(voter -> giveUp(voter, ring))
                 .toList();
+    }
+
+    private String advice(RingValue ring) {
+        return LossAdvice.of(new EvenRing(ring), membership.members()).text();
     }
 
     private Optional<NodeId> leastPresent(RingValue ring, Stream<RingMember> members) {
@@ -167,8 +172,7 @@ record Recovery(Membership membership, RingFormation formation, Agreement agreem
                         .filter(any -> !lostDisposables(ring).isEmpty()))
                 .orElseThrow(() -> new IllegalStateException(
                         "No member is running on the data directory recorded in the ring, so there is nothing to"
-                                + " recover from. Start such a member, or restore all nodes from snapshots with kv:restore"
-                                + " --all-nodes."));
+                                + " recover from. Start such a member. " + advice(ring)));
         if (!least.equals(membership.self().node())) {
             throw new IllegalStateException(
                     "Run kv:recover on " + least + ", the first member that is up. Nothing was changed.");

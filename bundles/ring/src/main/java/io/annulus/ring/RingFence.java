@@ -182,7 +182,7 @@ final class RingFence {
             return Optional.of(DISCARDED);
         }
         if (excluding.isPresent() || excludesThisNode(used)) {
-            return Optional.of(LostDirectories.REFUSAL);
+            return Optional.of(LostDirectories.refusal(excluding.orElse(used)));
         }
         return doubted.filter(node -> directory.isRestorePending()
                         && membership

@@ -7,6 +7,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.ring.vote.Electorate;
+import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.ring.Leavers;
 import java.util.List;
 import java.util.Map;
@@ -14,12 +15,16 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * Reports a job that makes no progress, a ring that cannot change because no majority of its voters is reachable, and one that
  * has outgrown the transport. Every node checks for itself. The event loop calls {@link #check} once a second; any thread reads {@link #problems}.
  */
 final class RingHealth {
+
+    private static final Logger LOG = LoggerFactory.getLogger(RingHealth.class);
 
     private static final String NO_AGREEMENT = "the voters have not agreed on its next step";
 
@@ -62,8 +67,10 @@ final class RingHealth {
     void check(EvenRing ring, Electorate voters) {
         boolean followsJobs = ring.members().size() <= MOST_FOLLOWERS
                 || voters.names(membership.self().node());
-        Stream<Problem> ofChanges =
-                Stream.concat(voters(voters).stream(), followsJobs ? job(ring).stream() : Stream.empty());
+        Optional<Problem> ofVoters = voters(ring, voters);
+        ofVoters.filter(problem -> !problems.contains(problem))
+                .ifPresent(problem -> LOG.warn("Too few voters are up, so {}", problem.message()));
+        Stream<Problem> ofChanges = Stream.concat(ofVoters.stream(), followsJobs ? job(ring).stream() : Stream.empty());
         Stream<Problem> ofSize = messenger.shortagesFor(ring.members().size()).stream()
                 .map(shortage -> Problem.degraded(Problem.RING_SIZE, shortage));
         problems = Stream.of(ofChanges, leavers(ring).stream(), ofSize)
@@ -84,7 +91,7 @@ final class RingHealth {
                         "a decommissioned node is down before its job has ended: " + LeaveSteps.waitingFor(down)));
     }
 
-    private Optional<Problem> voters(Electorate electorate) {
+    private Optional<Problem> voters(EvenRing ring, Electorate electorate) {
         Whereabouts whereabouts = new Whereabouts(membership);
         List<NodeId> missing = electorate.electors().stream()
                 .filter(voter -> !whereabouts.isPresent(voter))
@@ -107,7 +114,7 @@ final class RingHealth {
                                 ? ""
                                 : "; start " + byDown.get(true) + ", or fix the network connection to them")
                         + (byDown.get(false).isEmpty() ? "" : "; restore the data directories of " + byDown.get(false))
-                        + "; if they are permanently lost, use kv:recover (docs/runbooks/voters-lost.md)"));
+                        + ". " + LossAdvice.of(ring, membership.members()).text()));
     }
 
     private Optional<Problem> job(EvenRing ring) {

@@ -66,7 +66,7 @@ public final class HintProgress {
         String advice = mark.isUp()
                 ? "The node is up but does not accept hints."
                         + " Run kv:doctor on it, and check that it has free disk space and all keyspaces."
-                : "The node is down. Start it, or replace it with kv:replace.";
+                : "The node is down. Start it. If it is permanently lost, kv:doctor says what to do.";
         return Optional.of(Problem.degraded(
                 Problem.HINTS,
                 "Hinted handoff to " + owner + " has made no progress for " + seconds + " s, with " + hints.records()

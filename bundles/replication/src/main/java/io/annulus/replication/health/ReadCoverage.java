@@ -10,6 +10,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.health.Owners;
 import java.util.Comparator;
 import java.util.List;
@@ -28,7 +29,12 @@ final class ReadCoverage {
     private static final int MAX_SAMPLE_BITS = 10;
 
     /** All that the verdict depends on. */
-    private record Facts(Ring ring, List<KeyspaceSettings> keyspaces, Set<NodeId> down, Set<NodeId> notAdmitted) {}
+    private record Facts(
+            Ring ring,
+            List<KeyspaceSettings> keyspaces,
+            Set<NodeId> down,
+            Set<NodeId> notAdmitted,
+            LossAdvice advice) {}
 
     private record Verdict(Facts facts, Optional<Problem> problem) {}
 
@@ -48,7 +54,12 @@ final class ReadCoverage {
         if (owners.down().isEmpty() && owners.notAdmitted().isEmpty()) {
             return Optional.empty();
         }
-        Facts facts = new Facts(ring.get(), annulus.keyspaces(), owners.down(), owners.notAdmitted());
+        Facts facts = new Facts(
+                ring.get(),
+                annulus.keyspaces(),
+                owners.down(),
+                owners.notAdmitted(),
+                LossAdvice.of(ring.get(), annulus.members()));
         Verdict verdict =
                 last.filter(known -> known.facts().equals(facts)).orElseGet(() -> new Verdict(facts, judge(facts)));
         last = Optional.of(verdict);
@@ -74,7 +85,8 @@ final class ReadCoverage {
                 + worst.keyspace() + (affected > 1 ? " and in " + (affected - 1) + " more keyspaces" : "") + "."
                 + (facts.down().isEmpty()
                         ? ""
-                        : " Owners " + facts.down() + " are down. Start them, or replace them with kv:replace.")
+                        : " Owners " + facts.down() + " are down. Start them, or fix the network. "
+                                + facts.advice().text())
                 + (facts.notAdmitted().isEmpty()
                         ? ""
                         : " Owners " + facts.notAdmitted()

@@ -123,6 +123,9 @@ final class BreakWait {
         boolean areUp = unaware.filter(
                         all -> all.stream().allMatch(other -> node.membership().statusOf(other) != MemberStatus.DOWN))
                 .isPresent();
+        boolean mayReturn = unaware.map(all ->
+                        ring.members().stream().anyMatch(member -> !ring.isDead(member) && all.contains(member.node())))
+                .orElse(false);
         String who = unaware.map(all -> all.stream().limit(NAMED_NODES).toList()
                         + (all.size() > NAMED_NODES ? " and " + (all.size() - NAMED_NODES) + " more nodes" : ""))
                 .orElse("any node");
@@ -131,7 +134,7 @@ final class BreakWait {
                 "A truncation, drop, restore or accepted loss has erased leases that " + who
                         + " may still hold. New holders wait for up to "
                         + (TimeUnit.NANOSECONDS.toMinutes(leftNanos) + 1)
-                        + " min. Start or reconnect the missing nodes. If they are stopped for certain, run"
-                        + " kv:repair --holders-stopped."));
+                        + " min. " + (mayReturn ? "Start or reconnect the missing members. " : "")
+                        + "If the missing nodes are stopped for certain, kv:repair --holders-stopped ends the wait."));
     }
 }

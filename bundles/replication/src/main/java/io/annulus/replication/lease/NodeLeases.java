@@ -265,13 +265,32 @@ public final class NodeLeases {
                 .anyMatch(ring -> ring.members().stream().anyMatch(node::isSelf));
     }
 
+    private static Optional<Obstacle> foreignHolder(Ring ring, String keyspace) {
+        return new ForeignHolders(ring.agreed())
+                .of(keyspace)
+                .map(who -> new Obstacle(
+                        Obstacle.Kind.HOLDER,
+                        "No lease is granted, because one may still be held and renewed at " + who
+                                + ". Stop those nodes and their clients, then run kv:repair --holders-stopped."));
+    }
+
+    /** A ring without holders may never use a lease, so it reports no obstacle until one is requested. */
+    private static boolean hasHolders(Ring ring) {
+        return new Holders(ring.agreed()).nodes().filter(List::isEmpty).isEmpty();
+    }
+
+    private Optional<Obstacle> anyForeignHolder(Ring ring) {
+        return !hasHolders(ring)
+                ? Optional.empty()
+                : linearizable().stream()
+                        .flatMap(keyspace -> foreignHolder(ring, keyspace).stream())
+                        .findFirst();
+    }
+
     private Optional<Obstacle> earlierHolder(Ring ring, Name name) {
-        Optional<String> foreign = new ForeignHolders(ring.agreed()).of(name.keyspace());
+        Optional<Obstacle> foreign = foreignHolder(ring, name.keyspace());
         if (foreign.isPresent()) {
-            return Optional.of(new Obstacle(
-                    Obstacle.Kind.HOLDER,
-                    "No lease is granted, because one may still be held and renewed at " + foreign.get()
-                            + ". Stop those nodes and their clients, then run kv:repair --holders-stopped."));
+            return foreign;
         }
         if (copy.isWaiting()) {
             return Optional.of(COPIED);
@@ -345,10 +364,14 @@ public final class NodeLeases {
             }
             tokens.tick(ring);
             goneHolders.tick(ring);
-            clear(ring);
+            Optional<Obstacle> wait = clear(ring).filter(found -> !found.isBrief());
             Optional<Obstacle> obstacle = heldBack.flatMap(name -> earlierHolder(ring, name));
             heldBack = heldBack.filter(any -> obstacle.isPresent());
-            problems = obstacle.map(found -> Problem.degraded(PROBLEM, found.why())).stream()
+            problems = obstacle
+                    .or(() -> anyForeignHolder(ring))
+                    .or(() -> wait)
+                    .map(found -> Problem.degraded(PROBLEM, found.why()))
+                    .stream()
                     .toList();
         });
     }
@@ -366,22 +389,24 @@ public final class NodeLeases {
         return linearizable().stream().mapToLong(breaks::lastOf).max().orElse(0);
     }
 
-    /** Has the ring record that the wait is over for all leases, so that a node that starts later does not wait again. */
-    private void clear(Ring ring) {
+    /** Has the ring record that the wait is over for all leases, so that a node that starts later does not wait again. Returns what delays that. */
+    private Optional<Obstacle> clear(Ring ring) {
         LeaseBreaks breaks = new LeaseBreaks(ring.agreed());
         long epoch = lastBreak(breaks);
         if (epoch <= breaks.clearEpoch() || breakWait.nanosSince(ring, epoch).isEmpty() || copy.isWaiting()) {
-            return;
+            return Optional.empty();
         }
         Holders holders = new Holders(ring.agreed());
         boolean isInCharge = ring.voters().stream().anyMatch(node::isSelf)
                 || holders.nodes().orElse(List.of()).contains(node.self());
-        if (isInCharge
-                && breakWait
-                        .obstacle(ring, epoch, holders.longestMinutesAt(epoch))
-                        .isEmpty()) {
+        if (!isInCharge) {
+            return Optional.empty();
+        }
+        Optional<Obstacle> obstacle = breakWait.obstacle(ring, epoch, holders.longestMinutesAt(epoch));
+        if (obstacle.isEmpty()) {
             vote.proposeUnasked(before -> cleared(before, epoch));
         }
+        return obstacle.filter(any -> hasHolders(ring));
     }
 
     /** Also takes nodes off the list that have been down for longer than any allowance, or every later break would wait for them. */

@@ -8,6 +8,7 @@ import io.annulus.api.ring.Topology;
 import io.annulus.shell.CommandException;
 import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
+import io.annulus.support.config.keys.TransportKeys;
 import io.annulus.support.json.Json;
 import java.io.PrintStream;
 import java.util.LinkedHashMap;
@@ -35,18 +36,19 @@ public final class RecoverCommand extends ListAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
-        if (confirm != null && !confirm.equals(node.await(Network.class).clusterName())) {
+        String name = node.await(Network.class).clusterName();
+        if (confirm != null && !confirm.equals(name)) {
             throw new CommandException(
                     "'" + confirm + "' is not the name of this cluster. Nothing was changed. The name is"
-                            + " cluster.name in etc/annulus.transport.cfg.");
+                            + " the setting cluster.name (default: " + TransportKeys.CLUSTER_NAME.defaultText()
+                            + "), and kv:recover without --confirm prints it.");
         }
         RecoveryPlan plan = Jobs.ask(node, Topology::planRecovery);
         Map<String, Object> fields = fields(plan);
         if (!json) {
             print(out, plan);
         }
-        String next =
-                "Nothing was changed. If these nodes are permanently lost, run kv:recover --confirm CLUSTER_NAME.";
+        String next = "Nothing was changed. If these nodes are permanently lost, run kv:recover --confirm " + name;
         if (confirm != null) {
             RingJob job = Jobs.ask(node, topology -> topology.recover(plan));
             fields.put("job", Jobs.fields(job));

@@ -12,6 +12,8 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.shell.Spans;
 import io.annulus.shell.doctor.Check.Fault;
 import io.annulus.spi.health.HealthVerdict;
+import io.annulus.spi.health.LossAdvice;
+import io.annulus.spi.ring.Disposables;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -107,11 +109,17 @@ final class ClusterChecks {
     private static Stream<Fault> membersDown(Patient patient) {
         return of(patient)
                 .flatMap(annulus -> annulus.members().stream().filter(view -> isMissed(annulus, view)))
-                .flatMap(
-                        view -> Fault.warning(
-                                view.member().node() + " has been silent for " + view.silentMillis() / 1_000 + " s",
-                                "Its replicas are unavailable, and the tombstones of its arcs cannot be purged until it returns.",
-                                "Start the node or fix the network. If the node is lost for good, run kv:replace or kv:remove."));
+                .flatMap(view -> Fault.warning(
+                        view.member().node() + " has been silent for " + view.silentMillis() / 1_000 + " s",
+                        "Its replicas are unavailable, and the tombstones of its arcs cannot be purged until it returns.",
+                        "Start the node or fix the network. " + lossAdvice(patient)));
+    }
+
+    private static String lossAdvice(Patient patient) {
+        return patient.annulus()
+                .flatMap(annulus -> annulus.ring().ring().map(ring -> LossAdvice.of(ring, annulus.members())
+                        .text()))
+                .orElse("");
     }
 
     private static Stream<Fault> maintenance(Patient patient) {
@@ -158,7 +166,9 @@ final class ClusterChecks {
                             "keyspace " + keyspace.name() + " has replication factor " + keyspace.copies()
                                     + ", but only " + owners + (owners == 1 ? " node owns" : " nodes own") + " data",
                             "Keys have fewer replicas than configured, and quorums are calculated from the smaller number.",
-                            "Add nodes, and run kv:join on each of them.");
+                            new Disposables(ring.agreed()).all().isEmpty()
+                                    ? "Add nodes, and run kv:join on each of them."
+                                    : "Start more instances. Disposable nodes join by themselves.");
         });
     }
 
@@ -205,7 +215,7 @@ final class ClusterChecks {
                             "this node holds " + Spans.size(kept.bytes()) + " of hints for " + entry.getKey()
                                     + ", and the oldest is more than an hour old",
                             "Writes beyond max.optional.hint.bytes or max.hint.hours are left to the journal, and at max.hint.bytes stand-ins refuse writes.",
-                            "Start that node, or replace it with kv:replace.");
+                            "Start that node. " + lossAdvice(patient));
                 });
     }
 

@@ -33,8 +33,9 @@ final class ConfigurationChecks {
     private static Stream<Fault> host(Patient patient) {
         ConfigurationFile node = patient.node();
         boolean isLocal = isLoopback(hostOf(node));
-        boolean hasRemote = seedsOf(node).stream().anyMatch(seed -> !isLoopback(seed.host()));
-        return !isLocal || !hasRemote
+        return !isLocal
+                        || seedsOf(node).stream()
+                                .allMatch(seed -> isLoopback(seed.host()) || resolvesToLoopback(patient, seed))
                 ? Stream.empty()
                 : Fault.error(
                         node.place("host") + " is " + hostOf(node) + ", and the seeds are on other machines",
@@ -96,7 +97,15 @@ final class ConfigurationChecks {
         return node.get(NodeKeys.PORT).orElse(NodeKeys.PORT.defaultValue());
     }
 
+    private static boolean resolvesToLoopback(Patient patient, Endpoint seed) {
+        List<String> addresses = patient.host().addresses(seed.host());
+        return !addresses.isEmpty() && addresses.stream().allMatch(ConfigurationChecks::isLoopback);
+    }
+
     private static boolean isLoopback(String host) {
-        return host.startsWith("127.") || host.equalsIgnoreCase("localhost") || host.equals("::1");
+        return host.startsWith("127.")
+                || host.equalsIgnoreCase("localhost")
+                || host.equals("::1")
+                || host.equals("0:0:0:0:0:0:0:1");
     }
 }

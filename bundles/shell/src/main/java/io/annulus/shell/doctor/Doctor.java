@@ -34,6 +34,7 @@ public final class Doctor {
             "shared-memory",
             "term-length",
             "receive-windows",
+            "copies",
             "host",
             "port",
             "cluster-key",

@@ -34,6 +34,9 @@ public interface Host {
     /** Names of the files in a directory, sorted; none when it cannot be read. */
     List<String> files(String directory);
 
+    /** The IP addresses of a host name or address; none if it does not resolve. It may wait for DNS. */
+    List<String> addresses(String name);
+
     /** Most bytes of the JVM's heap. */
     long maxHeapBytes();
 

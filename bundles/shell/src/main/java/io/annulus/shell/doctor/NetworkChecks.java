@@ -33,7 +33,7 @@ final class NetworkChecks {
     private static Stream<Fault> reach(Patient patient) {
         return patient.connections().peers().stream()
                 .filter(peer -> peer.sentMessages() >= ENOUGH_MESSAGES && peer.receivedMessages() == 0)
-                .filter(peer -> !isDown(patient, peer.peer()))
+                .filter(peer -> !isDown(patient, peer.peer()) && !isAlias(patient, peer.peer()))
                 .flatMap(peer -> Fault.error(
                         peer.sentMessages() + " " + peer.kind() + " messages were sent to " + peer.peer()
                                 + ", and none were received from it",
@@ -41,6 +41,22 @@ final class NetworkChecks {
                         "Allow UDP in both directions: to port " + peer.peer().port()
                                 + " on the peer, and to this node ("
                                 + patient.node().place("port") + ")."));
+    }
+
+    /** Whether it is another name of a known node, as a seed name is. The replies are counted under that node's own endpoint. */
+    private static boolean isAlias(Patient patient, Endpoint peer) {
+        List<Endpoint> known = patient.annulus().stream()
+                .flatMap(annulus -> annulus.members().stream())
+                .map(view -> view.member().endpoint())
+                .toList();
+        if (known.contains(peer)) {
+            return false;
+        }
+        List<String> addresses = patient.host().addresses(peer.host());
+        return known.stream()
+                .filter(node -> node.port() == peer.port())
+                .flatMap(node -> patient.host().addresses(node.host()).stream())
+                .anyMatch(addresses::contains);
     }
 
     /** Whom nobody hears is dead or cut off, and told of as such; others would vouch for whom this node alone does not hear. */

@@ -9,6 +9,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.Reader;
 import java.io.StringWriter;
+import java.net.InetAddress;
+import java.net.UnknownHostException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.MalformedInputException;
@@ -103,6 +105,17 @@ public final class SystemHost implements Host {
         try (Stream<Path> files = Files.list(Path.of(directory))) {
             return files.map(file -> file.getFileName().toString()).sorted().toList();
         } catch (IOException e) {
+            return List.of();
+        }
+    }
+
+    @Override
+    public List<String> addresses(String name) {
+        try {
+            return Stream.of(InetAddress.getAllByName(name))
+                    .map(InetAddress::getHostAddress)
+                    .toList();
+        } catch (UnknownHostException unresolved) {
             return List.of();
         }
     }

@@ -1,5 +1,6 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.admin.RecoveryPlan;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingJob;
@@ -31,6 +32,11 @@ final class FakeTopology implements Topology {
                 ? List.of()
                 : List.of(new Progress(new NodeId("n3"), 40, done, done << 20, done == 20 ? "n1 is slow" : ""));
         return new RingJob(id, List.of(changes), state, PACE, progress, explanation);
+    }
+
+    @Override
+    public CompletionStage<RecoveryPlan> planRecovery() {
+        return CompletableFuture.completedFuture(new RecoveryPlan(1, List.of(), List.of()));
     }
 
     @Override

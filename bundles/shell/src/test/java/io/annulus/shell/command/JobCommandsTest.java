@@ -31,6 +31,15 @@ class JobCommandsTest extends CommandFixture {
     }
 
     @Test
+    void recoverPrintsTheNameThatConfirmsIt() throws Exception {
+        RecoverCommand recover = new RecoverCommand();
+        recover.run(node.node(), out);
+        assertTrue(printed().endsWith("kv:recover --confirm annulus\n"), printed());
+        recover.confirm = "shop";
+        assertTrue(failure(() -> recover.run(node.node(), out)).contains("cluster.name (default: annulus)"));
+    }
+
+    @Test
     void anEmptyOrRefusedPlanIsNotCommitted() throws Exception {
         CommitCommand commit = new CommitCommand();
         assertTrue(failure(() -> commit.run(node.node(), out)).startsWith("Nothing is planned on this node"));

@@ -73,6 +73,25 @@ class DoctorTest {
     }
 
     @Test
+    void aNodeInMemoryIsNotToldToAddNodes() {
+        host.texts.put(NODE, "in.memory = true\n");
+        cluster.racks.subList(1, 3).clear();
+        assertEquals(List.of(), examine());
+    }
+
+    @Test
+    void aSeedNameIsJudgedByItsAddresses() {
+        host.texts.put(NODE, "seeds = peers:7800\n");
+        host.names.put("peers", List.of("127.0.0.1", "127.0.0.2"));
+        peers.add(new PeerTraffic(new Endpoint("peers", 7800), "control", 64, 3000, 0, 0, 0, 0, -1));
+        assertFound();
+
+        plant("host", () -> host.names.put("peers", List.of("192.0.2.1")));
+        planted.add("reach");
+        assertFound();
+    }
+
+    @Test
     void freeSpaceIsComparedWithTheReserveInForce() {
         host.usable.put("/data", 3L << 30);
         assertFound();

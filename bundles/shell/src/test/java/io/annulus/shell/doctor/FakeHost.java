@@ -31,6 +31,7 @@ public final class FakeHost implements Host {
 
     final List<SettingsNotices> notices = new ArrayList<>();
     final Map<String, Long> usable = new HashMap<>();
+    final Map<String, List<String>> names = new HashMap<>();
     long heap = 1L << 30;
     String fileSystem = "ext4";
     long syncMicros = 200;
@@ -78,6 +79,11 @@ public final class FakeHost implements Host {
                 .map(path -> path.substring(directory.length() + 1))
                 .sorted()
                 .toList();
+    }
+
+    @Override
+    public List<String> addresses(String name) {
+        return names.getOrDefault(name, List.of(name));
     }
 
     @Override

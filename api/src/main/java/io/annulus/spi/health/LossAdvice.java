@@ -1,0 +1,88 @@
+package io.annulus.spi.health;
+
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.ring.Movement;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.spi.ring.Disposables;
+import io.annulus.spi.ring.RingKeyspaces;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
+
+/**
+ * What to do about members that do not return. Problems, the log and the doctor take their advice from here, so that they agree. Immutable.
+ *
+ * @param running the store ids of the nodes that are not marked down
+ */
+public record LossAdvice(Ring ring, Set<Long> running) {
+
+    private static final String IF_LOST = "If members are permanently lost, ";
+    private static final String RECOVER = IF_LOST + "run kv:recover (docs/runbooks/voters-lost.md).";
+
+    public LossAdvice {
+        running = Set.copyOf(running);
+    }
+
+    public static LossAdvice of(Ring ring, List<MemberView> views) {
+        return new LossAdvice(
+                ring,
+                views.stream()
+                        .filter(view -> view.status() != MemberStatus.DOWN)
+                        .map(view -> view.member().storeId())
+                        .collect(Collectors.toSet()));
+    }
+
+    /** One sentence. It may look at every arc, so ask only when there is something to report. */
+    public String text() {
+        boolean areDisposable = areMissingDisposable();
+        if (hasMajority(ring.voters())) {
+            if (!areDisposable) {
+                return IF_LOST + "run kv:replace or kv:remove.";
+            }
+            return ownersOfArcs().allMatch(this::hasMajority)
+                    ? "Disposable members that do not return are removed automatically."
+                    : RECOVER;
+        }
+        if (ring.members().stream().anyMatch(this::isRunningOwner)
+                || areDisposable && ownersOfArcs().flatMap(List::stream).anyMatch(this::isRunningOwner)) {
+            return RECOVER;
+        }
+        return areDisposable
+                ? IF_LOST + "new instances start the cluster empty once the seeds no longer list the lost ones."
+                : IF_LOST + "restore all nodes from snapshots with kv:restore --all-nodes.";
+    }
+
+    private boolean areMissingDisposable() {
+        Disposables disposables = new Disposables(ring.agreed());
+        return !disposables.all().isEmpty()
+                && Stream.concat(ring.members().stream(), ring.targetMembers().stream())
+                        .filter(member -> !ring.isDead(member) && !running.contains(member.storeId()))
+                        .allMatch(member -> disposables.include(member.storeId()));
+    }
+
+    /** New owners count from the moment at which they serve reads. */
+    private Stream<List<RingMember>> ownersOfArcs() {
+        int bits = ring.finestArcBits();
+        boolean isSwitched = ring.movement()
+                .filter(move -> move.phase() == Movement.Phase.SWITCHED)
+                .isPresent();
+        return RingKeyspaces.of(ring).stream()
+                .flatMap(keyspace -> LongStream.range(0, 1L << bits)
+                        .mapToObj(arc -> ring.replicas(new Token(arc << (Long.SIZE - bits), 0), keyspace)))
+                .flatMap(replicas -> isSwitched ? replicas.write().stream() : Stream.of(replicas.read()))
+                .map(set -> set.list().owners());
+    }
+
+    private boolean hasMajority(List<RingMember> members) {
+        return 2 * members.stream().filter(this::isRunningOwner).count() > members.size();
+    }
+
+    private boolean isRunningOwner(RingMember member) {
+        return member.weight() > 0 && !ring.isDead(member) && running.contains(member.storeId());
+    }
+}
