@@ -89,6 +89,7 @@ public final class NodeRing {
         mover.start(() -> {
             disposable.tick();
             formation.ring().ifPresent(removal::tick);
+            formation.ring().ifPresent(ring -> restore.overtake(agreement, ring));
         });
         readmission.start(readmitSeconds);
         joins.start();

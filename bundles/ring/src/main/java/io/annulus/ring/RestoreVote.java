@@ -1,6 +1,7 @@
 package io.annulus.ring;
 
 import io.annulus.api.cluster.Membership;
+import io.annulus.api.ring.RingState;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
@@ -48,15 +49,28 @@ final class RestoreVote {
         long highest = membership.members().stream()
                 .mapToLong(view -> view.member().ringEpoch())
                 .reduce(latest.epoch(), Math::max);
-        long skipped = RingFacts.RECOVERY_EPOCHS + runtime.random().nextInt((int) RingFacts.RECOVERY_EPOCHS);
-        return Restores.resumed(latest, highest + skipped, runtime.clock().millis());
+        return Restores.resumed(latest, farAbove(highest), runtime.clock().millis());
+    }
+
+    private long farAbove(long epoch) {
+        return epoch + RingFacts.RECOVERY_EPOCHS + runtime.random().nextInt((int) RingFacts.RECOVERY_EPOCHS);
+    }
+
+    /** Skips epochs again for a discarded ring that turned up after the first vote. Call it once a second. */
+    void overtake(Agreement agreement, EvenRing ring) {
+        long discarded = formation.fence().discardedEpoch();
+        if (discarded > ring.epoch()
+                && !isProposing
+                && formation.state().standing() != RingState.Standing.CONFLICT
+                && !formation.votesOnlyOnRequest()) {
+            agreement.takeFrom(ring, value -> Restores.extended(value, farAbove(discarded)), proposal());
+        }
     }
 
     /** The latest ring may have the record before it is in use. */
     private boolean isMissingIn(RingValue latest) {
         return formation.directoryCheck().isRestorePending()
-                && Restores.of(latest)
-                        .equals(Restores.of(formation.ring().orElseThrow().value()));
+                && !Restores.differ(latest, formation.ring().orElseThrow().value());
     }
 
     private void look(Agreement agreement) {
@@ -66,11 +80,15 @@ final class RestoreVote {
         if (isProposing || formation.directoryCheck().isChecking() || !isVoter && ++looks < VOTERS_FIRST) {
             return;
         }
+        agreement.take(this::step, proposal());
+    }
+
+    private Completion<RingValue> proposal() {
         isProposing = true;
-        agreement.take(this::step, Completion.of(ring -> isProposing = false, failure -> {
+        return Completion.of(ring -> isProposing = false, failure -> {
             LOG.debug("A vote on the restore did not change the ring: {}", failure.getMessage());
             isProposing = false;
-        }));
+        });
     }
 
     private RingValue step(RingValue base) {

@@ -46,6 +46,18 @@ record Restores(NavigableMap<Long, Fork> forks) {
         return ring.at(epoch, ring.level()).with(values);
     }
 
+    /** A ring at a later epoch, whose last restore also discards the epochs up to that one. */
+    static RingValue extended(RingValue ring, long epoch) {
+        Map.Entry<Long, Fork> last = of(ring).forks.lastEntry();
+        return ring.at(epoch, ring.level())
+                .with(ring.agreed().with(PREFIX + last.getKey(), last.getValue().restoredEpoch() + " " + epoch));
+    }
+
+    /** Whether two rings follow different restores. */
+    static boolean differ(RingValue one, RingValue other) {
+        return of(one).lastId() != of(other).lastId();
+    }
+
     /** Whether a ring is of a branch that these restores have left. */
     boolean discard(RingValue ring) {
         Restores known = of(ring);

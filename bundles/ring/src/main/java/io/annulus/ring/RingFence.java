@@ -43,6 +43,7 @@ final class RingFence {
     private Optional<EvenRing> restored = Optional.empty();
 
     private boolean lacksArcs;
+    private long discardedEpoch;
 
     RingFence(DirectoryGuard directory, Membership membership) {
         this.directory = directory;
@@ -87,6 +88,10 @@ final class RingFence {
             return Action.ADOPT;
         }
         Action byOrder = byOrder(from, received, own);
+        boolean hasLaterId = restores.lastId() > Restores.of(own).lastId();
+        if (byOrder == Action.CORRECT && !hasLaterId) {
+            discardedEpoch = Math.max(discardedEpoch, received.epoch());
+        }
         if (byOrder != Action.ADOPT) {
             return byOrder;
         }
@@ -99,8 +104,18 @@ final class RingFence {
         if (!restores.discard(own) || staysOwner && received.epoch() > own.epoch()) {
             return Action.ADOPT;
         }
-        directory.discard();
+        if (directory.isRestorePending() && hasLaterId) {
+            // This node was restored too, and follows once that ring has overtaken its own.
+            doubted = Optional.of(from.node());
+        } else {
+            directory.discard();
+        }
         return Action.IGNORE;
+    }
+
+    /** The highest epoch of a received ring that this node's ring has discarded. */
+    long discardedEpoch() {
+        return discardedEpoch;
     }
 
     /**
@@ -168,9 +183,7 @@ final class RingFence {
                 lacksArcs = true;
                 directory.renewId(MissedGains.EXPLANATION);
             }
-        } else if (Restores.of(next.value()).lastId()
-                        != Restores.of(used.value()).lastId()
-                && !owns(next.value(), self)) {
+        } else if (Restores.differ(next.value(), used.value()) && !owns(next.value(), self)) {
             directory.noteMissedRestore();
         }
         return !lacksArcs || directory.isIdStored();

@@ -405,8 +405,7 @@ final class RingFormation implements RingService {
     }
 
     private void use(EvenRing next) {
-        if (ring.filter(used -> !Restores.of(used.value()).equals(Restores.of(next.value())))
-                .isPresent()) {
+        if (ring.filter(used -> Restores.differ(used.value(), next.value())).isPresent()) {
             directory.endRestore();
         }
         directory.use(StandingCheck.facts(settings.node(), next.value()));
@@ -453,6 +452,10 @@ final class RingFormation implements RingService {
     /** What other nodes have said of their feature levels. */
     SupportedLevels levels() {
         return levels;
+    }
+
+    RingFence fence() {
+        return fence;
     }
 
     /** Where the members are now. */

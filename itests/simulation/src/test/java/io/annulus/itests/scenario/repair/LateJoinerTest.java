@@ -361,6 +361,35 @@ class LateJoinerTest {
         assertRefused(4);
     }
 
+    /** An epoch that stays ahead would also keep the owners of old snapshots from confirming their ring. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void theRingOvertakesAClientThatKnowsAnotherRestore(boolean isRestoredToo) {
+        List<Runnable> old = keptSnapshots();
+        for (int i = 0; i < 2; i++) {
+            restore();
+            nodes.backUp();
+        }
+        nodes.add(0, IntStream.of(1, 2, 3));
+        nodes.awaitSteady();
+        long epoch = nodes.ring(4).epoch();
+        nodes.node(4).store().backUp();
+        nodes.node(4).stop();
+        old.forEach(Runnable::run);
+        restore();
+        assertTrue(nodes.ring(1).epoch() < epoch);
+
+        if (isRestoredToo) {
+            nodes.node(4).restore();
+            nodes.node(4).store().declareLatest();
+        }
+        nodes.node(4).restart();
+
+        assertRestored();
+        assertEquals(isRestoredToo ? Standing.CLIENT : Standing.CONFLICT, nodes.standing(4));
+        assertTrue(nodes.ring(1).epoch() > epoch);
+    }
+
     private List<Runnable> keptSnapshots() {
         return IntStream.of(1, 2, 3)
                 .mapToObj(i -> nodes.node(i).store().keepBackup())
