@@ -252,7 +252,7 @@ final class Redeploys {
     }
 
     private boolean heal() {
-        nodes.restartFailed(region);
+        stage.regions.forEach(nodes::restartFailed);
         return reach.test("the disposable members to heal", () -> {
             nodes.rescue(region);
             new Decisions(stage).take(region);
