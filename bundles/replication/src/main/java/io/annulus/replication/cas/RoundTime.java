@@ -16,6 +16,9 @@ import java.util.List;
 /** What expiry asks of the rounds of one key. Commands that need a confirmed time wait a moment for one, and are then refused. Event loop only. */
 record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
 
+    /** The clocks that confirm a time may be so far apart. */
+    private static final int SPREAD_TOLERANCES = 10;
+
     /** Without a confirmed time, no round may set or judge an expiry. */
     boolean mayJudge(List<AcceptorState> states, Collection<Pending> waiting) {
         if (node.time().isConfirmed()) {
@@ -29,8 +32,15 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
         return blocked.isEmpty();
     }
 
-    /** Under a greatest TTL a record goes by the time of its last round, so that must be right. Refuses the values that would live too long. */
+    /**
+     * A lease's token comes from the time of its round, and under a greatest TTL a record goes by that time, so it must be right. Refuses the values that
+     * would live too long.
+     */
     boolean mayPrepare(Collection<Pending> waiting) {
+        if (Claims.isLeaseKey(key) && !isClockConfirmed()) {
+            refuseOverdue(List.copyOf(waiting));
+            return false;
+        }
         MaxTtl maxTtl = keyspace.rules().maxTtl();
         if (!maxTtl.isSet()) {
             return true;
@@ -75,6 +85,12 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
                         recent.entries(),
                         Math.max(recent.forgotten(), outlived),
                         Math.max(recent.forgottenNamed(), outlived)));
+    }
+
+    private boolean isClockConfirmed() {
+        return node.time().isConfirmed()
+                && Math.abs(node.clock().millis() - node.time().millis())
+                        <= SPREAD_TOLERANCES * node.time().toleranceMillis();
     }
 
     private boolean mayBeDropped() {
