@@ -2,16 +2,13 @@ package io.annulus.spi.health;
 
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
-import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
-import io.annulus.api.ring.Token;
 import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -44,12 +41,15 @@ public record LossAdvice(Ring ring, Set<Long> running) {
             if (!areDisposable) {
                 return IF_LOST + "run kv:replace or kv:remove.";
             }
-            return ownersOfArcs().allMatch(this::hasMajority)
+            return RingKeyspaces.ownersOfArcs(ring).allMatch(this::hasMajority)
                     ? "Disposable members that do not return are removed automatically."
                     : RECOVER;
         }
         if (ring.members().stream().anyMatch(this::isRunningOwner)
-                || areDisposable && ownersOfArcs().flatMap(List::stream).anyMatch(this::isRunningOwner)) {
+                || areDisposable
+                        && RingKeyspaces.ownersOfArcs(ring)
+                                .flatMap(List::stream)
+                                .anyMatch(this::isRunningOwner)) {
             return RECOVER;
         }
         return areDisposable
@@ -63,19 +63,6 @@ public record LossAdvice(Ring ring, Set<Long> running) {
                 && Stream.concat(ring.members().stream(), ring.targetMembers().stream())
                         .filter(member -> !ring.isDead(member) && !running.contains(member.storeId()))
                         .allMatch(member -> disposables.include(member.storeId()));
-    }
-
-    /** New owners count from the moment at which they serve reads. */
-    private Stream<List<RingMember>> ownersOfArcs() {
-        int bits = ring.finestArcBits();
-        boolean isSwitched = ring.movement()
-                .filter(move -> move.phase() == Movement.Phase.SWITCHED)
-                .isPresent();
-        return RingKeyspaces.of(ring).stream()
-                .flatMap(keyspace -> LongStream.range(0, 1L << bits)
-                        .mapToObj(arc -> ring.replicas(new Token(arc << (Long.SIZE - bits), 0), keyspace)))
-                .flatMap(replicas -> isSwitched ? replicas.write().stream() : Stream.of(replicas.read()))
-                .map(set -> set.list().owners());
     }
 
     private boolean hasMajority(List<RingMember> members) {

@@ -5,14 +5,18 @@ import io.annulus.api.KeyspaceKind;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ring.KeyspaceQuorum;
+import io.annulus.api.ring.Movement;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
+import io.annulus.api.ring.Token;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /**
@@ -94,5 +98,18 @@ public final class RingKeyspaces {
                 usual.maxValueBytes(),
                 usual.maxSiblings(),
                 usual.storage());
+    }
+
+    /** The owners of each arc in each keyspace. New owners count from the moment at which they serve reads. */
+    public static Stream<List<RingMember>> ownersOfArcs(Ring ring) {
+        int bits = ring.finestArcBits();
+        boolean isSwitched = ring.movement()
+                .filter(move -> move.phase() == Movement.Phase.SWITCHED)
+                .isPresent();
+        return of(ring).stream()
+                .flatMap(keyspace -> LongStream.range(0, 1L << bits)
+                        .mapToObj(arc -> ring.replicas(new Token(arc << (Long.SIZE - bits), 0), keyspace)))
+                .flatMap(replicas -> isSwitched ? replicas.write().stream() : Stream.of(replicas.read()))
+                .map(set -> set.list().owners());
     }
 }

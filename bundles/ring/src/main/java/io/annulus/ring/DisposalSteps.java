@@ -1,6 +1,5 @@
 package io.annulus.ring;
 
-import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingMember;
@@ -13,7 +12,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The steps from one ring to the next by which {@link Disposables} go. See docs/design/disposable.md. Pure. */
@@ -110,16 +108,9 @@ final class DisposalSteps {
     /** The directories of the owners of every arc that lacks a majority of present owners in some keyspace. New owners count once they serve reads. */
     static Set<Long> withoutMajority(EvenRing ring, Predicate<RingMember> isPresent) {
         Set<Long> owners = new TreeSet<>();
-        boolean isSwitched = ring.value().move().filter(Move::isSwitched).isPresent();
-        int bits = ring.finestArcBits();
-        for (KeyspaceSettings keyspace : RingKeyspaces.of(ring)) {
-            IntStream.range(0, 1 << bits)
-                    .mapToObj(arc -> ring.replicas(Shares.firstOf(arc, bits), keyspace))
-                    .flatMap(replicas -> isSwitched ? replicas.write().stream() : Stream.of(replicas.read()))
-                    .map(set -> set.list().owners())
-                    .filter(set -> !Majority.among(set, owner -> !ring.isDead(owner) && isPresent.test(owner)))
-                    .forEach(set -> set.forEach(owner -> owners.add(owner.storeId())));
-        }
+        RingKeyspaces.ownersOfArcs(ring)
+                .filter(set -> !Majority.among(set, owner -> !ring.isDead(owner) && isPresent.test(owner)))
+                .forEach(set -> set.forEach(owner -> owners.add(owner.storeId())));
         return owners;
     }
 }
