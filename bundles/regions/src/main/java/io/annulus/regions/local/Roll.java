@@ -27,6 +27,8 @@ import java.util.stream.Collectors;
  * For a member that runs the second release, the generation in gossip stands in for the incarnation; it can repeat after a restore. Owned by the event loop.
  */
 public final class Roll {
+    private static final long RECHECK_MILLIS = 1_000;
+
     /** An incarnation, and what gossip said of the member when it was asked. */
     private record Answer(long incarnation, long generation) {}
 
@@ -36,6 +38,8 @@ public final class Roll {
     private final Map<NodeId, Answer> answers = new HashMap<>();
     private final Set<NodeId> asking = new HashSet<>();
     private long mark;
+    private long recheckedNanos;
+    private int turn;
 
     /** What the last tick saw, unless an answer has changed since. */
     private List<MemberView> seenViews = List.of();
@@ -45,6 +49,7 @@ public final class Roll {
     public Roll(LocalRing local, Members members) {
         this.local = local;
         this.members = members;
+        this.recheckedNanos = local.now();
         this.incarnation = local.runtime().random().nextLong();
     }
 
@@ -59,6 +64,10 @@ public final class Roll {
 
     /** Asks the members of which gossip reports a new start. */
     public void tick() {
+        if (local.millisSince(recheckedNanos) >= RECHECK_MILLIS) {
+            recheckedNanos = local.now();
+            recheckOne();
+        }
         if (local.membership().members() == seenViews && local.epoch() == seenEpoch) {
             return;
         }
@@ -71,6 +80,17 @@ public final class Roll {
             }
         }
         update();
+    }
+
+    /** No member calls a node outside the ring, which may still be a gateway. So that asks the members in turn. */
+    private void recheckOne() {
+        List<RingMember> up = local.members().stream().anyMatch(local::isSelf) ? List.of() : up();
+        if (!up.isEmpty()) {
+            RingMember member = up.get(Math.floorMod(turn++, up.size()));
+            if (asking.add(member.node())) {
+                ask(member, () -> asking.remove(member.node()));
+            }
+        }
     }
 
     /** A member that starts calls the roll. After a restore that is the only sign of it, because its generation in gossip can repeat. */

@@ -15,11 +15,13 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
 import io.annulus.api.message.Verb;
+import io.annulus.api.region.RegionLink;
 import io.annulus.api.ring.RingChange;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import io.annulus.testkit.wiring.SimulatedLinks;
 import java.time.Duration;
 import java.util.List;
 import java.util.Set;
@@ -206,6 +208,28 @@ class RegionCatchUpTest {
         rings.links.heal();
         west.catchUp(east);
         assertEquals(Set.of("tea"), west.get("a"));
+    }
+
+    @Test
+    void aGatewayOutsideTheRingNoticesSuchARollbackToo() {
+        SimulatedRegion east = rings.region("east", carts(1));
+        SimulatedRegion west = rings.region("west", carts(1).spares(1));
+        east.add(RegionLink.to("west", List.of(SimulatedLinks.gatewayOf(west.node(2))), Set.of(KEYSPACE)));
+        west.add(west.linkTo(east));
+        rings.seconds(4);
+        west.node(1).store().backUp();
+        for (String key : List.of("a", "b")) {
+            east.put(key, "tea");
+            west.catchUp(east);
+            west.node(1).crash();
+            west.node(1).restore();
+            west.node(1).restart();
+            rings.seconds(5);
+        }
+
+        west.catchUp(east);
+
+        assertEquals(Set.of("tea"), west.get("b"));
     }
 
     @Test
