@@ -81,7 +81,8 @@ final class Settings implements Seams {
         }
         keys.put("max.feed.bytes", stage.oneIn(6) ? "1024" : "1GB");
         if (stage.oneIn(stage.plan.has(Ingredient.REGIONS) ? 4 : 16)) {
-            keys.put("hint.bytes.per.second", "1024");
+            // At the lower rate, the hints of one ballast take eight minutes.
+            keys.put("hint.bytes.per.second", stage.plan.has(Ingredient.FILLING_DISKS) ? "16384" : "1024");
         }
         keys.put("sync.seconds", stage.oneIn(10) ? "20" : "0");
     }
