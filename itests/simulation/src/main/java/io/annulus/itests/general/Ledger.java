@@ -293,13 +293,24 @@ final class Ledger {
                 .or(() -> write.key.space() == Space.LATEST ? wrongOrder(old, write) : Optional.empty());
     }
 
-    /** Nodes adopt timestamps that are a little ahead, so any wrong clock can reorder writes that are close in time. */
+    /** A write is stamped above the earlier ones of its key, so it also beats what those would beat. */
     private Optional<Excuse> wrongOrder(Write old, Write write) {
+        return Excuse.WRONG_CLOCK.when(mayOutrank(old, write)
+                || writes.get(write.key).stream()
+                        .anyMatch(earlier -> earlier.start < old.start
+                                && earlier != write
+                                && mayBeApplied(earlier)
+                                && mayOutrank(earlier, write)
+                                && clockErrorOf(earlier, earlier.endNanos).aheadNanos() > 0));
+    }
+
+    /** Nodes adopt timestamps that are a little ahead, so any wrong clock can reorder writes that are close in time. */
+    private boolean mayOutrank(Write old, Write write) {
         long endNanos = Math.min(old.endNanos, write.startNanos);
-        return Excuse.WRONG_CLOCK.when(stage.clocks
+        return stage.clocks
                         .of(stage.world.nodes(), old.startNanos - CLOCK_NANOS, write.endNanos)
                         .isWrong()
-                && endNanos + clockErrorOf(old, endNanos).aheadNanos() > earliestStamp(write));
+                && endNanos + clockErrorOf(old, endNanos).aheadNanos() > earliestStamp(write);
     }
 
     private long earliestStamp(Write write) {

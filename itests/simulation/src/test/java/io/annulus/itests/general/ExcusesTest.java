@@ -152,6 +152,23 @@ class ExcusesTest {
     }
 
     @Test
+    void aWriteKeepsTheLeadOfAnEarlierOneUntilTheTimeHasCaughtUp() {
+        first.node().skewWall(Duration.ofSeconds(10));
+        pass(1);
+        Write ahead = put(Space.LATEST, "key");
+        first.node().skewWall(Duration.ZERO);
+        pass(2);
+        Write heir = put(Space.LATEST, "key", ahead);
+        pass(3);
+
+        put(Space.LATEST, "key", heir);
+        assertFalse(isReported(heir.key, heir));
+        pass(8);
+        put(Space.LATEST, "key", heir);
+        assertTrue(isReported(heir.key, heir));
+    }
+
+    @Test
     void aDriftCountsOnlyForItsNodeAndItsTime() {
         first.node().drift(-80);
         pass(1);
