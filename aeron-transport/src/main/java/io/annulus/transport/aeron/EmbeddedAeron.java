@@ -14,6 +14,7 @@ import io.aeron.logbuffer.FrameDescriptor;
 import io.annulus.api.cluster.Endpoint;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.transport.NodeIdentity;
 import io.annulus.transport.TrafficClass;
 import io.annulus.transport.TransportConfig;
@@ -206,7 +207,7 @@ final class EmbeddedAeron implements AutoCloseable {
     private static Thread daemon(Runnable task, String name) {
         Thread thread = new Thread(() -> {
             Thread.currentThread().setName(name);
-            task.run();
+            ClassLoaders.releasedAfter(task).run();
         });
         thread.setDaemon(true);
         return thread;

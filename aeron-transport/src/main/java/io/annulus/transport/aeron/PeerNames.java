@@ -1,6 +1,7 @@
 package io.annulus.transport.aeron;
 
 import io.aeron.driver.NameResolverAgent;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.support.config.keys.TransportKeys;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
@@ -49,7 +50,7 @@ final class PeerNames implements NameResolverAgent, AutoCloseable {
         this.directory = directory;
         this.threads = new ThreadPoolExecutor(
                 MOST_THREADS, MOST_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new LinkedBlockingQueue<>(), task -> {
-                    Thread thread = new Thread(task, "kv-dns-" + owner);
+                    Thread thread = new Thread(ClassLoaders.releasedAfter(task), "kv-dns-" + owner);
                     thread.setDaemon(true);
                     return thread;
                 });

@@ -1,6 +1,7 @@
 package io.annulus.transport.aeron;
 
 import io.annulus.api.runtime.Waits;
+import io.annulus.spi.health.ClassLoaders;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -32,7 +33,7 @@ final class Uninterrupted {
     }
 
     static void run(String threadName, Runnable work) {
-        Thread thread = new Thread(work, threadName);
+        Thread thread = new Thread(ClassLoaders.releasedAfter(work), threadName);
         thread.start();
         boolean isInterrupted = false;
         while (thread.isAlive()) {

@@ -14,6 +14,20 @@ public final class ClassLoaders {
         });
     }
 
+    /**
+     * The body of a thread that refers to no class loader after its end. Felix keeps a thread that loses the race to load a class, and with it
+     * that thread's context class loader. For the same reason, no bundle has a subclass of {@code Thread}.
+     */
+    public static Runnable releasedAfter(Runnable body) {
+        return () -> {
+            try {
+                body.run();
+            } finally {
+                Thread.currentThread().setContextClassLoader(null);
+            }
+        };
+    }
+
     public static <T> T callWith(ClassLoader loader, Supplier<T> task) {
         Thread thread = Thread.currentThread();
         ClassLoader before = thread.getContextClassLoader();

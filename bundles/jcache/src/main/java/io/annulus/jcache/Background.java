@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import io.annulus.spi.health.ClassLoaders;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
@@ -20,7 +21,7 @@ final class Background implements Executor {
 
     Background(String cache, ClassLoader loader) {
         thread = new ThreadPoolExecutor(1, 1, 1, TimeUnit.SECONDS, new ArrayBlockingQueue<>(MOST_QUEUED), task -> {
-            Thread created = new Thread(null, task, "kv-jcache-" + cache, 0, false);
+            Thread created = new Thread(null, ClassLoaders.releasedAfter(task), "kv-jcache-" + cache, 0, false);
             created.setDaemon(true);
             created.setContextClassLoader(loader);
             own = created;

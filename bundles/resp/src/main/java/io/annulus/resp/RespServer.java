@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.DrainStatus;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.Monitored;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -52,7 +53,7 @@ public final class RespServer implements AutoCloseable {
         RespConfig config = RespConfig.of(settings);
         try {
             RespServer server = new RespServer(Objects.requireNonNull(annulus, "annulus"), config);
-            Thread thread = new Thread(server::run, "kv-resp");
+            Thread thread = new Thread(ClassLoaders.releasedAfter(server::run), "kv-resp");
             thread.setDaemon(true);
             thread.start();
             LOG.info(

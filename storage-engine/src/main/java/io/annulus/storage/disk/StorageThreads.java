@@ -1,5 +1,6 @@
 package io.annulus.storage.disk;
 
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.storage.EngineThreads;
 import java.util.List;
 import java.util.concurrent.ExecutorService;
@@ -68,7 +69,7 @@ final class StorageThreads {
     /** Chronicle looks classes up through the thread's class loader. */
     static ThreadFactory named(String name) {
         return task -> {
-            Thread thread = new Thread(task, name);
+            Thread thread = new Thread(ClassLoaders.releasedAfter(task), name);
             thread.setDaemon(true);
             thread.setContextClassLoader(StorageThreads.class.getClassLoader());
             return thread;

@@ -8,6 +8,7 @@ import io.annulus.http.History;
 import io.annulus.http.Moves;
 import io.annulus.http.PageState;
 import io.annulus.http.Scene;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.ring.RingKeyspaces;
 import java.util.List;
 import java.util.Optional;
@@ -40,7 +41,7 @@ public final class Watcher {
     private final History history = new History();
     private final Moves moves = new Moves();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "kv-page");
+        Thread made = new Thread(ClassLoaders.releasedAfter(task), "kv-page");
         made.setDaemon(true);
         return made;
     });

@@ -1,5 +1,6 @@
 package io.annulus.http.server;
 
+import io.annulus.spi.health.ClassLoaders;
 import java.io.IOException;
 import java.util.List;
 import java.util.Optional;
@@ -20,7 +21,7 @@ public final class Supervisor implements AutoCloseable {
 
     private final Routes routes;
     private final ScheduledExecutorService retries = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread thread = new Thread(task, "kv-http-retry");
+        Thread thread = new Thread(ClassLoaders.releasedAfter(task), "kv-http-retry");
         thread.setDaemon(true);
         return thread;
     });

@@ -1,5 +1,6 @@
 package io.annulus.http.server;
 
+import io.annulus.spi.health.ClassLoaders;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.concurrent.Executor;
@@ -49,7 +50,7 @@ final class Workers implements Executor, AutoCloseable {
     }
 
     private static Thread thread(Runnable task) {
-        Thread thread = new Thread(task, "kv-http");
+        Thread thread = new Thread(ClassLoaders.releasedAfter(task), "kv-http");
         thread.setDaemon(true);
         // JAAS loads Karaf's login module through this loader.
         thread.setContextClassLoader(Workers.class.getClassLoader());

@@ -1,5 +1,6 @@
 package io.annulus.regions.tls;
 
+import io.annulus.spi.health.ClassLoaders;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -14,7 +15,7 @@ final class Threads {
         Thread thread = new Thread(
                 () -> {
                     try {
-                        work.run();
+                        ClassLoaders.releasedAfter(work).run();
                     } finally {
                         running.remove(Thread.currentThread());
                     }

@@ -7,6 +7,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.KeyspaceDefinition;
 import io.annulus.replication.Replication;
 import io.annulus.spi.config.SettingsNotices;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import io.annulus.support.config.system.KarafValues;
@@ -59,7 +60,7 @@ public final class KeyspaceComponent {
 
     /** Its thread exists only while a file is refused or retried. */
     private final ScheduledThreadPoolExecutor watcher = new ScheduledThreadPoolExecutor(1, task -> {
-        Thread thread = new Thread(null, task, "kv-refused-keyspace", 0, false);
+        Thread thread = new Thread(null, ClassLoaders.releasedAfter(task), "kv-refused-keyspace", 0, false);
         thread.setDaemon(true);
         return thread;
     });

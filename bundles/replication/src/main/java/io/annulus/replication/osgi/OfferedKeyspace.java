@@ -12,6 +12,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.Replication;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.support.config.Texts;
 import io.annulus.support.loop.LoopCall;
 import java.nio.charset.StandardCharsets;
@@ -105,7 +106,7 @@ final class OfferedKeyspace {
                 TimeUnit.SECONDS,
                 new ArrayBlockingQueue<>(1),
                 task -> {
-                    Thread thread = new Thread(null, task, "kv-offers-" + name, 0, false);
+                    Thread thread = new Thread(null, ClassLoaders.releasedAfter(task), "kv-offers-" + name, 0, false);
                     thread.setDaemon(true);
                     return thread;
                 },

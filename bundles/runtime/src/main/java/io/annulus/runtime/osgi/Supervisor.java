@@ -4,6 +4,7 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.spi.config.SettingsNotices;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.NotRunning;
 import java.util.HashMap;
 import java.util.List;
@@ -60,7 +61,7 @@ public final class Supervisor {
     private final ScheduledThreadPoolExecutor thread = new ScheduledThreadPoolExecutor(
             1,
             task -> {
-                Thread made = new Thread(null, task, "kv-supervisor", 0, false);
+                Thread made = new Thread(null, ClassLoaders.releasedAfter(task), "kv-supervisor", 0, false);
                 made.setDaemon(true);
                 return made;
             },

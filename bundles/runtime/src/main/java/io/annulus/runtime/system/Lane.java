@@ -83,7 +83,7 @@ abstract class Lane {
             return true;
         } catch (RejectedExecutionException | OutOfMemoryError e) {
             workers.removeIf(worker ->
-                    worker.creator == Thread.currentThread().getId() && worker.getState() == Thread.State.NEW);
+                    worker.creator == Thread.currentThread().getId() && worker.thread.getState() == Thread.State.NEW);
             if (!isExhausted.getAndSet(true) && !pool.isShutdown()) {
                 LOG.error(
                         "No further thread can be started for {}, of which {} are blocked. The others wait.",
@@ -98,7 +98,7 @@ abstract class Lane {
     private Thread newWorker(Runnable work) {
         Worker worker = new Worker(work, threadNames.get());
         workers.add(worker);
-        return worker;
+        return worker.thread;
     }
 
     /** Queues a task; what it throws is logged. */
@@ -127,7 +127,7 @@ abstract class Lane {
     }
 
     private void run(Runnable task, Runnable taken) {
-        Worker worker = (Worker) Thread.currentThread();
+        Worker worker = Worker.CURRENT.get();
         running.incrementAndGet();
         queued.decrementAndGet();
         worker.step();
@@ -153,7 +153,7 @@ abstract class Lane {
 
     /** Watchdog only. */
     int countBlocked(long elapsedMillis) {
-        workers.removeIf(worker -> worker.getState() == Thread.State.TERMINATED);
+        workers.removeIf(worker -> worker.thread.getState() == Thread.State.TERMINATED);
         int blocked = 0;
         for (Worker worker : workers) {
             blocked += worker.isBlockedAfter(elapsedMillis) ? 1 : 0;
@@ -169,7 +169,7 @@ abstract class Lane {
             return Optional.empty();
         }
         Worker worker = worst.get();
-        String place = "thread " + worker.getName() + " has been at " + Watchdog.placeOf(worker) + " for "
+        String place = "thread " + worker.thread.getName() + " has been at " + Watchdog.placeOf(worker.thread) + " for "
                 + worker.stalledMillis / 1_000 + " s";
         return Optional.of(Problem.degraded(
                 Problem.CALLBACKS,
@@ -197,10 +197,13 @@ abstract class Lane {
 
     /** Its threads that are alive. */
     Stream<Thread> threads() {
-        return workers.stream().filter(Thread::isAlive).map(Thread.class::cast);
+        return workers.stream().map(worker -> worker.thread).filter(Thread::isAlive);
     }
 
-    private static final class Worker extends Thread {
+    private static final class Worker {
+        private static final ThreadLocal<Worker> CURRENT = new ThreadLocal<>();
+
+        private final Thread thread;
 
         /** Odd during a callback; written by this thread, read by the watchdog. */
         private final AtomicLong steps = new AtomicLong();
@@ -212,9 +215,10 @@ abstract class Lane {
         private volatile long stalledMillis;
 
         Worker(Runnable work, String name) {
-            super(null, work, name, 0, false);
-            setDaemon(true);
-            setContextClassLoader(Lane.class.getClassLoader());
+            thread = Threads.daemon(name, () -> {
+                CURRENT.set(this);
+                work.run();
+            });
         }
 
         void step() {
@@ -225,7 +229,7 @@ abstract class Lane {
             long now = steps.get();
             stalledMillis = now == seenSteps && now % 2 == 1 ? stalledMillis + elapsedMillis : 0;
             seenSteps = now;
-            return stalledMillis >= BUSY_MILLIS || stalledMillis > 0 && getState() != State.RUNNABLE;
+            return stalledMillis >= BUSY_MILLIS || stalledMillis > 0 && thread.getState() != Thread.State.RUNNABLE;
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.annulus.runtime.system;
 
+import io.annulus.spi.health.ClassLoaders;
 import java.util.concurrent.TimeUnit;
 
 /** Makes the node's threads, and waits for them to end. */
@@ -9,7 +10,7 @@ final class Threads {
 
     /** A thread that is not started, and keeps neither the JVM nor its creator's context alive. */
     static Thread daemon(String name, Runnable work) {
-        Thread thread = new Thread(null, work, name, 0, false);
+        Thread thread = new Thread(null, ClassLoaders.releasedAfter(work), name, 0, false);
         thread.setDaemon(true);
         thread.setContextClassLoader(Threads.class.getClassLoader());
         return thread;

@@ -3,6 +3,7 @@ package io.annulus.shell.osgi;
 import io.annulus.api.runtime.SettingsCheck;
 import io.annulus.shell.setting.Change;
 import io.annulus.shell.setting.Settings;
+import io.annulus.spi.health.ClassLoaders;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.Collections;
@@ -53,7 +54,7 @@ public final class SettingsComponent implements Settings {
         this.context = context;
         this.admin = admin;
         timers = new ScheduledThreadPoolExecutor(1, task -> {
-            Thread thread = new Thread(null, task, "kv-settings", 0, false);
+            Thread thread = new Thread(null, ClassLoaders.releasedAfter(task), "kv-settings", 0, false);
             thread.setDaemon(true);
             return thread;
         });

@@ -3,6 +3,7 @@ package io.annulus.watch.osgi;
 import io.annulus.api.Annulus;
 import io.annulus.api.watch.NodeEvent;
 import io.annulus.api.watch.NodeWatch;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.watch.Events;
 import io.annulus.watch.Health;
 import io.annulus.watch.Sight;
@@ -39,7 +40,7 @@ public final class Watch implements NodeWatch {
     private final EventAdmin admin;
     private final Events events = new Events();
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor(task -> {
-        Thread made = new Thread(task, "kv-watch");
+        Thread made = new Thread(ClassLoaders.releasedAfter(task), "kv-watch");
         made.setDaemon(true);
         return made;
     });

@@ -1,6 +1,7 @@
 package io.annulus.support.osgi;
 
 import io.annulus.api.runtime.Waits;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.NotRunning;
 import io.annulus.support.loop.Backoff;
 import java.io.IOException;
@@ -48,7 +49,8 @@ final class PartRun {
         this.opening = opening;
         this.resources = new Resources(context);
         this.report = new Resources(context);
-        this.thread = new Thread(null, this::openUntilStopped, "kv-start-" + name, 0, false);
+        this.thread =
+                new Thread(null, ClassLoaders.releasedAfter(this::openUntilStopped), "kv-start-" + name, 0, false);
         thread.setDaemon(true);
     }
 

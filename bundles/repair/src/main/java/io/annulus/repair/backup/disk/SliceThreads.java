@@ -1,6 +1,7 @@
 package io.annulus.repair.backup.disk;
 
 import io.annulus.api.transfer.Progress;
+import io.annulus.spi.health.ClassLoaders;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -50,7 +51,7 @@ final class SliceThreads {
             }
         };
         List<Thread> others = IntStream.range(1, Math.min(threads, to - from))
-                .mapToObj(number -> new Thread(work, "kv-backup-" + number))
+                .mapToObj(number -> new Thread(ClassLoaders.releasedAfter(work), "kv-backup-" + number))
                 .toList();
         others.forEach(Thread::start);
         work.run();

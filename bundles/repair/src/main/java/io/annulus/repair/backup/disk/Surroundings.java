@@ -4,6 +4,7 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.BackupJob;
+import io.annulus.spi.health.ClassLoaders;
 import io.annulus.support.loop.LoopCall;
 import java.util.concurrent.CompletableFuture;
 
@@ -13,7 +14,7 @@ public interface Surroundings {
 
     /** Starts the thread of a scheduled backup. */
     default Thread start(BackupJob job, Runnable task) {
-        Thread thread = new Thread(task, "kv-backup");
+        Thread thread = new Thread(ClassLoaders.releasedAfter(task), "kv-backup");
         thread.setDaemon(true);
         thread.start();
         return thread;
