@@ -41,7 +41,9 @@ public record LossAdvice(Ring ring, Set<Long> running) {
             if (!areDisposable) {
                 return IF_LOST + "run kv:replace or kv:remove.";
             }
-            return RingKeyspaces.ownersOfArcs(ring).allMatch(this::hasMajority)
+            return RingKeyspaces.ownersOfArcs(ring)
+                            .allMatch(owners ->
+                                    hasMajority(owners) || owners.stream().noneMatch(this::isMissing))
                     ? "Disposable members that do not return are removed automatically."
                     : RECOVER;
         }
@@ -61,8 +63,12 @@ public record LossAdvice(Ring ring, Set<Long> running) {
         Disposables disposables = new Disposables(ring.agreed());
         return !disposables.all().isEmpty()
                 && Stream.concat(ring.members().stream(), ring.targetMembers().stream())
-                        .filter(member -> !ring.isDead(member) && !running.contains(member.storeId()))
+                        .filter(this::isMissing)
                         .allMatch(member -> disposables.include(member.storeId()));
+    }
+
+    private boolean isMissing(RingMember member) {
+        return !ring.isDead(member) && !running.contains(member.storeId());
     }
 
     private boolean hasMajority(List<RingMember> members) {

@@ -58,6 +58,17 @@ class LossAdviceTest {
     }
 
     @Test
+    void membersThatAreDeclaredDeadNeedNoSecondRecovery() {
+        Deployment app = new Deployment(Deployment.disposable());
+        app.scaleTo(3);
+        List.of(2, 3).forEach(app::kill);
+        app.ring.until(() -> app.ring.hasProblem(1, "voters"));
+        app.ring.await(
+                app.ring.topology(1).recover(app.ring.await(app.ring.topology(1).planRecovery())));
+        assertAdvises(app.ring.refusal(app.ring.topology(1).planRecovery()));
+    }
+
+    @Test
     void anEmptyStartNeedsNoCommand() {
         Deployment app = new Deployment(Deployment.disposable());
         app.scaleTo(3);
