@@ -119,10 +119,11 @@ public record Holdings(LocalRing local, Members members, Sums sums) {
         return new Reply.Parts(parts);
     }
 
-    /** A majority of some owners, with this node if it is one; fewer if too many are down. */
+    /** A majority of some owners, with this node if it is one; fewer if too many are down or discounted. */
     private List<RingMember> majorityOf(ReplicaSet set) {
+        List<RingMember> discounted = local.discounted(set.list().owners());
         return set.list().owners().stream()
-                .filter(local::isReachable)
+                .filter(owner -> local.isReachable(owner) && !discounted.contains(owner))
                 .sorted(Comparator.comparing(owner -> !local.isSelf(owner)))
                 .limit(set.majority())
                 .toList();

@@ -58,6 +58,28 @@ public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership mem
         return ring().map(ring -> ring.replicas(token, keyspace.settings()));
     }
 
+    /**
+     * The owners of an arc whose copies confirm nothing. New owners do not stream from dead or amnesiac ones, which matters where those are a
+     * majority. A sole owner counts until it is declared dead, so that one amnesiac never holds up a link.
+     */
+    public List<RingMember> discounted(List<RingMember> owners) {
+        List<RingMember> lost = owners.stream()
+                .filter(owner -> isDead(owner) || owners.size() > 1 && isAmnesiac(owner))
+                .toList();
+        return 2 * lost.size() > owners.size() ? lost : List.of();
+    }
+
+    boolean isDead(RingMember member) {
+        return ring().filter(ring -> ring.isDead(member)).isPresent();
+    }
+
+    private boolean isAmnesiac(RingMember member) {
+        return membership
+                .member(member.node())
+                .filter(view -> view.member().storeId() != member.storeId())
+                .isPresent();
+    }
+
     /** Whether this node is the first of some members that is up. */
     public boolean isFirstUp(List<RingMember> members) {
         return members.stream().filter(this::isReachable).limit(1).anyMatch(this::isSelf);
@@ -73,10 +95,10 @@ public record LocalRing(NodeRuntime runtime, Messenger messenger, Membership mem
         rings.agree(change, Completion.of(ring -> ended.run(), failure -> ended.run()));
     }
 
-    /** The names of those that are down, for a message. */
+    /** The names of those that are down, dead or amnesiac, for a message. */
     public String downAmong(List<RingMember> members) {
         return members.stream()
-                .filter(member -> !isReachable(member))
+                .filter(member -> !isReachable(member) || isDead(member) || isAmnesiac(member))
                 .map(RingMember::node)
                 .distinct()
                 .sorted()

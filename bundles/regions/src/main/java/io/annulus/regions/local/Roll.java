@@ -22,7 +22,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 
 /**
- * The incarnations of the members that are up. A region can lose what it has confirmed only if a member stops or starts, and no stored value can
+ * The incarnations of the members that are up. A region can lose what it has confirmed only if a member stops, starts or is declared dead, and no stored value can
  * prove that it has not, because a restore rolls that back too. So a confirmation holds only under the {@linkplain #idOf id} with which it was given.
  * For a member that runs the second release, the generation in gossip stands in for the incarnation; it can repeat after a restore. Owned by the event loop.
  */
@@ -133,7 +133,7 @@ public final class Roll {
                     .filter(known -> known.generation() == generation)
                     .map(Answer::incarnation)
                     .orElse(generation);
-            mark += hash(member.node() + " " + life);
+            mark += hash(member.node() + " " + life + (local.isDead(member) ? " dead" : ""));
         }
     }
 

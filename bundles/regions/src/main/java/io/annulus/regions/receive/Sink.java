@@ -149,8 +149,10 @@ public final class Sink {
         private List<List<RingMember>> lacking(Map<RingMember, Reply> replies) {
             Predicate<RingMember> hasStored = owner -> replies.get(owner) instanceof Reply.Done;
             return ownerSets.stream()
-                    .filter(owners ->
-                            !(needsAll ? owners.stream().allMatch(hasStored) : Majority.among(owners, hasStored)))
+                    .filter(owners -> !(needsAll
+                            ? owners.stream().allMatch(hasStored)
+                            : Majority.among(owners, hasStored)
+                                    && local.discounted(owners).isEmpty()))
                     .toList();
         }
 
@@ -166,7 +168,12 @@ public final class Sink {
                     && local.epoch() == epoch
                     && missing.stream().noneMatch(local::isReachable)
                     && lacking.stream().allMatch(owners -> owners.stream().anyMatch(hasStored));
-            return isMinority ? new Reply.Minority(local.downAmong(missing), List.of()) : refusal(name, replies);
+            return isMinority
+                    ? new Reply.Minority(
+                            local.downAmong(
+                                    lacking.stream().flatMap(List::stream).toList()),
+                            List.of())
+                    : refusal(name, replies);
         }
 
         private static Reply refusal(String name, Map<RingMember, Reply> replies) {
