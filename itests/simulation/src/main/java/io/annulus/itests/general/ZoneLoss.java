@@ -3,6 +3,7 @@ package io.annulus.itests.general;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.ring.Generation;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -79,6 +80,8 @@ record ZoneLoss(Stage stage, Clients clients, NodeWork nodes, Weather weather) {
         sound.filter(ring ->
                         region.serving().allMatch(node -> Region.ringOf(node).epoch() == ring.epoch()))
                 .ifPresent(ring -> puts.stream()
+                        .filter(put -> !Generation.of(ring.agreed(), put.key.space().keyspace)
+                                .isDropped())
                         .filter(put -> hasEnoughNodes(put, ring, left))
                         .filter(put -> stage.checks.isOwed(Excuse.WRONG_CLOCK.when(lacksClock(put))))
                         .forEach(put ->
