@@ -86,8 +86,8 @@ final class JoinLeader {
                 .map(MemberView::member)
                 .filter(node -> node.storeId() == from.storeId() && node.generation() == request.generation())
                 .map(node -> new RingMember(node.node(), node.endpoint(), node.storeId(), node.rack(), node.weight()));
-        Optional<String> objection =
-                applicant.flatMap(node -> Target.objectionToJoin(ring.value().layout(), node));
+        Optional<String> objection = applicant.flatMap(node -> Target.objectionToJoin(
+                formation.whereabouts().located(ring.value()).layout(), node));
         applicant.filter(node -> objection.isEmpty()).ifPresent(node -> queue.add(node, request, peers.now()));
         if (mover.leads(ring)) {
             Optional<String> obstacle = objection.or(() -> obstacle(ring.value()));
@@ -154,7 +154,7 @@ final class JoinLeader {
         agreement.take(
                 latest -> {
                     versionsCheck.accept(latest);
-                    return joined(ring, latest, ready);
+                    return joined(ring, formation.whereabouts().located(latest), ready);
                 },
                 Completion.of(
                         next -> {

@@ -103,7 +103,8 @@ final class RingOperator implements Topology {
         }
         KeyspaceQuorum widest = widest(ring());
         agreement.take(
-                ring -> {
+                latest -> {
+                    RingValue ring = located(latest);
                     versionsCheck.accept(ring);
                     if (!despiteRefusals) {
                         checkRefusals(ring, changes, widest);
@@ -216,7 +217,7 @@ final class RingOperator implements Topology {
         List<RingChange> remaining = RepeatedJoins.remaining(ring().value(), changes);
         try {
             if (!remaining.isEmpty()) {
-                Target.strictlyAfter(ring().value(), remaining);
+                Target.strictlyAfter(located(ring().value()), remaining);
             }
             return Optional.empty();
         } catch (IllegalArgumentException e) {
@@ -228,9 +229,14 @@ final class RingOperator implements Topology {
         return formation.ring().orElseThrow(formation::noRing);
     }
 
+    /** The ring may still have a member's former address, which a joining node may have taken. */
+    private RingValue located(RingValue ring) {
+        return formation.whereabouts().located(ring);
+    }
+
     private RingPlan planOf(List<RingChange> changes) {
         EvenRing ring = ring();
-        return Plans.of(ring.value(), changes, widest(ring), mover.storedBytes(ring));
+        return Plans.of(located(ring.value()), changes, widest(ring), mover.storedBytes(ring));
     }
 
     /** The keyspace with the most copies. */

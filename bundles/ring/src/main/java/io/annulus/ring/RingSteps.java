@@ -232,8 +232,14 @@ final class RingSteps {
             throw new IllegalStateException(
                     "The ring of epoch " + ring.epoch() + " has a topology change in progress.");
         }
+        return withAddresses(ring.next(), members);
+    }
+
+    static RingValue withAddresses(RingValue ring, List<RingMember> members) {
         Layout layout = ring.layout();
-        return ring.next().with(new Layout(layout.arcBits(), members, layout.owners(), layout.quorums()));
+        return members.equals(layout.members())
+                ? ring
+                : ring.with(new Layout(layout.arcBits(), members, layout.owners(), layout.quorums()));
     }
 
     /** Declares voters dead without a vote; the ring gets the feature level at which they have no vote any more. */

@@ -62,6 +62,13 @@ record Whereabouts(Membership membership) {
                 .toList();
     }
 
+    /** A ring with the current addresses of its members, at the same epoch. One with a job keeps its addresses. */
+    RingValue located(RingValue ring) {
+        return ring.move().isPresent() || !ring.waiting().isEmpty()
+                ? ring
+                : RingSteps.withAddresses(ring, current(ring.layout()));
+    }
+
     private Optional<Member> heard(RingMember member) {
         return membership
                 .member(member.node())

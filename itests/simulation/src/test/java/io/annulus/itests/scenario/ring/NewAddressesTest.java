@@ -81,6 +81,30 @@ class NewAddressesTest {
         assertEquals("value", nodes.get(2, "key"));
     }
 
+    /** Its own vote would pass for proof that the copy is the latest, so the ring keeps its old address until an operator acts. */
+    @Test
+    void aNodeJoinsAtTheFormerAddressOfASoleOwnerOnAMovedDirectory() {
+        SimulatedRing nodes = unitRing(1, 1).start();
+        Endpoint former = nodes.node(1).settings().endpoint();
+        Endpoint moved = SimulatedWorld.endpoint(11);
+        nodes.add();
+        nodes.awaitSteady();
+        nodes.stop(1, 2);
+        nodes.node(1).store().move();
+        nodes.node(1).moveTo(moved, List.of(moved));
+        nodes.node(2).moveTo(former, List.of(moved));
+        nodes.start(1, 2);
+        nodes.seconds(5);
+        assertEquals(former, nodes.ring(1).members().get(0).endpoint());
+
+        nodes.commitUnforced(nodes.joining(2));
+        nodes.awaitSettled();
+
+        assertEquals(
+                List.of(moved, former),
+                nodes.ring(1).members().stream().map(RingMember::endpoint).toList());
+    }
+
     /** The coordinator still has the old address, where it believes the node up. */
     @ParameterizedTest
     @ValueSource(longs = {1, 2, 3, 4, 5})
