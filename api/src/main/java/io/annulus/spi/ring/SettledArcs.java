@@ -51,9 +51,13 @@ public record SettledArcs(Ring since) {
                 && (now == since || directories(now, token, keyspace).equals(directories(since, token, keyspace)));
     }
 
-    /** Backups vote twice for each attempt, which may be more often than any round could bear. */
+    /** Backups and leases may vote more often than any round could bear. */
     private static boolean haveSameRules(AgreedValues one, AgreedValues other) {
-        return one.equals(other) || one.without(BackupSeries.NAME).equals(other.without(BackupSeries.NAME));
+        return one.equals(other) || rulesOf(one).equals(rulesOf(other));
+    }
+
+    private static AgreedValues rulesOf(AgreedValues agreed) {
+        return agreed.without(BackupSeries.NAME).withoutAll("leases/");
     }
 
     /** A moving arc has two lists. Addresses and weights may change. */

@@ -263,7 +263,8 @@ final class RequestPath {
                 floors,
                 new Retirer(node, versioning, reads, writes),
                 environment.rings().directoryCheck(),
-                purged);
+                purged,
+                leases.purgedTokens());
     }
 
     private HintedHandoff newHandoff(HintStore held) {

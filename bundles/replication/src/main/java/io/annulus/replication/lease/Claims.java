@@ -27,7 +27,9 @@ public final class Claims {
     /** A write to the key of a lease, with a timestamp above that of the value before, and with its token if it is an acquisition. */
     public static KeyValue stamped(KeyValue written, KeyValue before, Ring ring, String keyspace) {
         LeaseBreaks breaks = new LeaseBreaks(ring.agreed());
-        long reserved = TokenReserve.before(ring.agreed(), Math.max(breaks.lastOf(keyspace), breaks.clearEpoch()));
+        long reserved = Math.max(
+                PurgedTokens.floor(ring.agreed()),
+                TokenReserve.before(ring.agreed(), Math.max(breaks.lastOf(keyspace), breaks.clearEpoch())));
         Optional<Claim> acquired = claimOf(written).filter(Claim::isNew);
         long floor = Math.max(
                 reserved, acquired.map(claim -> claim.token() - Claim.NEW).orElse(0L));

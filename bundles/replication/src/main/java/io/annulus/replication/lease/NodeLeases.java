@@ -69,6 +69,7 @@ public final class NodeLeases {
     private final BreakWait breakWait;
     private final CopiedDirectory copy;
     private final TokenReserve tokens;
+    private final PurgedTokens purgedTokens;
     private final GoneHolders goneHolders;
     private final ClockTokens clockTokens;
     private final Observations observations = new Observations();
@@ -105,6 +106,7 @@ public final class NodeLeases {
         this.breakWait = new BreakWait(node, contact);
         this.copy = new CopiedDirectory(node, storage, vote);
         this.tokens = new TokenReserve(node, storage.system(), vote);
+        this.purgedTokens = new PurgedTokens(node, vote);
         this.goneHolders = new GoneHolders(node, vote);
         this.clockTokens = new ClockTokens(node, rings, vote, contact, breakWait);
     }
@@ -145,6 +147,10 @@ public final class NodeLeases {
     /** Notes a value that this node accepts for the key of a lease. */
     public void noteToken(KeyValue value) {
         Claims.claimOf(value).ifPresent(claim -> tokens.saw(claim.token()));
+    }
+
+    public PurgedTokens purgedTokens() {
+        return purgedTokens;
     }
 
     public ClockTokens clockTokens() {

@@ -12,6 +12,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.journal.LoggedKey;
+import io.annulus.replication.lease.PurgedTokens;
 import io.annulus.replication.replica.PurgeHorizon;
 import io.annulus.spi.ring.SettledArcs;
 import io.annulus.spi.version.RecordFormat;
@@ -89,7 +90,8 @@ final class ForgetRound implements PurgeScan.Round {
             KeyLog log,
             Map<String, Token> positions,
             LiveKeys live,
-            PurgedTimes purged) {}
+            PurgedTimes purged,
+            PurgedTokens tokens) {}
 
     /** The tombstones before a position of the log, and the end of their quiet time. */
     private record Group(long end, long quietEndNanos) {}

@@ -18,6 +18,7 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.journal.KeyLog;
+import io.annulus.replication.lease.PurgedTokens;
 import io.annulus.replication.replica.BallotFloors;
 import io.annulus.replication.replica.DirectoryAge;
 import io.annulus.replication.replica.PurgeHorizon;
@@ -56,7 +57,8 @@ public final class Forgetter {
             BallotFloors floors,
             LiveKeys live,
             DirectoryCheck directory,
-            PurgedTimes purged) {}
+            PurgedTimes purged,
+            PurgedTokens tokens) {}
 
     private static final long LEAST_PAUSE_MILLIS = 1_000;
     private static final long FIRST_PAUSE_MILLIS = 300_000;
@@ -114,7 +116,8 @@ public final class Forgetter {
                 log,
                 new HashMap<>(),
                 parts.live(),
-                parts.purged());
+                parts.purged(),
+                parts.tokens());
         this.status = status(0, "");
     }
 

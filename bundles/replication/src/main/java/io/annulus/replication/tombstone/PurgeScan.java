@@ -13,6 +13,8 @@ import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Intake;
+import io.annulus.replication.lease.Claims;
+import io.annulus.replication.lease.PurgedTokens;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayDeque;
@@ -61,6 +63,8 @@ final class PurgeScan {
     private final RecordFormat versioning;
     private final LiveKeys live;
     private final Intake intake;
+    private final PurgedTokens tokens;
+    private final Retention retention;
     private final OwnerPoll owners;
     private final LinkedPurge regions;
     private final Round round;
@@ -82,6 +86,8 @@ final class PurgeScan {
         this.versioning = means.versioning();
         this.live = means.live();
         this.intake = means.handler().intake();
+        this.tokens = means.tokens();
+        this.retention = means.retention();
         this.owners = owners;
         this.positions = means.positions();
         this.round = round;
@@ -178,6 +184,7 @@ final class PurgeScan {
         for (Entry entry : read) {
             sealIfDue(stretch.keyspace(), entry);
             oldTombstone(entry)
+                    .filter(any -> keepsTokensRising(stretch.keyspace(), entry))
                     .ifPresentOrElse(old::add, () -> dueLiveKey(stretch, entry).ifPresent(grown::add));
         }
         if (old.isEmpty() && grown.isEmpty() || !owners.areUp(stretch.keyspace(), stretch.first())) {
@@ -257,6 +264,12 @@ final class PurgeScan {
         }
         OptionalLong digest = Tombstones.digest(versioning, Optional.of(entry.record()), oldMillis);
         return digest.isPresent() ? Optional.of(new Tombstone(entry.key(), digest.getAsLong())) : Optional.empty();
+    }
+
+    private boolean keepsTokensRising(KeyspaceState keyspace, Entry tombstone) {
+        return !keyspace.hasAcceptors()
+                || !Claims.isLeaseKey(tombstone.key())
+                || tokens.mayPurge(versioning.decode(tombstone.record()).value(), retention.keepMillis());
     }
 
     /** The age of a tombstone that was written without a confirmed time counts from now. */

@@ -5,10 +5,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Lease;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.replication.TombstoneConfig;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.consensus.LeaseKeys;
 import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class TokensOfWrongClocksTest {
     private static final Duration LEASE = Duration.ofSeconds(2);
@@ -38,5 +42,22 @@ class TokensOfWrongClocksTest {
 
         assertTrue(token
                 < ring.acquire(3, "other", LEASE, Duration.ZERO).orElseThrow().token());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void tokensRiseAfterTheKeyWasPurgedAndAllClocksWereSetBack(int members) {
+        SimulatedRing ring = LinearizableRings.formed(
+                LinearizableRings.linearizable(members).tombstones(new TombstoneConfig(20_000, 6_000, 10_000)));
+        Lease first = ring.acquire(1, "job", LEASE, Duration.ZERO).orElseThrow();
+        ring.await(first.release());
+        ring.seconds(60);
+        assertTrue(ring.all().noneMatch(i -> ring.holds(i, LeaseKeys.reserved("job"))), "the key was purged");
+
+        ring.all().forEach(i -> ring.bootWithSkew(i, Duration.ofHours(-5)));
+        ring.seconds(20);
+        Lease second = ring.acquire(1, "job", LEASE, Duration.ofSeconds(20)).orElseThrow();
+
+        assertTrue(second.token() > first.token(), second.token() + " after " + first.token());
     }
 }

@@ -1,0 +1,47 @@
+package io.annulus.replication.lease;
+
+import io.annulus.api.ring.Ring;
+import io.annulus.api.runtime.HybridClock;
+import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.consensus.KeyValue;
+import io.annulus.spi.region.PurgedTime;
+import io.annulus.spi.ring.AgreedValues;
+
+/**
+ * Keeps tokens rising when the key of a released lease is purged and the clocks are set back afterwards. The ring records a time before any key up to that
+ * time is purged, and every later token is above it. An owner refuses older rings, so a proposer that finds no record knows the time. Owned by the event loop.
+ *
+ * <p>Agreed value {@code leases/purged}: that wall time in milliseconds.
+ */
+public final class PurgedTokens {
+    private static final String AGREED = "leases/purged";
+
+    private final NodeContext node;
+    private final RingVote vote;
+
+    PurgedTokens(NodeContext node, RingVote vote) {
+        this.node = node;
+        this.vote = vote;
+    }
+
+    /** A timestamp above those of all purged keys of leases; 0 if there is none. */
+    static long floor(AgreedValues agreed) {
+        return millisOf(agreed) << 16;
+    }
+
+    /** Whether the ring covers the deleted key of a lease. If not, it proposes a time that also covers the keys of the next few hours. */
+    public boolean mayPurge(KeyValue deleted, long keepMillis) {
+        Ring ring = node.ring().current().orElseThrow();
+        if (!ClockTokens.areUsedBy(ring) || deleted.timestamp() <= floor(ring.agreed())) {
+            return true;
+        }
+        long millis = PurgedTime.covering(HybridClock.millisOf(deleted.timestamp()), keepMillis);
+        vote.proposeUnasked(
+                before -> before.agreed().with(AGREED, Long.toString(Math.max(millis, millisOf(before.agreed())))));
+        return false;
+    }
+
+    private static long millisOf(AgreedValues agreed) {
+        return agreed.get(AGREED).map(Long::parseLong).orElse(0L);
+    }
+}
