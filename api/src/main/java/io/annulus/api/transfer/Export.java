@@ -1,5 +1,6 @@
 package io.annulus.api.transfer;
 
+import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.Keyspace;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
@@ -34,7 +35,8 @@ public final class Export {
     private final KeySample sample = new KeySample();
     private long startMillis;
     private long keys;
-    private boolean refusesDoubt;
+    private boolean acceptsMissing;
+    private boolean hasMetDoubt;
     private boolean isResumable = true;
 
     Export(Keyspace keyspace, Path file, FileFormat format, Progress progress) throws InterruptedException {
@@ -55,7 +57,7 @@ public final class Export {
      * @return the number of keys with a value
      * @throws FileAlreadyExistsException if the file exists
      * @throws IllegalStateException if the keyspace is truncated meanwhile
-     * @throws io.annulus.api.AnnulusException if an arc could not be read, or unreachable nodes and hints could hide a write, in 60 tries
+     * @throws io.annulus.api.AnnulusException if an arc could not be read, or unreachable nodes, hints or a range in doubt could hide a write, in 60 tries
      */
     public static long run(Keyspace keyspace, Path file, FileFormat format, Progress progress)
             throws IOException, InterruptedException {
@@ -63,7 +65,7 @@ public final class Export {
     }
 
     /**
-     * As {@link #run}, but goes on if unreachable nodes and hints could hide a write. It then names those nodes in a note, and cannot be resumed.
+     * As {@link #run}, but goes on if unreachable nodes, hints or a range in doubt could hide a write. It then says so in a note, and cannot be resumed.
      * Every arc must still be readable.
      */
     public static long runAcceptingMissing(Keyspace keyspace, Path file, FileFormat format, Progress progress)
@@ -75,6 +77,7 @@ public final class Export {
             Keyspace keyspace, Path file, FileFormat format, Progress progress, boolean acceptsMissing)
             throws IOException, InterruptedException {
         Export work = new Export(keyspace, file, format, progress);
+        work.acceptsMissing = acceptsMissing;
         work.startMillis = Retries.nowMillis(progress, keyspace);
         try (PartialFile partial = new PartialFile(file, keyspace.records())) {
             partial.lock();
@@ -146,7 +149,6 @@ public final class Export {
     long slice(Cursor slice, Path file, Continuity whole, long wholeStartMillis)
             throws IOException, InterruptedException {
         continuity.checkSameGeneration(whole);
-        refusesDoubt = true;
         startMillis = wholeStartMillis;
         isResumable = false;
         try (PartialFile partial = new PartialFile(file, keyspace.records())) {
@@ -189,9 +191,28 @@ public final class Export {
     }
 
     private Chunk<StoredRecord> page(Cursor cursor) throws InterruptedException {
-        return refusesDoubt
-                ? Retries.call(progress, () -> Blocking.await(keyspace.records().readBeyondDoubt(cursor)))
-                : Retries.page(progress, keyspace, cursor);
+        return Retries.call(progress, () -> {
+            try {
+                return Blocking.await(keyspace.records().readBeyondDoubt(cursor));
+            } catch (GuaranteeNotMetException doubt) {
+                if (!acceptsMissing) {
+                    throw doubt;
+                }
+                noteDoubt();
+                return Blocking.await(keyspace.records().read(cursor));
+            } catch (UnsupportedOperationException earlierRelease) {
+                // A decorator that was written for an earlier release has only the plain read.
+                return Blocking.await(keyspace.records().read(cursor));
+            }
+        });
+    }
+
+    private void noteDoubt() {
+        if (!hasMetDoubt) {
+            progress.note("The file may lack writes, because a range is in doubt. See kv:repair --doubts.");
+        }
+        hasMetDoubt = true;
+        isResumable = false;
     }
 
     private void save(PartialFile partial, Cursor next) throws IOException {
