@@ -748,4 +748,39 @@
   <sbe:message name="SlowDisk" id="190" description="The sender's disk is slow or hung">
     <field name="validMillis" id="1" type="int32"/>
   </sbe:message>
+
+  <sbe:message name="BackupOrders" id="200" description="The leader of a backup or restore gives a node tasks; from feature level 4 on">
+    <group name="tasks" id="1" dimensionType="groupSizeEncoding">
+      <field name="begins" id="2" type="Flag"/>
+      <data name="text" id="3" type="Text"/>
+    </group>
+    <data name="job" id="4" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="BackupReport" id="201" description="The node reports on its tasks">
+    <field name="places" id="1" type="int32"/>
+    <group name="tasks" id="2" dimensionType="groupSizeEncoding">
+      <field name="steps" id="3" type="int64"/>
+      <field name="keys" id="4" type="int64"/>
+      <field name="ended" id="5" type="Flag"/>
+      <field name="failed" id="6" type="Flag"/>
+      <data name="text" id="7" type="Text"/>
+      <data name="outcome" id="8" type="Text"/>
+    </group>
+    <data name="job" id="9" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="HashRequest" id="202" description="An owner is asked for the hash of a token prefix; from feature level 4 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="index" id="3" type="int64"/>
+    <field name="bits" id="4" type="int32"/>
+    <data name="keyspace" id="5" type="Text"/>
+  </sbe:message>
+
+  <sbe:message name="HashReply" id="203" description="The owner answers">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="hash" id="2" type="int64"/>
+    <field name="status" id="3" type="StatusCode"/>
+  </sbe:message>
 </sbe:messageSchema>

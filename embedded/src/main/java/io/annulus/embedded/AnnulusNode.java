@@ -281,6 +281,7 @@ public final class AnnulusNode implements AutoCloseable {
         parts.push(backups::awaitEnd);
         loop.run(backups::start);
         parts.push(() -> loop.run(backups::close));
+        loop.run(() -> backups.shareWork(messenger));
         waits = new ClusterWait(
                 loop, settings, membership, () -> rings.service().state().explanation());
         parts.push(waits::close);

@@ -69,6 +69,7 @@ final class Codecs {
             case BALLOT_REQUEST -> new BallotCodec.OfBallotRequest();
             case BALLOT_REPLY -> new BallotCodec.OfBallotReply();
             case RESERVE_WRITE, RESERVE_BALLOT, RESERVE_REFUSAL -> ReserveCodec.of(verb);
+            case BACKUP_ORDERS, BACKUP_REPORT, HASH_REQUEST, HASH_REPLY -> BackupCodec.of(verb);
             case OUTLINE_REQUEST -> new ScanCodec.OfOutlineRequest();
             case SCAN_REQUEST -> new ScanCodec.OfScanRequest();
             case FEED_REQUEST -> new ScanCodec.OfFeedRequest();

@@ -2,6 +2,7 @@ package io.annulus.api.bulk;
 
 import io.annulus.api.Receipt;
 import io.annulus.api.cluster.NodeId;
+import io.annulus.spi.backup.BackupSource;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -93,6 +94,11 @@ public interface Records {
      * @throws IllegalArgumentException if it is corrupt
      */
     StoredRecord open(byte[] key, byte[] record);
+
+    /** For the store: the reads of a backup. */
+    default BackupSource backupSource() {
+        throw new UnsupportedOperationException(getClass() + " cannot be backed up.");
+    }
 
     /** The minimum time that a tombstone is kept; zero means forever. Older records may hold values whose tombstones were purged. */
     Duration tombstoneRetention();

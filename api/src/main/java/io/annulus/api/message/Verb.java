@@ -154,6 +154,14 @@ public enum Verb {
     RESERVE_BALLOT(TrafficKind.REQUEST),
     /** A replica's disk has no room for a record. */
     RESERVE_REFUSAL(TrafficKind.REQUEST),
+    /** The leader of a backup or restore gives a node tasks. */
+    BACKUP_ORDERS(TrafficKind.BULK),
+    /** The node reports on its tasks. */
+    BACKUP_REPORT(TrafficKind.BULK),
+    /** An owner is asked for the hash of a range. */
+    HASH_REQUEST(TrafficKind.CONTROL),
+    /** The owner answers. */
+    HASH_REPLY(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

@@ -65,7 +65,7 @@ public final class Import {
     private long records;
     private long keys;
     private boolean joins;
-    private boolean savesProgress = true;
+    private boolean isMerge;
 
     /** The cluster's time when the check met the first value with an expiry; 0 before. */
     private long checkMillis;
@@ -129,7 +129,7 @@ public final class Import {
             throws IOException, InterruptedException {
         Import work = new Import(keyspace, file, FileFormat.EXACT, progress);
         work.joins = true;
-        work.savesProgress = false;
+        work.isMerge = true;
         work.asOfMillis = asOfMillis;
         work.check();
         if (!work.joins) {
@@ -189,12 +189,14 @@ public final class Import {
             for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
                 StoredRecord record = next.get();
                 StoredRecord live = withoutExpired(record);
-                Optional<String> problem = Retries.call(progress, () -> problemOf(record, keyspace.settings())
-                        .or(() -> refusalOf(joins ? record : live)));
+                Optional<String> problem =
+                        Retries.call(progress, () -> problemOf(record).or(() -> refusalOf(joins ? record : live)));
                 if (problem.isPresent()) {
                     throw new IOException("The key at " + source.place() + " " + problem.get());
                 }
-                records++;
+                if (++records % BATCH_KEYS == 0 && isMerge) {
+                    progress.at(0, 0);
+                }
                 keys += isImported(record) ? 1 : 0;
                 leases += isLease(record) ? 1 : 0;
                 expired += record.values().size() - live.values().size();
@@ -264,7 +266,8 @@ public final class Import {
         return keyspace.settings().linearizable() && LeaseKeys.isLease(record);
     }
 
-    private static Optional<String> problemOf(StoredRecord record, KeyspaceSettings settings) {
+    private Optional<String> problemOf(StoredRecord record) {
+        KeyspaceSettings settings = keyspace.settings();
         int longest = record.values().stream()
                 .mapToInt(value -> value.bytes().length)
                 .max()
@@ -273,7 +276,8 @@ public final class Import {
             return Optional.of(
                     "has " + record.key().length + " bytes. Use 1 to " + KeyspaceSettings.MAX_KEY_BYTES + ".");
         }
-        if (longest > settings.maxValueBytes()) {
+        // The store judges the values of a merge, because it allows more for a restore.
+        if (!isMerge && longest > settings.maxValueBytes()) {
             return Optional.of("has a value of " + longest + " bytes, but the limit is " + settings.maxValueBytes()
                     + ". Raise maxValueBytes.");
         }
@@ -325,8 +329,7 @@ public final class Import {
 
     /** A key that comes again ends the batch, so that its later value wins. */
     private Result write(long skipped) throws IOException, InterruptedException {
-        boolean isResumable =
-                savesProgress && Files.isWritable(file.toAbsolutePath().getParent());
+        boolean isResumable = !isMerge && Files.isWritable(file.toAbsolutePath().getParent());
         if (isResumable) {
             save(skipped);
         }

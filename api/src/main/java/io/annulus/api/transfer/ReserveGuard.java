@@ -26,18 +26,9 @@ final class ReserveGuard extends FilterOutputStream {
             return Optional.empty();
         }
         Path data = Path.of(disk.space().directory());
-        return Files.isDirectory(data)
-                        && Files.isDirectory(folder)
-                        && device(data).equals(device(folder))
+        return Files.isDirectory(data) && Files.isDirectory(folder) && OnDisk.areOnOneDevice(data, folder)
                 ? Optional.of(disk)
                 : Optional.empty();
-    }
-
-    /** Two mounts of one file system are different file stores, but have the same device. */
-    private static Object device(Path path) throws IOException {
-        return path.getFileSystem().supportedFileAttributeViews().contains("unix")
-                ? Files.getAttribute(path, "unix:dev")
-                : Files.getFileStore(path);
     }
 
     @Override

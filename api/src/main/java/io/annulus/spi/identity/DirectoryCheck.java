@@ -40,6 +40,11 @@ public interface DirectoryCheck {
         return false;
     }
 
+    /** If the node has started on a copied directory, and may therefore belong to a clone, the epoch of the ring in that copy; otherwise 0. */
+    default long copiedEpoch() {
+        return 0;
+    }
+
     /** Ends {@link #hasMissedRestore}. */
     default void noteNoHints() {}
 

@@ -241,8 +241,8 @@ final class RequestPath {
                         agreedRetention.retention(),
                         writes,
                         leases,
-                        annulus.hintWaits()::awaitStandIns,
-                        environment.storage()::space),
+                        new KeyspaceRecords.Parts(
+                                annulus.hintWaits()::awaitStandIns, purged, environment.storage()::space)),
                 new Notifications(keys, environment.versioning(), subscriptions),
                 other -> newHandle(own, typed, other));
     }

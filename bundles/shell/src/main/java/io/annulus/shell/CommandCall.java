@@ -42,7 +42,7 @@ public record CommandCall(String command, Map<String, String> parameters) {
 
     /** The other calls that change nothing, which an operator may open to viewers. */
     private static final List<Form> READS = Form.parse("""
-            backup: action=status action=verify path
+            backup: action=status action=verify action=gaps path
             count: -k
             drain --check:
             endpoints: key -k --timeout

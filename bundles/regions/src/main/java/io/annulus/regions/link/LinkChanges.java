@@ -4,6 +4,7 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.region.RegionLink;
 import io.annulus.api.region.Regions;
 import io.annulus.api.ring.Ring;
+import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.ring.AgreedValues;
@@ -41,9 +42,11 @@ public final class LinkChanges {
 
     private LinkChanges() {}
 
-    /** When a keyspace was last known to be empty, or 0. */
+    /** When a keyspace was last known to be empty, or 0. Restored data is older than any such time. */
     public static long emptyMillis(AgreedValues agreed, String keyspace) {
-        return Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
+        return RestoredData.of(agreed, keyspace).isPresent()
+                ? 0
+                : Math.max(Generation.of(agreed, keyspace).millis(), number(agreed, EMPTY + keyspace));
     }
 
     /** When a keyspace was last detached from a region, or 0. */

@@ -4,12 +4,12 @@ import io.annulus.api.admin.FeatureLevel;
 import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.link.LinkChanges;
-import io.annulus.regions.link.Separations;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.region.Separations;
 import io.annulus.support.peer.Gather;
 import java.util.List;
 import java.util.Optional;
@@ -63,7 +63,8 @@ public final class JointPurges {
                 all.all().stream().filter(link -> link.receives(name)).toList();
         if (senders.stream().anyMatch(link -> Separations.purgedMillis(local.agreed(), link.region(), name)
                 .isPresent())) {
-            receiver.accept(Optional.of("region " + all.name() + " has not caught up since its link was added again"));
+            receiver.accept(Optional.of(
+                    "region " + all.name() + " has not caught up since it was restored or its link was added again"));
             return;
         }
         if (keyspace.announcedPurgeMillis() >= millis) {

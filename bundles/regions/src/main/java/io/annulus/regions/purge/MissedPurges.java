@@ -6,15 +6,18 @@ import io.annulus.regions.link.CatchUps;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.link.Homes;
 import io.annulus.regions.link.LinkChanges;
-import io.annulus.regions.link.Separations;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.local.Surveys;
 import io.annulus.regions.message.KeyspacePast;
 import io.annulus.regions.message.Reply.Lag;
+import io.annulus.spi.backup.RestoreMark;
+import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.identity.Marks;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.region.Separations;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -51,6 +54,9 @@ public final class MissedPurges {
     /** By keyspace, the other region's time for which a full sync has been started. */
     private final Map<String, Long> startedMillis = new HashMap<>();
 
+    /** By keyspace, the restore to whose data those two times refer. */
+    private final Map<String, Optional<RestoredData>> restores = new HashMap<>();
+
     private final Set<String> running = new HashSet<>();
     private long steppedNanos;
 
@@ -65,6 +71,9 @@ public final class MissedPurges {
 
     /** Why this region may lack deletes of a keyspace. */
     public Optional<String> obstacle(String name) {
+        if (RestoreMark.existsIn(local.agreed(), name)) {
+            return Optional.of("keyspace '" + name + "' is being restored; see kv:backup status");
+        }
         // A region that refuses the keyspace does not say how far it has purged.
         return channel.pastOf(name).isEmpty()
                 ? channel.refusal(name)
@@ -121,6 +130,7 @@ public final class MissedPurges {
         for (String name : channel.link().received()) {
             Optional<LinkedKeyspace> due = host.keyspace(name)
                     .filter(keyspace -> channel.isUp()
+                            && !RestoreMark.existsIn(local.agreed(), name)
                             && (isBehind(keyspace)
                                     || isAccepted(name)
                                     || separatedMillis(name).isPresent()));
@@ -129,6 +139,7 @@ public final class MissedPurges {
                 continue;
             }
             dueNanos.putIfAbsent(name, steppedNanos);
+            noteRestore(name);
             noteEarlierPurges(name);
             if (canAdopt() && running.add(name)) {
                 due.get().confirmPurged(isKnown -> {
@@ -138,6 +149,7 @@ public final class MissedPurges {
                                             .filter(this::countsAssumed)
                                             .isPresent())
                             && hasWaited(name)
+                            && isSameData(local.agreed(), name)
                             && channel.link().receives(name)) {
                         step(due.get(), catchUps.apply(name), () -> running.remove(name));
                     } else {
@@ -146,6 +158,19 @@ public final class MissedPurges {
                 });
             }
         }
+    }
+
+    /** No step may be running, because it would report on the data from before the restore. */
+    private void noteRestore(String name) {
+        if (!running.contains(name) && !isSameData(local.agreed(), name)) {
+            restores.put(name, RestoredData.of(local.agreed(), name));
+            checkedMillis.remove(name);
+            startedMillis.remove(name);
+        }
+    }
+
+    private boolean isSameData(AgreedValues agreed, String name) {
+        return RestoredData.of(agreed, name).equals(restores.getOrDefault(name, Optional.empty()));
     }
 
     /**
@@ -196,7 +221,11 @@ public final class MissedPurges {
         Link link = channel.link();
         Runnable announce = () -> keyspace.announcePurge(theirs, isStored -> {
             if (isStored && separatedMillis(name).isPresent()) {
-                local.vote(ring -> Separations.ended(ring.agreed(), link, name), ended);
+                local.vote(
+                        ring -> isSameData(ring.agreed(), name)
+                                ? Separations.ended(ring.agreed(), link, name)
+                                : ring.agreed(),
+                        ended);
             } else {
                 ended.run();
             }
@@ -248,9 +277,9 @@ public final class MissedPurges {
     }
 
     private boolean isClear(String name) {
+        long checked = isSameData(local.agreed(), name) ? checkedMillis.getOrDefault(name, 0L) : 0;
         return isAccepted(name) && !isCopy(name)
-                || Math.max(LinkChanges.emptyMillis(local.agreed(), name), checkedMillis.getOrDefault(name, 0L))
-                        >= theirMillis(name);
+                || Math.max(LinkChanges.emptyMillis(local.agreed(), name), checked) >= theirMillis(name);
     }
 
     private boolean isAccepted(String name) {

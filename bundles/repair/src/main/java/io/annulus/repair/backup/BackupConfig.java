@@ -15,7 +15,7 @@ public record BackupConfig(
 
     /** Backups are due at {@code atMillis} after 1970, and every period from then on. */
     public record Schedule(long everyMillis, long atMillis, long maxAgeMillis) {
-        long periodOf(long millis) {
+        public long periodOf(long millis) {
             return Math.floorDiv(millis - atMillis, everyMillis);
         }
     }

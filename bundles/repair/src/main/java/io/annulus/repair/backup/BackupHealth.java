@@ -6,47 +6,73 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /**
  * The problems and metrics of backups at one moment.
  *
+ * @param incomplete the last backup, if it is incomplete
  * @param obstacle why this node cannot begin one
+ * @param unknownExcluded the names in {@code exclude} that are not those of keyspaces
  */
-public record BackupHealth(BackupStatus status, Optional<String> obstacle, Optional<String> warning) {
+public record BackupHealth(
+        BackupStatus status,
+        Optional<BackupStatus.Attempt> incomplete,
+        Optional<String> obstacle,
+        Optional<String> warning,
+        List<String> unknownExcluded) {
 
     static String unfinished(String backup) {
-        return "The restore of backup " + backup + " has not finished, so keys are missing and no backups are taken."
+        return "The restore of backup " + backup
+                + " has not finished, so its keyspaces refuse most operations and no backups are taken."
                 + " If it was interrupted, run kv:backup restore again, or kv:backup abandon.";
     }
 
     public List<Problem> problems() {
-        return status
-                .restoring()
+        Optional<String> state = status.restoring()
                 .map(BackupHealth::unfinished)
-                .or(() -> status.directory().flatMap(any -> fault()))
+                .or(() -> (status.directory().isPresent() ? fault() : unwatched())
+                        .map(fault -> fault + " " + lastGood()));
+        return Stream.concat(state.stream(), mistake().stream())
                 .map(message -> Problem.degraded(Problem.BACKUP, message))
-                .stream()
                 .toList();
     }
 
+    /** A node without a path has them only while it reports that backups have stopped. */
     public Map<String, Long> figures() {
-        return status.directory().isEmpty()
+        return status.directory().isEmpty() && !status.isOverdue()
                 ? Map.of()
                 : Map.of(
                         "backup.age.seconds", status.ageMillis() / 1_000,
                         "backup.failed", status.failure().isPresent() ? 1L : 0L,
+                        "backup.incomplete", incomplete.isPresent() ? 1L : 0L,
                         "backup.overdue", status.isOverdue() ? 1L : 0L);
     }
 
     private Optional<String> fault() {
-        String good = status.lastGood()
-                .map(last -> "The last good backup began at " + Instant.ofEpochMilli(last.startMillis()) + ".")
-                .orElse("The cluster has no good backup.");
         return status.failure()
                 .or(() -> Optional.of("A backup is overdue. "
                                 + obstacle.orElse("See kv:backup status, and check the clocks and max.age."))
                         .filter(any -> status.isOverdue()))
-                .or(() -> warning)
-                .map(fault -> fault + " " + good);
+                .or(() -> warning);
+    }
+
+    private Optional<String> unwatched() {
+        return Optional.of(
+                        "A backup is overdue. This node takes none, so check that another has a path in annulus.backup.cfg, and run"
+                                + " kv:backup status there. If backups are no longer wanted, run kv:backup end-series.")
+                .filter(any -> status.isOverdue());
+    }
+
+    private String lastGood() {
+        return status.lastGood()
+                .map(last -> "The last good backup began at " + Instant.ofEpochMilli(last.startMillis()) + ".")
+                .orElse("The cluster has no good backup.");
+    }
+
+    private Optional<String> mistake() {
+        return Optional.of("The backup setting exclude names a keyspace that does not exist: " + unknownExcluded
+                        + ". Correct it in annulus.backup.cfg; kv:keyspaces lists the names.")
+                .filter(any -> !unknownExcluded.isEmpty());
     }
 }

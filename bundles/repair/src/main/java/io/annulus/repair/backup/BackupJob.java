@@ -5,10 +5,12 @@ import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
 
 /** A backup that this node has claimed. The event loop watches and stops it, and the threads that take it report to it. */
 public final class BackupJob {
     private final Claim claim;
+    private final long previous;
     private final Set<String> keyspaces;
     private final AtomicLong steps = new AtomicLong();
 
@@ -17,10 +19,13 @@ public final class BackupJob {
 
     private volatile boolean hasThreads = true;
     private volatile String warning = "";
+    private volatile String gaps = "";
     private volatile boolean endsSeries;
+    private volatile boolean isInterrupted;
 
-    BackupJob(Claim claim, Set<String> keyspaces) {
+    BackupJob(Claim claim, long previous, Set<String> keyspaces) {
         this.claim = claim;
+        this.previous = previous;
         this.keyspaces = keyspaces;
     }
 
@@ -28,18 +33,23 @@ public final class BackupJob {
         return claim;
     }
 
+    /** The number of the last finished backup of the series; 0 if there is none. */
+    public long previous() {
+        return previous;
+    }
+
     /** Those of the ring that granted the claim, whether or not this node serves them. */
     public Set<String> keyspaces() {
         return keyspaces;
     }
 
-    /**
-     * Shows that the work goes on.
-     *
-     * @throws CancellationException if it must stop
-     */
+    /** Shows that the work goes on, here or on another node. */
     public void step() {
         steps.incrementAndGet();
+    }
+
+    /** @throws CancellationException if the work must stop */
+    public void check() {
         failure().ifPresent(why -> {
             throw new CancellationException(why);
         });
@@ -55,12 +65,24 @@ public final class BackupJob {
         endsSeries = true;
     }
 
-    public void succeed() {
+    /** @param missing describes the gaps of an incomplete backup; empty for a complete one */
+    public void finish(String missing) {
+        gaps = missing;
         result.complete(Optional.empty());
     }
 
     public void fail(String why) {
         result.complete(Optional.of(why));
+    }
+
+    /** Whether it was stopped from outside, so that a later attempt may use its files. */
+    public boolean isInterrupted() {
+        return isInterrupted;
+    }
+
+    void interrupt(String why) {
+        isInterrupted |= !result.isDone();
+        fail(why);
     }
 
     /** Its threads have ended, so this node may take another backup. */
@@ -69,12 +91,12 @@ public final class BackupJob {
         hasThreads = false;
     }
 
-    boolean endsSeries() {
-        return endsSeries;
-    }
-
-    String warning() {
-        return warning;
+    /** The series with the result of this attempt. */
+    Series recordIn(Series series, LongSupplier newId) {
+        Series ended = failure()
+                .map(why -> isInterrupted ? series.interrupted(why) : series.failed(why))
+                .orElseGet(() -> gaps.isEmpty() ? series.succeeded(warning) : series.finishedWithGaps(gaps));
+        return endsSeries ? ended.restarted(newId.getAsLong()) : ended;
     }
 
     long steps() {
@@ -85,7 +107,7 @@ public final class BackupJob {
         return result.isDone();
     }
 
-    Optional<String> failure() {
+    private Optional<String> failure() {
         return result.getNow(Optional.empty());
     }
 

@@ -28,6 +28,16 @@ public record Claim(String series, long number, long startMillis, NodeId node) {
         return Series.of(agreed).flatMap(Series::good);
     }
 
+    /** The last backup that has finished, complete or not. */
+    public static Optional<Claim> lastFinished(AgreedValues agreed) {
+        return Series.of(agreed).flatMap(Series::finished);
+    }
+
+    /** Whether this attempt continues an interrupted one, whose start it has taken over. */
+    public boolean continues(Claim other) {
+        return series.equals(other.series) && startMillis == other.startMillis && number > other.number;
+    }
+
     public String text() {
         return series + " " + number + " " + startMillis + " " + node.name();
     }

@@ -32,6 +32,6 @@ final class Turns {
 
     private static boolean hasHadTurn(NodeId node, Series series) {
         int order = node.compareTo(series.last().node());
-        return order < 0 || order == 0 && series.failures() > 0;
+        return order < 0 || order == 0 && series.hasFailed();
     }
 }

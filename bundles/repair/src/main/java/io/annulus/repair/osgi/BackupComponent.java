@@ -5,6 +5,7 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.Backups;
 import io.annulus.api.cluster.NodeSettings;
 import io.annulus.api.ring.RingService;
+import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.repair.backup.BackupConfig;
 import io.annulus.repair.backup.BackupEnvironment;
@@ -47,6 +48,9 @@ public final class BackupComponent extends NodePart {
     @Reference
     private RecordFormat versioning;
 
+    @Reference
+    private Messenger messenger;
+
     public BackupComponent() {
         super("backup", BackupKeys.FILE);
     }
@@ -57,7 +61,14 @@ public final class BackupComponent extends NodePart {
         NodeBackups backups = new NodeBackups(
                 new BackupEnvironment(settings, runtime, rings, annulus, versioning, config), Surroundings.REAL);
         resources.onClose(backups::awaitEnd);
-        resources.startOn(runtime.loop(), () -> backups, NodeBackups::start, NodeBackups::close);
+        resources.startOn(
+                runtime.loop(),
+                () -> backups,
+                started -> {
+                    started.start();
+                    started.shareWork(messenger);
+                },
+                NodeBackups::close);
         resources.offer(Backups.class, backups);
     }
 

@@ -26,8 +26,8 @@ import java.util.function.BiConsumer;
 /** Reads the pages of consumers' iterations, including the keys of leases. Any thread; never blocks. */
 public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFormat versioning) {
 
-    /** A page, and the time against which its values expire. */
-    public record Page(List<PageScan.Scanned> records, Optional<Cursor> next, long nowMillis) {}
+    /** A page, the time against which its values expire, and the epoch of its keyspace's generation. */
+    public record Page(List<PageScan.Scanned> records, Optional<Cursor> next, long nowMillis, long generation) {}
 
     /** The keys that have a live value. */
     public StoreStage<Chunk<Item>> items(Caller caller, Cursor cursor, ReadOptions options) {
@@ -50,6 +50,9 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
     public StoreStage<Page> scan(
             Caller caller, Cursor cursor, ReadOptions options, BiConsumer<PageScan, Cursor> start) {
         return caller.run(Operation.GET, ScanHandler.PAGE_BYTES, options.timeoutMillis(), (keyspace, left, done) -> {
+            if (caller.awaitsRestore()) {
+                throw caller.restoreRefusal();
+            }
             long beganNanos = node.now();
             Completion<Chunk<PageScan.Scanned>> timed = Completion.of(
                     page -> TimeWait.then(
@@ -58,7 +61,10 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
                             left - node.millisSince(beganNanos),
                             done,
                             () -> done.onResult(new Page(
-                                    page.items(), page.next(), node.time().millis()))),
+                                    page.items(),
+                                    page.next(),
+                                    node.time().millis(),
+                                    keyspace.generation().epoch()))),
                     done::onFailure);
             DecidedScan decided = new DecidedScan(node, consensus, versioning, keyspace, cursor, left, timed);
             start.accept(

@@ -38,6 +38,7 @@ public final class Access {
     private final Admission.Share share;
     private final Allowance allowance;
     private final Callbacks callbacks;
+    private final boolean isOfRestore;
     private final OperationTimes times = new OperationTimes();
     private final WriteWindow window = new WriteWindow();
     private final long sinceMillis;
@@ -75,7 +76,9 @@ public final class Access {
             String keyspace,
             Admission.Share share,
             Allowance allowance,
-            Callbacks callbacks) {
+            Callbacks callbacks,
+            boolean isOfRestore) {
+        this.isOfRestore = isOfRestore;
         this.callbacks = callbacks;
         this.clients = clients;
         this.client = client;
@@ -84,6 +87,11 @@ public final class Access {
         this.allowance = allowance;
         this.sinceMillis = clients.runtime().time().wallMillis();
         this.measuredNanos = clients.runtime().time().nanos();
+    }
+
+    /** Whether it is that of the restore of a backup. Any thread. */
+    public boolean isOfRestore() {
+        return isOfRestore;
     }
 
     Client client() {

@@ -6,6 +6,7 @@ import io.annulus.api.ClientLimits;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.replication.load.Admission;
+import io.annulus.spi.backup.RestoreMark;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -74,7 +75,8 @@ public final class Clients {
         Admission.Share share = admission.newShare();
         Allowance allowance =
                 allowances.compute(client, (same, known) -> (known == null ? newAllowance() : known).with(share));
-        Access access = new Access(this, client, keyspace, share, allowance, runtime.callbacksOf("bundle " + client));
+        Access access =
+                new Access(this, client, keyspace, share, allowance, runtime.callbacksOf("bundle " + client), false);
         accesses.add(access);
         return access;
     }
@@ -85,7 +87,14 @@ public final class Clients {
      * @param consumer on whose threads its stages complete
      */
     public Access own(String keyspace, String consumer) {
-        return new Access(this, NODE, keyspace, admission.newShare(), newAllowance(), runtime.callbacksOf(consumer));
+        return new Access(
+                this,
+                NODE,
+                keyspace,
+                admission.newShare(),
+                newAllowance(),
+                runtime.callbacksOf(consumer),
+                consumer.equals(RestoreMark.CONSUMER));
     }
 
     /** Whether the calls of all bundles, or of the application where there are none, are refused because of their callbacks. */

@@ -12,6 +12,7 @@ import io.annulus.api.ring.RingService;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.backup.RestoreMark;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.peer.Majority;
@@ -30,6 +31,8 @@ public final class RingInUse {
     private Links links = Links.NONE;
     private List<RingMember> voters = List.of();
     private RingState votersIn;
+    private Set<String> restoring = Set.of();
+    private RingState restoringIn;
 
     RingInUse(RingService rings) {
         this.rings = rings;
@@ -76,6 +79,16 @@ public final class RingInUse {
     public Links links() {
         links = links.following(agreed());
         return links;
+    }
+
+    /** Whether a keyspace has an unfinished restore. Every operation asks, so the answer is cached. */
+    public boolean isRestoring(String keyspace) {
+        RingState state = rings.state();
+        if (state != restoringIn) {
+            restoringIn = state;
+            restoring = RestoreMark.allOf(AgreedValues.of(state)).keySet();
+        }
+        return restoring.contains(keyspace);
     }
 
     /** The voters of the current ring; none without a ring. */

@@ -101,7 +101,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
     @Override
     public CompletionStage<ConditionalResult> compareAndSet(
             Caller caller, byte[] key, Expected expected, Optional<byte[]> value, WriteOptions options) {
-        if (value.isPresent() && value.get().length > caller.settings().maxValueBytes()) {
+        if (value.isPresent() && value.get().length > caller.mostValueBytes()) {
             return caller.refused(value.get(), options);
         }
         return decide(
@@ -203,7 +203,17 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
         Deadline deadline = new Deadline(node.now(), caller.orDefault(timeoutMillis));
         long bytes = command.writes() ? command.bytes() : caller.withAnswer(command.bytes());
         return caller.submit(operation, command.writeId(), bytes, timeoutMillis, stage, (state, leftMillis, done) -> {
-            Completion<KeyOutcome> decided = Completions.then(done, outcome -> done.onResult(result.apply(outcome)));
+            boolean needsValue = caller.awaitsRestore() && operation != Operation.OUTCOME;
+            if (needsValue && command.writes()) {
+                throw caller.restoreRefusal();
+            }
+            Completion<KeyOutcome> decided = Completions.then(done, outcome -> {
+                if (needsValue && outcome.seen().value().isEmpty()) {
+                    done.onFailure(caller.restoreRefusal());
+                } else {
+                    done.onResult(result.apply(outcome));
+                }
+            });
             if (Claims.isLeaseKey(command.key())) {
                 new SharedKeyCommand(stored, state, command, deadline, decided).start();
             } else {

@@ -102,6 +102,7 @@ public final class LocalReads {
         }
         if (ring.standing() == Standing.OWNER
                 && node.time().isConfirmed()
+                && !node.ring().isRestoring(keyspace.name())
                 && !local.isChecking()
                 && !local.isOutdated()
                 && !maintenance.isCatchingUp(node.self())

@@ -2,6 +2,7 @@ package io.annulus.replication.keys;
 
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.Leases;
 import io.annulus.api.Merge;
 import io.annulus.api.Operation;
@@ -31,6 +32,7 @@ import io.annulus.replication.operation.Operations.Body;
 import io.annulus.replication.outcome.Outcomes;
 import io.annulus.replication.read.GetCommand;
 import io.annulus.replication.update.Updates;
+import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -105,7 +107,14 @@ public record QuorumKeys(
             Function<TimedRead, T> form) {
         Body<T> body = (state, leftMillis, done) -> {
             localReads.renew(state, command.options());
-            Completion<TimedRead> found = Completion.of(timed -> done.onResult(form.apply(timed)), done::onFailure);
+            boolean needsValue = caller.awaitsRestore();
+            Completion<TimedRead> found = Completions.then(done, timed -> {
+                if (needsValue && !(timed.result() instanceof ReadResult.Found)) {
+                    done.onFailure(caller.restoreRefusal());
+                } else {
+                    done.onResult(form.apply(timed));
+                }
+            });
             IntConsumer read = left -> reads.get(narrowed(state, firstOwners), command, beginNanos, left, found);
             Arrivals.whenArrived(node, state, command.options().session(), leftMillis, done, read);
         };
@@ -117,6 +126,9 @@ public record QuorumKeys(
     public CompletionStage<WriteResult> write(Caller caller, PutRequest request) {
         Lifetime lifetime = request.value().isPresent() ? caller.lifetime(request.options()) : Lifetime.UNLIMITED;
         Body<WriteResult> body = (state, leftMillis, done) -> {
+            if (caller.awaitsRestore() && dependsOnStored(state, request.options())) {
+                throw caller.restoreRefusal();
+            }
             IntConsumer write =
                     left -> writes.put(narrowed(state, request.firstOwners()), request, lifetime, left, done);
             Arrivals.whenArrived(node, state, request.options().session(), leftMillis, done, write);
@@ -125,6 +137,12 @@ public record QuorumKeys(
         Operation kind = request.value().isEmpty() ? Operation.DELETE : Operation.PUT;
         return caller.submit(
                 kind, options.writeId(), request.bytes(), options.timeoutMillis(), caller.newStage(), body);
+    }
+
+    /** An overwrite would miss a value that arrives later, and a blind put could hide one of the same origin. */
+    private static boolean dependsOnStored(KeyspaceState keyspace, WriteOptions options) {
+        return keyspace.settings().mode() == KeyspaceMode.CAUSAL
+                && (options.isOverwriting() || options.context().isNone());
     }
 
     private KeyspaceState narrowed(KeyspaceState keyspace, int firstOwners) {

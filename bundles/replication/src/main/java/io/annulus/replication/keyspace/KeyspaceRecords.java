@@ -25,7 +25,9 @@ import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.scan.PageScan;
+import io.annulus.replication.tombstone.PurgedTimes;
 import io.annulus.replication.write.Writes;
+import io.annulus.spi.backup.BackupSource;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.storage.DiskSpace;
@@ -56,26 +58,21 @@ public final class KeyspaceRecords implements Records, OnDisk {
         void await(int writes, long ageNanos, int timeoutMillis, Completion<Set<NodeId>> done);
     }
 
-    private static final int STAND_IN_MILLIS = 3_500;
+    /** What the node tells of its hints, purges and disk. */
+    public record Parts(StandIns standIns, PurgedTimes purged, OnDisk disk) {}
+
+    static final int STAND_IN_MILLIS = 3_500;
 
     private final Caller caller;
-    private final StandIns standIns;
+    private final Parts parts;
     private final Pages pages;
-    private final OnDisk disk;
     private final RecordFormat versioning;
     private final Retention retention;
     private final ByKind<Importer> importers;
 
     public KeyspaceRecords(
-            CheckedKeys keys,
-            Pages pages,
-            Retention retention,
-            Writes writes,
-            NodeLeases leases,
-            StandIns standIns,
-            OnDisk disk) {
-        this.disk = disk;
-        this.standIns = standIns;
+            CheckedKeys keys, Pages pages, Retention retention, Writes writes, NodeLeases leases, Parts parts) {
+        this.parts = parts;
         this.caller = keys.caller();
         this.pages = pages;
         this.versioning = pages.versioning();
@@ -87,7 +84,7 @@ public final class KeyspaceRecords implements Records, OnDisk {
 
     @Override
     public DiskSpace space() {
-        return disk.space();
+        return parts.disk().space();
     }
 
     @Override
@@ -105,16 +102,23 @@ public final class KeyspaceRecords implements Records, OnDisk {
             throw new IllegalArgumentException(
                     "Whole records cannot be read with a cursor for keys only. Use one without keysOnly().");
         }
-        return pages.scan(caller, cursor, ReadOptions.quorum(), start)
-                .mapped(page -> new Chunk<>(
-                        page.records().stream()
-                                .map(each -> open(
-                                        each.key(),
-                                        versioning.withoutBounds(
-                                                versioning.withoutExpired(each.record(), page.nowMillis()))))
-                                .filter(record -> !importers.of(caller).isLease(record))
-                                .toList(),
-                        page.next()));
+        return pages.scan(caller, cursor, ReadOptions.quorum(), start).mapped(this::opened);
+    }
+
+    private Chunk<StoredRecord> opened(Pages.Page page) {
+        return new Chunk<>(
+                page.records().stream()
+                        .map(each -> open(
+                                each.key(),
+                                versioning.withoutBounds(versioning.withoutExpired(each.record(), page.nowMillis()))))
+                        .filter(record -> !importers.of(caller).isLease(record))
+                        .toList(),
+                page.next());
+    }
+
+    @Override
+    public BackupSource backupSource() {
+        return new BackupReads(caller, pages, parts, this::opened);
     }
 
     @Override
@@ -131,7 +135,9 @@ public final class KeyspaceRecords implements Records, OnDisk {
             throw new IllegalArgumentException(why);
         }));
         return importing(opened, (importer, record) -> {
-            record.values().forEach(value -> caller.checks().checkSize(value.bytes(), WriteOptions.defaults()));
+            record.values().stream()
+                    .filter(value -> value.bytes().length > caller.mostValueBytes())
+                    .forEach(value -> caller.checks().checkSize(value.bytes(), WriteOptions.defaults()));
             return importer.join(record, asOfMillis);
         });
     }
@@ -144,7 +150,11 @@ public final class KeyspaceRecords implements Records, OnDisk {
 
     @Override
     public CompletionStage<Optional<String>> refusalOfJoin(StoredRecord record) {
-        Optional<String> refusal = wrongMode(record.record());
+        Optional<String> refusal = wrongMode(record.record()).or(() -> record.values().stream()
+                .filter(value -> value.bytes().length > caller.mostValueBytes())
+                .findAny()
+                .map(value -> "It has a value of " + value.bytes().length + " bytes, but the limit is "
+                        + caller.mostValueBytes() + ". Raise maxValueBytes."));
         return refusal.isPresent()
                 ? CompletableFuture.completedStage(refusal)
                 : importers.of(caller).refusalOfJoin(record);
@@ -159,18 +169,23 @@ public final class KeyspaceRecords implements Records, OnDisk {
     public CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
         long ageNanos = age.toNanos();
         return caller.run(Operation.GET, 0, STAND_IN_MILLIS, (keyspace, leftMillis, done) -> {
-            int writes = caller.node()
-                    .ring()
-                    .place(keyspace, Cursor.start().first())
-                    .replicas()
-                    .read()
-                    .writes();
+            int writes = writesOf(caller, keyspace);
             if (keyspace.isDecidedHere(caller.node().ring().links())) {
                 done.onResult(Set.of());
             } else {
-                standIns.await(writes, ageNanos, leftMillis, done);
+                parts.standIns().await(writes, ageNanos, leftMillis, done);
             }
         });
+    }
+
+    /** The W in force. */
+    static int writesOf(Caller caller, KeyspaceState keyspace) {
+        return caller.node()
+                .ring()
+                .place(keyspace, Cursor.start().first())
+                .replicas()
+                .read()
+                .writes();
     }
 
     @Override

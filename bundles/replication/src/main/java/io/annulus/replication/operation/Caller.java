@@ -5,6 +5,8 @@ import io.annulus.api.Expiry;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Operation;
+import io.annulus.api.Receipt;
+import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.replication.client.Access;
@@ -88,6 +90,26 @@ public record Caller(
         checkTtl(options);
         return new Lifetime(
                 options.ttlMillis() == 0 && usesDefaultTtl ? rules().defaultTtlMillis() : options.ttlMillis(), expiry);
+    }
+
+    /** A restore also takes the values from before the keyspace's limit was lowered. */
+    public int mostValueBytes() {
+        return access.isOfRestore()
+                ? KeyspaceSettings.MAX_VALUE_BYTES
+                : settings().maxValueBytes();
+    }
+
+    /** Whether keys may still arrive from a backup, so that this consumer must not take one for absent. Event loop only. */
+    public boolean awaitsRestore() {
+        return node.ring().isRestoring(settings().name()) && !access.isOfRestore();
+    }
+
+    public UnavailableException restoreRefusal() {
+        return new UnavailableException(
+                "Keyspace '" + settings().name()
+                        + "' is being restored from a backup, and the operation depends on keys that may not have arrived."
+                        + " It was not applied. Retry when the restore has ended; see kv:backup status.",
+                Receipt.none(0));
     }
 
     public <T> CompletionStage<T> refused(byte[] tooLarge, WriteOptions options) {

@@ -7,6 +7,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.RingMember;
@@ -81,6 +82,11 @@ public final class PageScan extends Underway {
     private Cursor cursor;
     private boolean asksAll;
     private boolean refusesDoubt;
+
+    /** Present if it goes on with too few owners. */
+    private Optional<ArcGaps> gaps = Optional.empty();
+
+    private Token lastToken;
     private boolean hasAdvanced;
     private long bytes;
     private Attempt attempt;
@@ -110,9 +116,14 @@ public final class PageScan extends Underway {
 
     /** @throws AnnulusException if it cannot start */
     public void start(Cursor from) {
+        start(from, from.last());
+    }
+
+    private void start(Cursor from, Token last) {
         node.ring().place(keyspace, from.first()).check("R", level.options().replicas());
         node.ring().requireSecondLevel("Iteration");
         cursor = from;
+        lastToken = last;
         node.begin(this);
         deadline = node.after(level.timeoutMillis(), this::abandon);
         ask();
@@ -128,6 +139,13 @@ public final class PageScan extends Underway {
     public void startBeyondDoubt(Cursor from) {
         refusesDoubt = true;
         startAtAllOwners(from);
+    }
+
+    /** Reads up to a token from all reachable owners, however few they are, and notes the arcs that they cannot vouch for. */
+    public void startDespiteGaps(Cursor from, Token last, ArcGaps noted) {
+        gaps = Optional.of(noted);
+        asksAll = true;
+        start(from, last);
     }
 
     /** What was read so far is a valid page. */
@@ -187,6 +205,7 @@ public final class PageScan extends Underway {
         private final Token last;
         private final Deque<Integer> unasked = new ArrayDeque<>();
         private final List<PageReply> pages = new ArrayList<>();
+        private final Map<NodeId, ReplicaStatus> statuses = new TreeMap<>();
         private int reachable;
         private int failures;
         private boolean isOver;
@@ -195,12 +214,13 @@ public final class PageScan extends Underway {
             this.placement = placement;
             this.quorum = levelIn(placement.replicas().read()).quorum(keyspace, placement);
             int arcBits = node.ring().state().ring().orElseThrow().finestArcBits();
-            this.last =
-                    Collections.min(List.of(new Token(cursor.first().high() | -1L >>> arcBits, -1L), cursor.last()));
+            this.last = Collections.min(List.of(new Token(cursor.first().high() | -1L >>> arcBits, -1L), lastToken));
         }
 
         void start() {
-            if (isByConsensus && new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), cursor.first(), last)) {
+            if (isByConsensus
+                    && gaps.isEmpty()
+                    && new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), cursor.first(), last)) {
                 if (hasAdvanced) {
                     deliver(Optional.of(cursor));
                 } else if (end()) {
@@ -211,7 +231,7 @@ public final class PageScan extends Underway {
             int[] order = reads.order(placement.readers());
             Arrays.stream(order).forEach(unasked::add);
             quorum.askOnly(order);
-            if (quorum.verdict() == Verdict.IMPOSSIBLE) {
+            if (quorum.verdict() == Verdict.IMPOSSIBLE && gaps.isEmpty()) {
                 abandon();
                 return;
             }
@@ -246,7 +266,9 @@ public final class PageScan extends Underway {
                 return;
             }
             ReplicaStatus status = reply.map(PageReply::status).orElse(ReplicaStatus.FAILED);
-            boolean counts = isByConsensus ? status == ReplicaStatus.DONE : ScanHandler.counts(status);
+            statuses.put(placement.readers().get(index).node(), status);
+            boolean counts =
+                    isByConsensus && gaps.isEmpty() ? status == ReplicaStatus.DONE : ScanHandler.counts(status);
             if (status == ReplicaStatus.DONE) {
                 quorum.answered(index, true);
             } else if (counts) {
@@ -258,7 +280,8 @@ public final class PageScan extends Underway {
                 node.ring().learnFrom(node.endpointOf(placement.readers().get(index)));
             }
             reply.filter(any -> counts).ifPresentOrElse(pages::add, () -> failures++);
-            if (node.ring().epoch() != placement.epoch() || reachable - failures < quorum.required()) {
+            if (node.ring().epoch() != placement.epoch()
+                    || gaps.isEmpty() && reachable - failures < quorum.required()) {
                 isOver = true;
                 node.after(PAUSE_MILLIS, PageScan.this::ask);
             } else if (counts || unasked.isEmpty()) {
@@ -278,20 +301,21 @@ public final class PageScan extends Underway {
                 completion.onFailure(new GuaranteeNotMetException(
                         "A range of keyspace '" + keyspace.name()
                                 + "' is in doubt, so acknowledged writes may be missing."
-                                + " See kv:repair --doubts, and accept the possible loss with kv:repair --accept-loss.",
+                                + " See kv:repair --doubts, and accept the possible loss with kv:repair --accept-loss or kv:export --accept-missing.",
                         AnnulusException.Effect.NOT_APPLIED,
                         quorum.receipt(placement.epoch())));
                 return;
             }
             Optional<Entry> cut;
             try {
-                cut = join();
+                cut = join(gaps.map(noted -> noted.judge(keyspace, placement, cursor.first(), last, statuses))
+                        .orElse(true));
             } catch (CorruptRecordException e) {
                 end();
                 completion.onFailure(Failures.notApplied(e, quorum.receipt(placement.epoch())));
                 return;
             }
-            if (cut.isEmpty() && last.equals(cursor.last())) {
+            if (cut.isEmpty() && last.equals(lastToken)) {
                 deliver(Optional.empty());
                 return;
             }
@@ -307,8 +331,12 @@ public final class PageScan extends Underway {
             }
         }
 
-        /** Adds the joined records to the page. Returns the last one if the arc has more. */
-        private Optional<Entry> join() {
+        /**
+         * Adds the joined records to the page. Returns the last one if the arc has more.
+         *
+         * @param hasQuorum without one, consensus cannot decide, and the value of the highest ballot must do
+         */
+        private Optional<Entry> join(boolean hasQuorum) {
             Optional<Entry> cut = pages.stream()
                     .filter(PageReply::more)
                     .map(page -> page.entries().get(page.entries().size() - 1))
@@ -316,10 +344,10 @@ public final class PageScan extends Underway {
             NavigableMap<Entry, byte[]> joined = new TreeMap<>(ORDER);
             pages.forEach(
                     page -> page.entries().forEach(entry -> joined.merge(entry, entry.record(), versioning::join)));
-            Set<Entry> open = isByConsensus ? undecided() : Set.of();
+            Set<Entry> open = isByConsensus && hasQuorum ? undecided() : Set.of();
             Receipt receipt = node.sure(quorum.receipt(placement.epoch()));
             for (Map.Entry<Entry, byte[]> each :
-                    cut.map(end -> joined.headMap(end, true)).orElse(joined).entrySet()) {
+                    cut.map(entry -> joined.headMap(entry, true)).orElse(joined).entrySet()) {
                 found.add(new Scanned(each.getKey().key(), each.getValue(), receipt, !open.contains(each.getKey())));
                 bytes += each.getValue().length;
                 if (found.size() == MOST_RECORDS) {

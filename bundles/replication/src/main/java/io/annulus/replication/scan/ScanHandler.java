@@ -3,6 +3,8 @@ package io.annulus.replication.scan;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.message.Verb;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Entry;
@@ -11,16 +13,21 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.expiry.ExpiredValues;
 import io.annulus.replication.replica.LocalReplica;
+import io.annulus.spi.backup.BackupMessage.HashReply;
+import io.annulus.spi.backup.BackupMessage.HashRequest;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
+import io.annulus.spi.storage.MerkleLeaves;
+import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
-/** Answers a request for a page of an arc. A corrupt range or a replica that is not admitted gives no answer, never an empty one. Owned by the event loop. */
+/** Answers a request for a page or the hash of an arc. A corrupt range or a replica that is not admitted gives no answer, never an empty one. Owned by the event loop. */
 public final class ScanHandler {
     /** The size of a page, unless its first record is larger. */
     public static final int PAGE_BYTES = 1 << 20;
@@ -43,6 +50,8 @@ public final class ScanHandler {
     public void register(Routes routes) {
         routes.on(Verb.SCAN_REQUEST, ScanRequest.class, this::onRequest);
         routes.replies(Verb.PAGE_REPLY, PageReply.class, PageReply::requestId);
+        routes.on(Verb.HASH_REQUEST, HashRequest.class, this::onHashRequest);
+        routes.replies(Verb.HASH_REPLY, HashReply.class, HashReply::requestId);
     }
 
     private void onRequest(Sender from, ScanRequest request) {
@@ -100,11 +109,14 @@ public final class ScanHandler {
     }
 
     private ReplicaStatus status(Sender from, ScanRequest request, KeyspaceState keyspace) {
-        boolean isAnswered = Stream.of(request.first(), request.last())
-                .allMatch(token -> node.ring().answers(from.endpoint(), keyspace, token, request.ringEpoch()));
+        return status(from, keyspace, request.first(), request.last(), request.ringEpoch());
+    }
+
+    private ReplicaStatus status(Sender from, KeyspaceState keyspace, Token first, Token last, long ringEpoch) {
+        boolean isAnswered = Stream.of(first, last)
+                .allMatch(token -> node.ring().answers(from.endpoint(), keyspace, token, ringEpoch));
         return isAnswered
-                ? local.statusOf(
-                        new KeyspaceRange(keyspace.name(), request.first(), request.last()), request.ringEpoch())
+                ? local.statusOf(new KeyspaceRange(keyspace.name(), first, last), ringEpoch)
                 : ReplicaStatus.WRONG_EPOCH;
     }
 
@@ -118,5 +130,54 @@ public final class ScanHandler {
                 to.endpoint(),
                 new PageReply(
                         request.requestId(), status, node.membership().self().storeId(), 0, more, false, sent));
+    }
+
+    private void onHashRequest(Sender from, HashRequest request) {
+        Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
+        int arcBits = node.ring().current().map(Ring::arcBits).orElse(0);
+        if (keyspace.isEmpty()) {
+            reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, 0);
+        } else if (!TokenPrefix.isValid(request.bits(), request.index())
+                || request.bits() > arcBits + MerkleLeaves.PART_BITS) {
+            reply(from, request, ReplicaStatus.FAILED, 0);
+        } else if (reading >= MOST_READING || !local.whenChecked(() -> hash(from, request, keyspace.get(), arcBits))) {
+            reply(from, request, ReplicaStatus.OVERLOADED, 0);
+        }
+    }
+
+    /** Stale leaves are rebuilt a page at a time, as the sender repeats its request. */
+    private void hash(Sender from, HashRequest request, KeyspaceState keyspace, int arcBits) {
+        TokenPrefix prefix = new TokenPrefix(request.bits(), request.index());
+        Supplier<ReplicaStatus> status =
+                () -> local.isCorrupt(new KeyspaceRange(keyspace.name(), prefix.first(), prefix.last()))
+                        ? ReplicaStatus.CORRUPT
+                        : status(from, keyspace, prefix.first(), prefix.last(), request.ringEpoch());
+        if (status.get() != ReplicaStatus.DONE) {
+            reply(from, request, status.get(), 0);
+            return;
+        }
+        reading++;
+        MerkleLeaves leaves = keyspace.table().leaves();
+        leaves.keepLeaves(arcBits + 2 * MerkleLeaves.PART_BITS);
+        leaves.readParts(
+                prefix,
+                PAGE_BYTES,
+                Completion.of(
+                        parts -> {
+                            reading--;
+                            reply(
+                                    from,
+                                    request,
+                                    parts.sums().isEmpty() ? ReplicaStatus.OVERLOADED : status.get(),
+                                    parts.sums().stream().reduce(0L, Long::sum));
+                        },
+                        failure -> {
+                            reading--;
+                            reply(from, request, LocalReplica.statusOf(failure), 0);
+                        }));
+    }
+
+    private void reply(Sender to, HashRequest request, ReplicaStatus status, long hash) {
+        node.send(to.endpoint(), new HashReply(request.requestId(), status, hash));
     }
 }

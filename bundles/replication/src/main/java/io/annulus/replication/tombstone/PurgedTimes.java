@@ -15,9 +15,12 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.context.Routes;
 import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.replica.PastPurges;
+import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.region.PurgedReply;
 import io.annulus.spi.region.PurgedRequest;
 import io.annulus.spi.region.PurgedTime;
+import io.annulus.spi.region.Separations;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.ring.RingKeyspaces;
@@ -57,8 +60,6 @@ public final class PurgedTimes implements PastPurges.Times {
 
     /** During a topology change each node compares with so many others, so that the times outlast the members that stored them. */
     private static final int MOST_NEIGHBOURS = 16;
-
-    private static final long LEAST_KEEP_MILLIS = TimeUnit.HOURS.toMillis(48);
 
     private final NodeContext node;
     private final SystemStore system;
@@ -105,12 +106,33 @@ public final class PurgedTimes implements PastPurges.Times {
 
     /** The time that a purge has announced, as far as this node knows; 0 if none has. */
     public long announcedMillis(KeyspaceState keyspace) {
-        return times.getOrDefault(keyspace.wireName(), 0L);
+        return Math.max(
+                times.getOrDefault(keyspace.wireName(), 0L), restored(keyspace).announcedMillis());
     }
 
-    /** The same, or what the upgrade assumed if that is later. */
+    /** The same, or what an upgrade or a restore assumed if that is later. */
     public long millis(KeyspaceState keyspace) {
-        return Math.max(announcedMillis(keyspace), times.getOrDefault(ASSUMED + keyspace.wireName(), 0L));
+        return Math.max(
+                Math.max(announcedMillis(keyspace), restored(keyspace).assumedMillis()),
+                times.getOrDefault(ASSUMED + keyspace.wireName(), 0L));
+    }
+
+    /** What a backup must carry. If half of the members do not reply, it assumes that everything old enough was purged. */
+    public void history(KeyspaceState keyspace, Consumer<PurgeHistory> receiver) {
+        confirm(isKnown -> {
+            long announced = announcedMillis(keyspace);
+            long unknown = isKnown ? 0 : PurgedTime.assumed(node.time().estimateMillis(), retention.keepMillis());
+            receiver.accept(new PurgeHistory(
+                    Math.min(announced, Separations.earliestMillis(node.ring().agreed(), keyspace.name())),
+                    announced,
+                    Math.max(unknown, millis(keyspace))));
+        });
+    }
+
+    private PurgeHistory restored(KeyspaceState keyspace) {
+        return RestoredData.of(node.ring().agreed(), keyspace.name())
+                .map(RestoredData::purges)
+                .orElse(PurgeHistory.NONE);
     }
 
     @Override
@@ -219,10 +241,7 @@ public final class PurgedTimes implements PastPurges.Times {
         if (!node.time().isConfirmed()) {
             node.after(TimeWait.MOST_MILLIS, this::assumePurged);
         } else if (!times.containsKey(ASSUMED)) {
-            long keepMillis = retention.keepMillis() == 0
-                    ? LEAST_KEEP_MILLIS
-                    : Math.min(LEAST_KEEP_MILLIS, retention.keepMillis());
-            long millis = PurgedTime.covering(node.time().millis() - keepMillis, keepMillis);
+            long millis = PurgedTime.assumed(node.time().millis(), retention.keepMillis());
             for (KeyspaceState keyspace : node.keyspaces().all()) {
                 times.put(ASSUMED, millis);
                 times.put(ASSUMED + keyspace.wireName(), millis);

@@ -12,6 +12,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.StorageEngine;
 import io.annulus.ring.witness.DirectoryFlags.Flag;
+import io.annulus.spi.consensus.CopyMark;
 import io.annulus.spi.identity.DirectoryCheck;
 import io.annulus.spi.identity.Lineage;
 import io.annulus.spi.identity.Lineage.Provenance;
@@ -42,6 +43,7 @@ public final class DirectoryGuard implements DirectoryCheck {
     private DurableValue<Marks> marks;
     private DirectoryFlags flags;
     private boolean hadRing;
+    private long copiedEpoch;
     private WitnessHandler handler;
     private Witnesses witnesses;
     private Optional<RingFacts> ring = Optional.empty();
@@ -131,6 +133,9 @@ public final class DirectoryGuard implements DirectoryCheck {
     /** The operator's word, or the lack of any other owner, gives a directory that was admitted before the id in the ring. */
     private void actOnOpening(RingFacts first) {
         Provenance provenance = lineage.current().provenance();
+        copiedEpoch = CopyMark.of(storage.system(), provenance, hadRing ? first.epoch() : 0, 0)
+                .map(CopyMark::epoch)
+                .orElse(0L);
         boolean canReclaim = lineage.current().admittedId() != Lineage.NEVER
                 && !first.namedIds().isEmpty()
                 && !first.names(storeId());
@@ -219,6 +224,11 @@ public final class DirectoryGuard implements DirectoryCheck {
     @Override
     public void noteNoHints() {
         flags.set(Flag.RESTORE_MISSED, false);
+    }
+
+    @Override
+    public long copiedEpoch() {
+        return copiedEpoch;
     }
 
     /** The id under which this node runs. */

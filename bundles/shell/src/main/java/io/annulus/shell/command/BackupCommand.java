@@ -2,6 +2,7 @@ package io.annulus.shell.command;
 
 import io.annulus.api.backup.Backup;
 import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.BackupGap;
 import io.annulus.api.backup.BackupStatus;
 import io.annulus.api.backup.Backups;
 import io.annulus.shell.CommandException;
@@ -39,17 +40,17 @@ public final class BackupCommand extends ListAction {
             index = 0,
             name = "action",
             description =
-                    "list, status (exit code 2 after a failure, if a backup is overdue or a restore unfinished), create, verify, restore, or abandon to give up an unfinished restore.")
+                    "list, status (exit code 2 after a failure, if a backup is overdue or a restore unfinished), create, verify, gaps (the ranges that an incomplete backup may lack), restore, abandon to give up an unfinished restore, or end-series when backups are no longer wanted.")
     @Completion(
             value = StringsCompleter.class,
-            values = {"list", "status", "create", "verify", "restore", "abandon"})
+            values = {"list", "status", "create", "verify", "gaps", "restore", "abandon", "end-series"})
     String action = "list";
 
     @Argument(
             index = 1,
             name = "path",
             description =
-                    "For list, verify and restore: the folder of a backup on this node, or a directory, of which the last backup is used. By default the configured directory.")
+                    "For list, verify, gaps and restore: the folder of a backup on this node, or a directory, of which the last backup is used. By default the configured directory.")
     String path;
 
     @Option(
@@ -59,12 +60,20 @@ public final class BackupCommand extends ListAction {
             description = "Restore only this keyspace. May be repeated.")
     List<String> keyspaces;
 
+    @Option(
+            name = "--accept-incomplete",
+            description = "Restore the backup of this name, although it may lack acknowledged writes.")
+    String incomplete;
+
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
         if (keyspaces != null && !action.equals("restore")) {
             throw new CommandException("kv:backup " + action + " takes no -k. Only a restore can choose keyspaces.");
         }
-        if (path != null && Set.of("status", "create", "abandon").contains(action)) {
+        if (incomplete != null && !action.equals("restore")) {
+            throw new CommandException("kv:backup " + action + " takes no --accept-incomplete. Only a restore does.");
+        }
+        if (path != null && Set.of("status", "create", "abandon", "end-series").contains(action)) {
             throw new CommandException("kv:backup " + action + " takes no path, but got '" + path
                     + "'. Put options before the action, and the directory in annulus.backup.cfg.");
         }
@@ -72,11 +81,25 @@ public final class BackupCommand extends ListAction {
         Set<String> chosen = keyspaces == null ? Set.of() : new TreeSet<>(keyspaces);
         switch (action) {
             case "list" -> list(backups.list(place(backups)), out);
-            case "status" -> status(backups.status(), out);
+            case "status" -> status(backups, out);
             case "create" -> follow(node, out, "Created", backups::create);
             case "verify" -> follow(node, out, "Verified", progress -> backups.verify(place(backups), progress));
+            case "gaps" -> gaps(backups.gaps(place(backups)), out);
             case "restore" ->
-                follow(node, out, "Restored", progress -> backups.restore(place(backups), chosen, progress));
+                follow(
+                        node,
+                        out,
+                        "Restored",
+                        progress -> incomplete == null
+                                ? backups.restore(place(backups), chosen, progress)
+                                : backups.restoreIncomplete(place(backups), incomplete, chosen, progress));
+            case "end-series" -> {
+                backups.endSeries();
+                out.println(
+                        json
+                                ? Json.of(Map.of("ended", true))
+                                : "Ended the series. Its backups stay until you delete them.");
+            }
             case "abandon" -> {
                 backups.abandonRestore();
                 out.println(
@@ -85,8 +108,8 @@ public final class BackupCommand extends ListAction {
                                 : "Abandoned the restore. The keys that it has written stay.");
             }
             default ->
-                throw new CommandException(
-                        "Unknown action '" + action + "'. Use list, status, create, verify, restore or abandon.");
+                throw new CommandException("Unknown action '" + action
+                        + "'. Use list, status, create, verify, gaps, restore, abandon or end-series.");
         }
     }
 
@@ -110,7 +133,22 @@ public final class BackupCommand extends ListAction {
                         ? Json.of(fields(folder))
                         : verb + " " + folder.path() + ": " + backup.totalKeys() + " keys of "
                                 + backup.keys().keySet() + " as of " + Instant.ofEpochMilli(backup.startMillis()) + ", "
-                                + Spans.size(backup.bytes()) + ".");
+                                + Spans.size(backup.bytes()) + "."
+                                + folder.fault().map(fault -> " " + fault).orElse(""));
+    }
+
+    private void gaps(List<BackupGap> gaps, PrintStream out) {
+        printList(
+                out,
+                gaps,
+                BackupCommand::fields,
+                List.of("Keyspace", "First token", "Last token", "Cause", "Nodes"),
+                gap -> List.of(
+                        gap.range().keyspace(),
+                        gap.range().first().toString(),
+                        gap.range().last().toString(),
+                        gap.cause(),
+                        String.join(" ", gap.nodes())));
     }
 
     private void list(List<BackupFolder> folders, PrintStream out) {
@@ -131,11 +169,13 @@ public final class BackupCommand extends ListAction {
                         folder.fault().orElse("complete")));
     }
 
-    private void status(BackupStatus status, PrintStream out) {
+    private void status(Backups backups, PrintStream out) {
+        BackupStatus status = backups.status();
         Map<String, Object> fields = new LinkedHashMap<>();
         status.directory().ifPresent(directory -> fields.put("directory", directory.toString()));
         status.running().ifPresent(attempt -> add(fields, "running", attempt));
         status.lastGood().ifPresent(attempt -> add(fields, "lastGood", attempt));
+        backups.lastIncomplete().ifPresent(attempt -> add(fields, "lastIncomplete", attempt));
         fields.put("ageSeconds", status.ageMillis() / 1_000);
         fields.put("overdue", status.isOverdue());
         status.failure().ifPresent(failure -> fields.put("failure", failure));
@@ -151,6 +191,16 @@ public final class BackupCommand extends ListAction {
     private static void add(Map<String, Object> fields, String name, BackupStatus.Attempt attempt) {
         fields.put(name, attempt.name());
         fields.put(name + "Node", attempt.node());
+    }
+
+    private static Map<String, Object> fields(BackupGap gap) {
+        Map<String, Object> fields = new LinkedHashMap<>();
+        fields.put("keyspace", gap.range().keyspace());
+        fields.put("first", gap.range().first().toString());
+        fields.put("last", gap.range().last().toString());
+        fields.put("cause", gap.cause());
+        fields.put("nodes", gap.nodes());
+        return fields;
     }
 
     private static Map<String, Object> fields(BackupFolder folder) {

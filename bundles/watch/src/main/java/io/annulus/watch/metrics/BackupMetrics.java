@@ -2,14 +2,15 @@ package io.annulus.watch.metrics;
 
 import java.util.List;
 
-/** The cluster's backups, on nodes where they are configured. */
+/** The cluster's backups, on nodes where they are configured, and on all nodes if none of those is left. */
 final class BackupMetrics {
 
     static final List<Metric> ALL = List.of(
             gauge(
                     "backup.age.seconds",
                     "Time since the last good backup began, or since the first was due if there is none."),
-            gauge("backup.failed", "1 from a failed backup until the next good one."),
+            gauge("backup.failed", "1 from a failed or incomplete backup until the next good one."),
+            gauge("backup.incomplete", "1 from an incomplete backup until the next good one."),
             gauge("backup.overdue", "1 if the last good backup is older than max.age."));
 
     private BackupMetrics() {}

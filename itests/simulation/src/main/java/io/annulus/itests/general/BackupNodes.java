@@ -7,6 +7,7 @@ import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.ring.RingService;
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Progress;
@@ -16,6 +17,7 @@ import io.annulus.repair.backup.BackupJob;
 import io.annulus.repair.backup.disk.NodeBackups;
 import io.annulus.repair.backup.disk.Surroundings;
 import io.annulus.simulator.SimulatedNode;
+import io.annulus.spi.backup.BackupSource;
 import io.annulus.spi.health.Blocking;
 import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
@@ -47,7 +49,7 @@ final class BackupNodes implements Seams, AutoCloseable {
             backup.run();
         }
 
-        /** After a call of {@link Records} has completed. */
+        /** After a call of {@link Records} or {@link BackupSource} has completed. */
         default void called(String keyspace, String method) {}
 
         /** Before a page is written. */
@@ -70,6 +72,7 @@ final class BackupNodes implements Seams, AutoCloseable {
 
     private final Map<SimulatedNode, NodeRuntime> runtimes = new HashMap<>();
     private final Map<SimulatedNode, RingService> rings = new HashMap<>();
+    private final Map<SimulatedNode, Messenger> messengers = new HashMap<>();
     private final Map<SimulatedNode, NodeBackups> services = new HashMap<>();
     private final List<Coroutine> threads = new ArrayList<>();
 
@@ -83,6 +86,12 @@ final class BackupNodes implements Seams, AutoCloseable {
     @Override
     public RingService rings(SimulatedNode node, RingService real) {
         rings.put(node, real);
+        return real;
+    }
+
+    @Override
+    public Messenger messenger(SimulatedNode node, Messenger real) {
+        messengers.put(node, real);
         return real;
     }
 
@@ -109,6 +118,7 @@ final class BackupNodes implements Seams, AutoCloseable {
                                         config),
                                 new Virtual(machine, observer));
                         service.start();
+                        service.shareWork(messengers.get(machine));
                         return service;
                     }));
         }
@@ -162,6 +172,8 @@ final class BackupNodes implements Seams, AutoCloseable {
                                 waiting(Keyspace.class, open, open.settings().name(), observer));
                     } else if (result instanceof Records records) {
                         result = waiting(Records.class, records, keyspace, observer);
+                    } else if (result instanceof BackupSource source) {
+                        result = waiting(BackupSource.class, source, keyspace, observer);
                     }
                     return result;
                 }));
@@ -179,6 +191,11 @@ final class BackupNodes implements Seams, AutoCloseable {
         @Override
         public Thread start(BackupJob job, Runnable task) {
             return BackupNodes.this.begin(machine, () -> observer.run(job, task));
+        }
+
+        @Override
+        public Thread start(Runnable task) {
+            return BackupNodes.this.begin(machine, task);
         }
 
         @Override

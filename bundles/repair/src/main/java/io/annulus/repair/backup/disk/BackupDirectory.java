@@ -13,13 +13,12 @@ import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.TreeMap;
-import java.util.TreeSet;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -31,7 +30,8 @@ record BackupDirectory(Path path) {
     private static final String DELETED = ".deleted";
     private static final Pattern FOLDER = Pattern.compile(
             "(?<name>\\d{8}T\\d{6}Z-(?<series>[0-9a-f]{16})-(?<number>\\d{1,18}))(\\.partial|\\.deleted)?");
-    private static final Pattern OWN_FILE = Pattern.compile(Manifest.FILE + "|[\\w-]+\\.\\d+\\.annulus(\\.partial)?");
+    private static final Pattern OWN_FILE = Pattern.compile(
+            Manifest.FILE + "|" + Journal.FILE + "|[\\w-]+\\.\\d+\\.annulus((\\.[0-9a-f]{16})?\\.partial)?");
     private static final int MOST_ENTRIES = 500_000;
 
     List<BackupFolder> list() throws IOException {
@@ -43,47 +43,93 @@ record BackupDirectory(Path path) {
     }
 
     /**
-     * This folder if it is a backup, or else the last of the only series with keys. An empty cluster may already have added backups of its own. It never
-     * falls back to an older backup by itself.
+     * This folder if it is a backup, or else the one that {@link Choice} finds in it.
+     *
+     * @param nowMillis for the ages in a refusal
      */
-    Path choose() throws IOException {
+    Path choose(long nowMillis) throws IOException {
         if (isBackup(path)) {
             requireFinished(path);
             return path;
         }
-        List<BackupFolder> finished =
-                list().stream().filter(folder -> isFinished(folder.path())).toList();
-        for (BackupFolder folder : finished) {
-            if (folder.backup().isEmpty()) {
-                throw new IOException("The last backup in " + path + " is not known, so name the folder of one. "
-                        + folder.fault().orElseThrow());
+        List<Choice.Candidate> finished = new ArrayList<>();
+        for (Path folder : finished()) {
+            try {
+                finished.add(Choice.Candidate.of(folder, Manifest.read(folder)));
+            } catch (IOException e) {
+                throw new IOException(
+                        "The last backup in " + path + " is not known, so name the folder of one. " + reason(e), e);
             }
         }
-        Map<String, Path> lastOfSeries = new TreeMap<>();
-        Set<String> withKeys = new TreeSet<>();
-        finished.stream()
-                .sorted(Comparator.comparingLong(
-                        folder -> folder.backup().orElseThrow().number()))
-                .forEach(folder -> {
-                    Backup backup = folder.backup().orElseThrow();
-                    lastOfSeries.put(backup.series(), folder.path());
-                    if (backup.totalKeys() > 0) {
-                        withKeys.add(backup.series());
-                    }
-                });
-        List<Path> candidates =
-                withKeys.stream().map(lastOfSeries::get).sorted().toList();
-        if (candidates.isEmpty()) {
-            throw new IOException(
-                    path
-                            + " has no finished backup with keys. Check the path on this node, or name the folder of a backup.");
+        return new Choice(path, nowMillis).among(finished);
+    }
+
+    /** The folder of the backup with a name, which is this one or lies in it. */
+    Path find(String name) throws IOException {
+        Optional<Path> folder = isBackup(path)
+                ? Optional.of(path)
+                : finished().stream()
+                        .filter(found -> found.getFileName().toString().equals(name))
+                        .findAny();
+        if (folder.isEmpty() || !Manifest.read(folder.get()).claim().name().equals(name)) {
+            throw new IOException("There is no backup '" + name + "' at " + path
+                    + ". Nothing was changed. kv:backup list shows the names.");
         }
-        if (candidates.size() > 1) {
-            throw new IOException(path
-                    + " has backups of several clusters, or from before and after a restore. Name a folder; the last of each series are "
-                    + candidates + ".");
+        requireFinished(folder.get());
+        return folder.get();
+    }
+
+    /** Whether it has all files of a backup, or of a later complete one of its series. The folder may have been renamed. */
+    boolean has(Claim claim) throws IOException {
+        Predicate<Path> isOrFollows = folder -> Optional.of(inspect(folder))
+                .filter(found -> found.fault().isEmpty())
+                .flatMap(BackupFolder::backup)
+                .filter(backup -> backup.series().equals(claim.series()) && backup.number() >= claim.number())
+                .isPresent();
+        return Files.isDirectory(path)
+                && (isOrFollows.test(path.resolve(claim.name()))
+                        || finished().stream().anyMatch(isOrFollows));
+    }
+
+    /** The latest finished backup of a claim's series whose manifest can be read. */
+    Optional<Manifest> latestOf(Claim claim) throws IOException {
+        for (Matcher name : earlierThan(claim)) {
+            try {
+                if (name.group().equals(name.group("name"))) {
+                    return Optional.of(Manifest.read(path.resolve(name.group())));
+                }
+            } catch (IOException e) {
+                LOG.warn("No file of backup {} is reused: {}", name.group(), reason(e));
+            }
         }
-        return candidates.get(0);
+        return Optional.empty();
+    }
+
+    /** The unfinished folders of the attempts that a claim continues. */
+    List<Path> continuedBy(Claim claim) throws IOException {
+        return earlierThan(claim).stream()
+                .filter(name -> isContinued(name, claim))
+                .map(name -> path.resolve(name.group()))
+                .toList();
+    }
+
+    private static boolean isContinued(Matcher name, Claim claim) {
+        Claim earlier = new Claim(claim.series(), numberOf(name), claim.startMillis(), claim.node());
+        return earlier.number() < claim.number() && name.group().equals(earlier.name() + PARTIAL);
+    }
+
+    /** The folders of a claim's series up to its number, the latest first. */
+    private List<Matcher> earlierThan(Claim claim) throws IOException {
+        return foldersOf(claim.series())
+                .filter(name -> numberOf(name) <= claim.number())
+                .sorted(Comparator.comparingLong(name -> -numberOf(name)))
+                .toList();
+    }
+
+    private List<Path> finished() throws IOException {
+        return entries(path).stream()
+                .filter(folder -> isBackup(folder) && isFinished(folder))
+                .toList();
     }
 
     /** Another attempt of a claim's series whose number is not lower. Retention and restores would take it for the later one. */
@@ -95,15 +141,58 @@ record BackupDirectory(Path path) {
                 .findFirst();
     }
 
-    /** Creates the folder to write. The directory itself is never created, because its absence may be that of a mount. */
+    /**
+     * Creates the folder to write, after a trial of what its end needs. The directory itself is never created, because its absence may be that of a
+     * mount.
+     */
     Path begin(Claim claim) throws IOException {
-        return Files.createDirectory(path.resolve(claim.name() + PARTIAL));
+        Path trial = Files.createDirectory(path.resolve(claim.name() + DELETED));
+        try {
+            sync(trial);
+            return Files.move(trial, partialOf(claim), StandardCopyOption.ATOMIC_MOVE);
+        } catch (IOException e) {
+            deleteAfter(e, trial);
+            throw new IOException(
+                    "The file system of " + path
+                            + " cannot sync or rename folders, which backups need. Nothing was copied."
+                            + " Use a local disk or NFS, and copy finished backups from there. Cause: " + reason(e),
+                    e);
+        }
+    }
+
+    Path partialOf(Claim claim) {
+        return path.resolve(claim.name() + PARTIAL);
+    }
+
+    /** Gives a file a second name, so that either can be deleted. A file system without hard links gets a copy. */
+    static void linkOrCopy(Path file, Path name, Runnable beforeCopy) throws IOException {
+        try {
+            Files.createLink(name, file);
+        } catch (FileSystemException | UnsupportedOperationException noLink) {
+            beforeCopy.run();
+            Files.copy(file, name);
+            sync(name);
+        }
+    }
+
+    static void deleteAfter(Exception failure, Path file) {
+        try {
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            failure.addSuppressed(e);
+        }
     }
 
     /** Makes a folder of synced slices a backup. */
     BackupFolder publish(Path partial, Manifest manifest) throws IOException {
         for (Slice slice : manifest.slices()) {
             slice.checkSize(partial);
+        }
+        Set<String> named = manifest.slices().stream().map(Slice::file).collect(Collectors.toSet());
+        for (Path file : entries(partial)) {
+            if (isOwnFile(file) && !named.contains(file.getFileName().toString())) {
+                Files.deleteIfExists(file);
+            }
         }
         manifest.write(partial);
         sync(partial);
@@ -113,28 +202,22 @@ record BackupDirectory(Path path) {
     }
 
     /**
-     * Deletes the unfinished folders of a claim's series up to its number, and the backups before the last {@code keep} whole ones. A folder with a
-     * foreign file stays, and does not count.
+     * Deletes the folders of a claim's series up to its number that are unfinished, or that the retention does not keep. A folder with a foreign file
+     * stays, and does not count.
      *
+     * @param spared folders that stay in any case
      * @return the names of the folders that could not be deleted
      */
-    List<String> prune(Claim claim, int keep) throws IOException {
-        List<Matcher> own = foldersOf(claim.series())
-                .filter(name -> numberOf(name) <= claim.number())
-                .sorted(Comparator.comparingLong(name -> -numberOf(name)))
-                .toList();
-        int kept = 0;
+    List<String> prune(Claim claim, Retention retention, List<Path> spared) throws IOException {
         List<String> stuck = new ArrayList<>();
-        for (Matcher name : own) {
+        for (Matcher name : earlierThan(claim)) {
             Path folder = path.resolve(name.group());
             try {
                 if (!entries(folder).stream().allMatch(BackupDirectory::isOwnFile)) {
                     LOG.info("{} has a foreign file, so retention leaves it alone.", folder);
-                } else if (kept >= keep || !isFinished(folder)) {
+                } else if (!spared.contains(folder) && !(isFinished(folder) && retention.keeps(whole(folder)))) {
                     delete(Files.move(
                             folder, path.resolve(name.group("name") + DELETED), StandardCopyOption.ATOMIC_MOVE));
-                } else if (inspect(folder).fault().isEmpty()) {
-                    kept++;
                 }
             } catch (IOException e) {
                 // It must not keep new backups from being taken.
@@ -143,6 +226,20 @@ record BackupDirectory(Path path) {
             }
         }
         return stuck;
+    }
+
+    /** Empty if the manifest is unreadable, or a file is missing or has another size. */
+    private static Optional<Manifest> whole(Path folder) {
+        try {
+            Manifest manifest = Manifest.read(folder);
+            for (Slice slice : manifest.slices()) {
+                slice.checkSize(folder);
+            }
+            return Optional.of(manifest);
+        } catch (IOException e) {
+            LOG.warn("{} is damaged, so it does not count toward keep: {}", folder, reason(e));
+            return Optional.empty();
+        }
     }
 
     private Stream<Matcher> foldersOf(String series) throws IOException {

@@ -1,22 +1,63 @@
 package io.annulus.repair.backup.disk;
 
+import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
+import io.annulus.api.LimitExceededException;
+import io.annulus.api.StoreClosedException;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.BackupEnvironment;
+import io.annulus.repair.backup.share.Sharing;
+import io.annulus.spi.health.Blocking;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
-import java.util.function.UnaryOperator;
+import java.util.function.Function;
+import java.util.function.Supplier;
 
 /** The node as a thread that may block uses it. */
-record BlockingNode(BackupEnvironment parts, Surroundings around) {
+final class BlockingNode {
     private static final int OPEN_SECONDS = 20;
+    private static final int TRIES = 60;
+    private static final int SPREAD_LOOKS = 100;
+    private static final Duration SECOND = Duration.ofSeconds(1);
+    private static final Duration LOOK = Duration.ofMillis(100);
+
+    private final BackupEnvironment parts;
+    private final Surroundings around;
+    private final NodeTasks tasks;
+    private final Sharing sharing;
+
+    BlockingNode(BackupEnvironment parts, Surroundings around) {
+        this.parts = parts;
+        this.around = around;
+        tasks = new NodeTasks(this);
+        sharing = new Sharing(parts, tasks);
+    }
+
+    BackupEnvironment parts() {
+        return parts;
+    }
+
+    Surroundings around() {
+        return around;
+    }
+
+    NodeTasks tasks() {
+        return tasks;
+    }
+
+    /** Use it only on the event loop. */
+    Sharing sharing() {
+        return sharing;
+    }
 
     <T> T onLoop(Consumer<Completion<T>> task) {
         CompletableFuture<T> result = new CompletableFuture<>();
@@ -26,32 +67,93 @@ record BlockingNode(BackupEnvironment parts, Surroundings around) {
         return around.await(parts.runtime().loop(), result);
     }
 
-    AgreedValues vote(UnaryOperator<AgreedValues> change) {
+    <T> T call(Supplier<T> onLoop) {
+        return onLoop(done -> done.onResult(onLoop.get()));
+    }
+
+    void run(Runnable onLoop) {
+        call(() -> {
+            onLoop.run();
+            return true;
+        });
+    }
+
+    /** Repeats an operation of the store through outages of at least a minute. */
+    <T> T retried(Progress progress, Supplier<CompletionStage<T>> operation) throws InterruptedException {
+        for (int tries = 1; ; tries++) {
+            try {
+                return await(operation.get());
+            } catch (AnnulusException e) {
+                if (tries == TRIES || e instanceof LimitExceededException || e instanceof StoreClosedException) {
+                    throw e;
+                }
+            }
+            progress.pause(SECOND);
+        }
+    }
+
+    /** The wait is that of the surroundings. The failure is thrown here, as it is. */
+    private <T> T await(CompletionStage<T> stage) {
+        CompletableFuture<T> result = stage.toCompletableFuture();
+        around.await(parts.runtime().loop(), result.handle((value, failure) -> true));
+        return Blocking.await(result);
+    }
+
+    /** The cluster's time, or this node's estimate of it. */
+    long nowMillis() {
+        return call(() -> parts.runtime().clock().confirmed().estimateMillis());
+    }
+
+    long random() {
+        return call(() -> parts.runtime().random().nextLong());
+    }
+
+    AgreedValues agreed() {
+        return AgreedValues.of(parts.rings().state());
+    }
+
+    /** @param change gets the ring before */
+    AgreedValues vote(Function<Ring, AgreedValues> change) {
         return this.<Ring>onLoop(done -> parts.rings()
                         .agree(
                                 ring -> {
-                                    FeatureLevel.require(ring, FeatureLevel.THIRD, "The restore of a backup");
-                                    return change.apply(ring.agreed());
+                                    FeatureLevel.require(ring, FeatureLevel.THIRD, "This command");
+                                    return change.apply(ring);
                                 },
                                 done))
                 .agreed();
     }
 
+    /** Waits up to 10 s until the nodes that are up use this node's ring. */
+    void awaitSpread(Progress progress) throws InterruptedException {
+        long epoch = parts.rings().state().ring().orElseThrow().epoch();
+        for (int looks = 0; looks < SPREAD_LOOKS && isAnyBehind(epoch); looks++) {
+            progress.pause(LOOK);
+        }
+    }
+
+    private boolean isAnyBehind(long epoch) {
+        return parts.annulus().members().stream()
+                .filter(view -> view.status() == MemberStatus.UP
+                        && !view.member().node().equals(parts.settings().node()))
+                .anyMatch(view -> view.member().ringEpoch() < epoch);
+    }
+
     Generation generation(String keyspace) {
-        return Generation.of(AgreedValues.of(parts.rings().state()), keyspace);
+        return Generation.of(agreed(), keyspace);
     }
 
     /** Waits for a keyspace that is just opening. */
-    Keyspace keyspace(String name, Progress progress) throws InterruptedException {
+    Keyspace keyspace(String name, String consumer, Progress progress) throws InterruptedException {
         for (int second = 0; second < OPEN_SECONDS; second++) {
             Optional<Keyspace> open = parts.annulus().keyspaces().stream()
                     .filter(served -> served.name().equals(name))
                     .findAny()
-                    .flatMap(served -> parts.annulus().keyspace(name, "backups"));
+                    .flatMap(served -> parts.annulus().keyspace(name, consumer));
             if (open.isPresent()) {
                 return open.get();
             }
-            progress.pause(Duration.ofSeconds(1));
+            progress.pause(SECOND);
         }
         throw new IllegalStateException(
                 "Node " + parts.settings().node().name() + " does not serve keyspace '" + name

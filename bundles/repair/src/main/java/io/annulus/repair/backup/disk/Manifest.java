@@ -4,7 +4,9 @@ import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.backup.Backup;
 import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.BackupGap;
 import io.annulus.repair.backup.Claim;
+import io.annulus.spi.backup.PurgeHistory;
 import java.io.IOException;
 import java.net.URLDecoder;
 import java.net.URLEncoder;
@@ -17,30 +19,43 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The file {@code MANIFEST} of a backup, in UTF-8 with line feeds. Slice I of a keyspace is the exact export {@code NAME.I.annulus}.
+ * The file {@code MANIFEST} of a backup, in UTF-8 with line feeds. Slice I of a keyspace is the exact export {@code NAME.I.annulus}, and has the I-th of
+ * equal token ranges.
  *
  * <pre>
- *   annulus-backup 1
+ *   annulus-backup 2
  *   SERIES NUMBER START_MILLIS NODE
+ *   previous NUMBER                 the last finished backup that the ring knew, or 0
  *   keyspace NAME KEY=VALUE ...     the keys of its file, with URL-encoded values
- *   slice KEYS BYTES SHA256         for each of its slices, from 0
+ *   purges SHARED ANNOUNCED ASSUMED its {@link PurgeHistory}
+ *   slice KEYS BYTES SHA256 HASH    for each of its slices, from 0
+ *   gap FIRST LAST CAUSE NODE ...   for each range that may lack writes
  *   SHA256                          of all lines before
  * </pre>
+ *
+ * <p>Version 1 has no lines {@code previous}, {@code purges} and {@code gap}, and no hashes.
  */
-record Manifest(Claim claim, List<Part> parts) {
+record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
     static final String FILE = "MANIFEST";
 
-    private static final String HEAD = "annulus-backup 1";
-    private static final int MOST_BYTES = 16 << 20;
+    private static final String HEAD = "annulus-backup 2";
+    private static final Set<String> HEADS = Set.of("annulus-backup 1", HEAD);
+    private static final int MOST_BYTES = 32 << 20;
 
     /** One keyspace. */
-    record Part(String keyspace, Map<String, String> settings, List<Slice> slices) {}
+    record Part(
+            String keyspace,
+            Map<String, String> settings,
+            Optional<PurgeHistory> purges,
+            List<Slice> slices,
+            List<BackupGap> gaps) {}
 
     static Manifest read(Path folder) throws IOException {
         Path file = folder.resolve(FILE);
@@ -52,7 +67,7 @@ record Manifest(Claim claim, List<Part> parts) {
         if (!sealed(body).equals(text)) {
             throw new IOException(file + " fails its checksum. Copy it again in binary mode, or use another backup.");
         }
-        if (!body.startsWith(HEAD + "\n")) {
+        if (!HEADS.contains(body.lines().findFirst().orElse(""))) {
             throw new IOException(
                     file + " has the format '" + body.lines().findFirst().orElse("") + "', but this release reads '"
                             + HEAD + "'. Use the release that wrote it.");
@@ -66,42 +81,59 @@ record Manifest(Claim claim, List<Part> parts) {
 
     private static Manifest parse(List<String> lines) {
         List<Part> parts = new ArrayList<>();
+        OptionalLong previous = OptionalLong.empty();
         for (String line : lines.subList(2, lines.size())) {
-            String[] words = line.split(" ");
-            if (words[0].equals("keyspace")) {
-                Map<String, String> settings = Stream.of(words)
-                        .skip(2)
-                        .map(word -> word.split("=", 2))
-                        .collect(Collectors.toMap(
-                                pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)));
-                // A valid name cannot lead out of the folder.
-                parts.add(new Part(
-                        KeyspaceSettings.of(words[1], KeyspaceMode.CAUSAL, 1).name(), settings, new ArrayList<>()));
-            } else {
-                Part part = parts.get(parts.size() - 1);
-                part.slices()
-                        .add(new Slice(
-                                Slice.fileOf(part.keyspace(), part.slices().size()),
-                                Long.parseLong(words[1]),
-                                Long.parseLong(words[2]),
-                                words[3]));
+            String[] words = line.split(" ", 2);
+            switch (words[0]) {
+                case "previous" -> previous = OptionalLong.of(Long.parseLong(words[1]));
+                case "keyspace" -> parts.add(partOf(words[1].split(" ")));
+                default -> parts.add(extended(parts.remove(parts.size() - 1), words[0], words[1]));
             }
         }
-        return new Manifest(Claim.parse(lines.get(1)), parts);
+        return new Manifest(Claim.parse(lines.get(1)), previous, parts);
+    }
+
+    private static Part partOf(String[] words) {
+        Map<String, String> settings = Stream.of(words)
+                .skip(1)
+                .map(word -> word.split("=", 2))
+                .collect(Collectors.toMap(pair -> pair[0], pair -> URLDecoder.decode(pair[1], StandardCharsets.UTF_8)));
+        // A valid name cannot lead out of the folder.
+        String name = KeyspaceSettings.of(words[0], KeyspaceMode.CAUSAL, 1).name();
+        return new Part(name, settings, Optional.empty(), new ArrayList<>(), new ArrayList<>());
+    }
+
+    private static Part extended(Part part, String kind, String text) {
+        switch (kind) {
+            case "slice" ->
+                part.slices().add(Slice.parse(part.keyspace(), part.slices().size(), text));
+            case "gap" -> part.gaps().add(Gaps.parse(part.keyspace(), text));
+            case "purges" -> {
+                return new Part(
+                        part.keyspace(),
+                        part.settings(),
+                        Optional.of(PurgeHistory.parse(text)),
+                        part.slices(),
+                        part.gaps());
+            }
+            default -> throw new IllegalArgumentException("A line begins with '" + kind + "'.");
+        }
+        return part;
     }
 
     /** Writes and syncs it. */
     void write(Path folder) throws IOException {
         StringBuilder body = new StringBuilder(HEAD + "\n" + claim.text() + "\n");
+        previous.ifPresent(number -> body.append("previous " + number + "\n"));
         for (Part part : parts) {
             body.append("keyspace " + part.keyspace());
             new TreeMap<>(part.settings())
                     .forEach((key, value) ->
                             body.append(" " + key + "=" + URLEncoder.encode(value, StandardCharsets.UTF_8)));
             body.append('\n');
-            part.slices()
-                    .forEach(slice ->
-                            body.append("slice " + slice.keys() + " " + slice.bytes() + " " + slice.sha256() + "\n"));
+            part.purges().ifPresent(purges -> body.append("purges " + purges.text() + "\n"));
+            part.slices().forEach(slice -> body.append("slice " + slice.text() + "\n"));
+            part.gaps().forEach(gap -> body.append("gap " + Gaps.text(gap) + "\n"));
         }
         byte[] bytes = sealed(body.toString()).getBytes(StandardCharsets.UTF_8);
         if (bytes.length > MOST_BYTES) {
@@ -120,6 +152,7 @@ record Manifest(Claim claim, List<Part> parts) {
         }
         return new Manifest(
                 claim,
+                previous,
                 parts.stream()
                         .filter(part -> keyspaces.isEmpty() || keyspaces.contains(part.keyspace()))
                         .toList());
@@ -127,6 +160,10 @@ record Manifest(Claim claim, List<Part> parts) {
 
     List<Slice> slices() {
         return parts.stream().flatMap(part -> part.slices().stream()).toList();
+    }
+
+    List<BackupGap> gaps() {
+        return parts.stream().flatMap(part -> part.gaps().stream()).toList();
     }
 
     Backup summary() {
@@ -142,7 +179,12 @@ record Manifest(Claim claim, List<Part> parts) {
     }
 
     BackupFolder in(Path folder) {
-        return new BackupFolder(folder, Optional.of(summary()), Optional.empty());
+        return new BackupFolder(
+                folder,
+                Optional.of(summary()),
+                Optional.of(gaps())
+                        .filter(gaps -> !gaps.isEmpty())
+                        .map(gaps -> "It is incomplete. " + Gaps.describe(gaps)));
     }
 
     private static String sealed(String body) {

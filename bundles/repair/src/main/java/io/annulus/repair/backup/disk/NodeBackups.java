@@ -2,55 +2,67 @@ package io.annulus.repair.backup.disk;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.BackupGap;
 import io.annulus.api.backup.BackupStatus;
 import io.annulus.api.backup.Backups;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.Messenger;
 import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.BackupEnvironment;
 import io.annulus.repair.backup.BackupJob;
 import io.annulus.repair.backup.BackupScheduler;
 import io.annulus.repair.backup.Claim;
-import io.annulus.repair.backup.RestoreMark;
-import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.backup.RestoreMark;
+import io.annulus.spi.ring.BackupSeries;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The backups of one node, in Karaf and embedded. {@link #start} and {@link #close} run on the event loop, and all else on other threads. */
+/** The backups of one node, in Karaf and embedded. {@link #start}, {@link #shareWork} and {@link #close} run on the event loop, and all else on other threads. */
 public final class NodeBackups implements Backups {
     private static final Logger LOG = LoggerFactory.getLogger(NodeBackups.class);
     private static final long STOP_MILLIS = 10_000;
 
     private final BlockingNode node;
     private final BackupScheduler scheduler;
+    private final LastGoodCheck lastGood;
     private Cancellable metering = () -> {};
     private Cancellable reporting = () -> {};
 
-    /** Written on the event loop and read by other threads, as is the next. */
-    private volatile Optional<Thread> scheduled = Optional.empty();
-
+    /** Written on the event loop and read by other threads. */
     private volatile boolean isClosed;
 
     public NodeBackups(BackupEnvironment environment, Surroundings around) {
         node = new BlockingNode(environment, around);
         scheduler = new BackupScheduler(
-                environment, job -> scheduled = Optional.of(around.start(job, () -> takeScheduled(job))));
+                environment, job -> node.tasks().track(around.start(job, () -> takeScheduled(job))));
+        lastGood = new LastGoodCheck(node);
     }
 
     public void start() {
         scheduler.start();
-        reporting =
-                node.parts().runtime().problems().add(() -> scheduler.health().problems());
+        lastGood.start();
+        reporting = node.parts().runtime().problems().add(() -> Stream.concat(
+                        scheduler.health().problems().stream(), lastGood.problems().stream())
+                .toList());
         metering = node.parts().runtime().problems().addMetrics(() -> scheduler
                 .health()
                 .figures());
+    }
+
+    /** Lets this node share the slices of backups and restores with the others. */
+    public void shareWork(Messenger messenger) {
+        node.sharing().connect(messenger);
     }
 
     public void close() {
@@ -58,22 +70,27 @@ public final class NodeBackups implements Backups {
         reporting.cancel();
         metering.cancel();
         scheduler.close();
+        lastGood.close();
+        node.sharing().close();
     }
 
-    /** Waits briefly for the threads of a scheduled backup, after {@link #close}. */
+    /** Waits briefly for the threads of scheduled backups and of other nodes' tasks, after {@link #close}. */
     public void awaitEnd() {
-        scheduled.ifPresent(thread -> {
-            try {
-                thread.join(STOP_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-            }
-        });
+        try {
+            node.tasks().awaitEnd(STOP_MILLIS);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
     }
 
     @Override
     public BackupStatus status() {
         return scheduler.health().status();
+    }
+
+    @Override
+    public Optional<BackupStatus.Attempt> lastIncomplete() {
+        return scheduler.health().incomplete();
     }
 
     @Override
@@ -87,6 +104,11 @@ public final class NodeBackups implements Backups {
                             () -> scheduler.claimNow(Completion.of(claimed::complete, claimed::completeExceptionally)));
             BackupFolder taken = take(node.around().await(node.parts().runtime().loop(), claimed), progress);
             refresh();
+            if (taken.fault().isPresent()) {
+                throw new IllegalStateException("Backup " + taken.path() + " was taken. "
+                        + taken.fault().get()
+                        + " kv:backup gaps lists the ranges. Take another backup when the cause is gone.");
+            }
             return taken;
         } finally {
             // The claim may arrive after the wait for it has ended.
@@ -108,7 +130,10 @@ public final class NodeBackups implements Backups {
     private BackupFolder take(BackupJob job, Progress progress) throws IOException, InterruptedException {
         LOG.info("Backup {} has begun.", job.claim().name());
         BackupFolder taken = new BackupRun(node, job, progress).run();
-        LOG.info("Backup {} has finished.", taken.path());
+        taken.fault()
+                .ifPresentOrElse(
+                        fault -> LOG.warn("Backup {} has finished. {}", taken.path(), fault),
+                        () -> LOG.info("Backup {} has finished.", taken.path()));
         return taken;
     }
 
@@ -118,58 +143,110 @@ public final class NodeBackups implements Backups {
     }
 
     @Override
+    public List<BackupGap> gaps(Path path) throws IOException {
+        return Manifest.read(choose(path)).gaps();
+    }
+
+    @Override
     public BackupFolder verify(Path path, Progress progress) throws IOException, InterruptedException {
         Path folder = choose(path);
-        return verified(folder, Set.of(), progress).in(folder);
+        Manifest manifest = Manifest.read(folder);
+        verify(folder, manifest, progress);
+        return manifest.in(folder);
     }
 
     @Override
     public BackupFolder restore(Path path, Set<String> keyspaces, Progress progress)
             throws IOException, InterruptedException {
         Path folder = choose(path);
-        Manifest manifest = verified(folder, keyspaces, progress);
+        Manifest manifest = Manifest.read(folder).only(keyspaces);
+        if (!manifest.gaps().isEmpty()) {
+            throw incomplete(folder, manifest);
+        }
+        return restore(folder, manifest, progress);
+    }
+
+    @Override
+    public BackupFolder restoreIncomplete(Path path, String name, Set<String> keyspaces, Progress progress)
+            throws IOException, InterruptedException {
+        Path folder = new BackupDirectory(path).find(name);
+        return restore(folder, Manifest.read(folder).only(keyspaces), progress);
+    }
+
+    private BackupFolder restore(Path folder, Manifest manifest, Progress progress)
+            throws IOException, InterruptedException {
+        progress.note("Backup " + manifest.claim().name() + " is "
+                + new Choice(folder, node.nowMillis()).age(manifest.summary()) + ".");
+        manifest.in(folder).fault().ifPresent(progress::note);
+        verify(folder, manifest, progress);
         progress.note("Verified " + folder + ".");
         new RestoreRun(node, folder, manifest, progress, this::checkOpen).run();
         refresh();
         return manifest.in(folder);
     }
 
+    private IllegalStateException incomplete(Path folder, Manifest manifest) throws IOException {
+        Choice choice = new Choice(folder, node.nowMillis());
+        String complete = list(folder.toAbsolutePath().getParent()).stream()
+                .filter(other -> other.fault().isEmpty()
+                        && other.backup()
+                                .orElseThrow()
+                                .series()
+                                .equals(manifest.claim().series()))
+                .max(Comparator.comparingLong(
+                        other -> other.backup().orElseThrow().number()))
+                .map(other -> ", or name the last complete backup, " + other.path() + " ("
+                        + choice.age(other.backup().orElseThrow()) + ")")
+                .orElse("");
+        return new IllegalStateException("Backup " + folder + " (" + choice.age(manifest.summary())
+                + ") is incomplete. " + Gaps.describe(manifest.gaps())
+                + " Nothing was changed. Accept that with kv:backup --accept-incomplete "
+                + manifest.claim().name() + " restore " + folder + complete + ".");
+    }
+
     @Override
     public void abandonRestore() {
-        node.vote(agreed -> {
-            Set<String> marked = RestoreMark.allOf(agreed).keySet();
+        node.vote(ring -> {
+            Set<String> marked = RestoreMark.allOf(ring.agreed()).keySet();
             if (marked.isEmpty()) {
                 throw new IllegalStateException("There is no unfinished restore. Nothing was changed.");
             }
-            return RestoreMark.without(agreed, marked);
+            return RestoreMark.without(ring.agreed(), marked);
+        });
+        refresh();
+    }
+
+    @Override
+    public void endSeries() {
+        node.vote(ring -> {
+            if (ring.agreed().get(BackupSeries.NAME).isEmpty()) {
+                throw new IllegalStateException("The cluster has no series of backups. Nothing was changed.");
+            }
+            return ring.agreed().without(BackupSeries.NAME);
         });
         refresh();
     }
 
     /** With local directories, another node may have a later backup. */
     private Path choose(Path path) throws IOException {
-        Path folder = new BackupDirectory(path).choose();
+        Path folder = new BackupDirectory(path).choose(node.nowMillis());
         Claim found = Manifest.read(folder).claim();
-        Optional<Claim> later = Claim.lastGood(
-                        AgreedValues.of(node.parts().rings().state()))
-                .filter(good -> good.series().equals(found.series()) && good.number() > found.number());
+        Optional<Claim> later = Claim.lastFinished(node.agreed())
+                .filter(last -> last.series().equals(found.series()) && last.number() > found.number());
         if (later.isPresent() && !folder.equals(path)) {
             throw new IllegalStateException(
-                    path + " lacks the last good backup, " + later.get().name() + ". Run the command on "
+                    path + " lacks the last backup, " + later.get().name() + ". Run the command on "
                             + later.get().node().name() + ", or name the older " + folder + ".");
         }
         return folder;
     }
 
-    private Manifest verified(Path folder, Set<String> keyspaces, Progress progress)
-            throws IOException, InterruptedException {
-        Manifest manifest = Manifest.read(folder).only(keyspaces);
-        List<Slice> slices = manifest.slices();
-        double bytes = manifest.summary().bytes();
-        new SliceThreads(node.parts().config().parallelSlices(), progress, this::checkOpen)
-                .run(0, slices.size(), index -> slices.get(index).bytes() / bytes, (index, own) -> slices.get(index)
-                        .verify(folder, own));
-        return manifest;
+    private void verify(Path folder, Manifest manifest, Progress progress) throws IOException, InterruptedException {
+        new SharedRun(node, progress, SharedRun.Watch.of(this::checkOpen))
+                .run(
+                        NodeTasks.VERIFY + node.random(),
+                        ReadTask.of(manifest, folder, Map.of()),
+                        (task, outcome) -> ReadTask.parse(task).slice().keys());
     }
 
     private void refresh() {

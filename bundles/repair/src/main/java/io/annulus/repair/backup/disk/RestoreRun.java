@@ -1,16 +1,19 @@
 package io.annulus.repair.backup.disk;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.TimeSource;
-import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
-import io.annulus.repair.backup.RestoreMark;
+import io.annulus.spi.backup.PurgeHistory;
+import io.annulus.spi.backup.RestoreMark;
+import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.health.Blocking;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -25,20 +28,28 @@ final class RestoreRun {
     private final Path folder;
     private final Manifest manifest;
     private final Progress progress;
-    private final SliceThreads threads;
+    private final SharedRun run;
+    private final TimeSource time;
+
+    /** By keyspace, as are the next two. */
     private final Map<String, RestoreMark> marks = new TreeMap<>();
 
-    RestoreRun(BlockingNode node, Path folder, Manifest manifest, Progress progress, Runnable step) {
+    private final Map<String, PurgeHistory> purges = new TreeMap<>();
+    private final Map<String, BitSet> restored = new TreeMap<>();
+    private long savedNanos;
+
+    RestoreRun(BlockingNode node, Path folder, Manifest manifest, Progress progress, Runnable check) {
         this.node = node;
         this.folder = folder;
         this.manifest = manifest;
         this.progress = progress;
-        threads = new SliceThreads(node.parts().config().parallelSlices(), progress, step);
+        run = new SharedRun(node, progress, SharedRun.Watch.of(check));
+        time = node.parts().runtime().time();
     }
 
     void run() throws IOException, InterruptedException {
         // An empty vote, because this node's ring may be outdated.
-        AgreedValues before = node.vote(agreed -> agreed);
+        AgreedValues before = node.vote(Ring::agreed);
         Map<Boolean, List<Manifest.Part>> byExistence = manifest.parts().stream()
                 .collect(Collectors.partitioningBy(part ->
                         before.get(Definitions.KEYSPACE + part.keyspace()).isPresent()
@@ -46,35 +57,56 @@ final class RestoreRun {
         for (Manifest.Part part : byExistence.get(true)) {
             admit(part, RestoreMark.of(before, part.keyspace()));
         }
+        AgreedValues announced = announce(before, byExistence.get(false));
         for (Manifest.Part part : byExistence.get(false)) {
             Blocking.await(node.parts().annulus().createKeyspace(part.keyspace(), part.settings()));
             progress.note("Created keyspace '" + part.keyspace() + "'.");
             admit(part, Optional.empty());
         }
-        node.vote(agreed -> {
-            require(RestoreMark.allOf(agreed).equals(RestoreMark.allOf(before)));
-            AgreedValues marked = agreed;
-            for (String keyspace : marks.keySet()) {
-                marked = marks.get(keyspace).addTo(marked, keyspace);
+        node.vote(ring -> begun(ring, announced));
+        node.awaitSpread(run.idle());
+        write();
+        node.vote(ring -> {
+            marks.forEach((keyspace, mark) -> requireMark(ring.agreed(), keyspace, mark));
+            return RestoreMark.without(ring.agreed(), marks.keySet());
+        });
+        node.awaitSpread(run.idle());
+    }
+
+    /** Marks keyspaces before they are created, because a waiting client would otherwise find them empty. */
+    private AgreedValues announce(AgreedValues before, List<Manifest.Part> missing) {
+        if (missing.isEmpty()) {
+            return before;
+        }
+        long nowMillis = node.nowMillis();
+        return node.vote(ring -> {
+            require(RestoreMark.allOf(ring.agreed()).equals(RestoreMark.allOf(before)));
+            AgreedValues marked = ring.agreed();
+            for (Manifest.Part part : missing) {
+                marked = new RestoreMark(manifest.claim().name(), RestoreMark.NOT_CREATED, nowMillis, 0)
+                        .addTo(marked, part.keyspace());
             }
             return marked;
         });
-        for (Manifest.Part part : manifest.parts()) {
-            write(part);
+    }
+
+    private AgreedValues begun(Ring ring, AgreedValues before) {
+        require(RestoreMark.allOf(ring.agreed()).equals(RestoreMark.allOf(before)));
+        AgreedValues marked = ring.agreed();
+        for (String keyspace : marks.keySet()) {
+            RestoreMark mark = marks.get(keyspace);
+            marked = new RestoredData(mark.generation(), ring.epoch() + 1, purges.get(keyspace))
+                    .addTo(mark.addTo(marked, keyspace), keyspace);
         }
-        node.vote(agreed -> {
-            marks.forEach((keyspace, mark) -> requireMark(agreed, keyspace, mark));
-            return RestoreMark.without(agreed, marks.keySet());
-        });
+        return marked;
     }
 
     private void admit(Manifest.Part part, Optional<RestoreMark> earlier) throws InterruptedException {
         String name = part.keyspace();
         long generation = node.generation(name).epoch();
-        long nowMillis = node.onLoop(
-                done -> done.onResult(node.parts().runtime().clock().confirmed().estimateMillis()));
-        RestoreTarget target = new RestoreTarget(
-                part, node.keyspace(name, threads.part(0)), node.parts().versioning(), threads.part(0));
+        long nowMillis = node.nowMillis();
+        Keyspace keyspace = node.keyspace(name, RestoreMark.CONSUMER, run.idle());
+        RestoreTarget target = new RestoreTarget(part, keyspace, node.parts().versioning(), run.idle());
         Map<String, String> differing = target.checkSettings();
         if (earlier.isPresent()) {
             target.checkContinuation(earlier.get(), manifest.claim().name(), nowMillis);
@@ -87,45 +119,50 @@ final class RestoreRun {
             progress.note("Keyspace '" + name + "' keeps its settings. Those of the backup differ: " + differing + ".");
         }
         marks.put(name, earlier.orElse(new RestoreMark(manifest.claim().name(), generation, nowMillis, 0)));
+        purges.put(
+                name,
+                part.purges()
+                        .orElseGet(() -> PurgeHistory.unknown(
+                                manifest.claim().startMillis(),
+                                keyspace.records().tombstoneRetention().toMillis())));
     }
 
-    private void write(Manifest.Part part) throws IOException, InterruptedException {
-        Keyspace keyspace = node.keyspace(part.keyspace(), threads.part(0));
-        RestoreMark mark = marks.get(part.keyspace());
-        List<Slice> slices = part.slices();
+    private void write() throws IOException, InterruptedException {
         double bytes = manifest.summary().bytes();
-        slices.subList(0, mark.slices())
-                .forEach(slice -> threads.part(slice.bytes() / bytes).at(slice.keys(), 1));
-        TimeSource time = node.parts().runtime().time();
-        long savedNanos = time.nanos();
-        int width = node.parts().config().parallelSlices();
-        for (int from = mark.slices(); from < slices.size(); from += width) {
-            int to = Math.min(slices.size(), from + width);
-            requireMark(AgreedValues.of(node.parts().rings().state()), part.keyspace(), mark);
-            threads.run(
-                    from,
-                    to,
-                    index -> slices.get(index).bytes() / bytes,
-                    (index, own) ->
-                            merge(keyspace, folder.resolve(slices.get(index).file()), mark, own));
-            if (to == slices.size() || time.nanos() - savedNanos > SAVE_NANOS) {
-                node.vote(agreed -> {
-                    requireMark(agreed, part.keyspace(), mark);
-                    return mark.withSlices(to).addTo(agreed, part.keyspace());
-                });
+        for (Manifest.Part part : manifest.parts()) {
+            int done = marks.get(part.keyspace()).slices();
+            restored.computeIfAbsent(part.keyspace(), any -> new BitSet()).set(0, done);
+            part.slices().subList(0, done).forEach(slice -> run.add(slice.keys(), slice.bytes() / bytes));
+        }
+        savedNanos = time.nanos();
+        run.run(NodeTasks.RESTORE + node.random(), ReadTask.of(manifest, folder, marks), (task, outcome) -> {
+            ReadTask done = ReadTask.parse(task);
+            restored.get(done.keyspace()).set(done.index());
+            if (isRestored(done.keyspace()) || time.nanos() - savedNanos > SAVE_NANOS) {
+                node.vote(ring -> saved(ring.agreed()));
                 savedNanos = time.nanos();
             }
-        }
+            return done.slice().keys();
+        });
     }
 
-    private static void merge(Keyspace keyspace, Path file, RestoreMark mark, Progress progress)
-            throws IOException, InterruptedException {
-        try {
-            Import.merge(keyspace, file, mark.emptyMillis(), progress);
-        } catch (IOException e) {
-            throw new IOException(
-                    "The restore stopped at " + file + ". " + BackupDirectory.reason(e) + " Then run it again.", e);
+    private boolean isRestored(String keyspace) {
+        return restored.get(keyspace).cardinality()
+                == manifest.parts().stream()
+                        .filter(part -> part.keyspace().equals(keyspace))
+                        .mapToInt(part -> part.slices().size())
+                        .sum();
+    }
+
+    private AgreedValues saved(AgreedValues agreed) {
+        AgreedValues next = agreed;
+        for (String keyspace : marks.keySet()) {
+            requireMark(agreed, keyspace, marks.get(keyspace));
+            next = marks.get(keyspace)
+                    .withSlices(restored.get(keyspace).nextClearBit(0))
+                    .addTo(next, keyspace);
         }
+        return next;
     }
 
     private static void requireMark(AgreedValues agreed, String keyspace, RestoreMark mark) {

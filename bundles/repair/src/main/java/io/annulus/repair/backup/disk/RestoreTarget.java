@@ -5,7 +5,7 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.transfer.Import;
 import io.annulus.api.transfer.Progress;
-import io.annulus.repair.backup.RestoreMark;
+import io.annulus.spi.backup.RestoreMark;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.config.keys.KeyspaceKeys;
 import java.util.Map;

@@ -2,8 +2,12 @@ package io.annulus.repair.backup.disk;
 
 import io.annulus.api.bulk.Records;
 import io.annulus.api.bulk.StoredRecord;
+import io.annulus.api.ring.Token;
+import io.annulus.api.storage.Entry;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Progress;
+import io.annulus.api.version.Versioning;
+import io.annulus.spi.repair.RecordHash;
 import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
@@ -14,32 +18,61 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** One file of a backup. */
-record Slice(String file, long keys, long bytes, String sha256) {
+/**
+ * One file of a backup. As text it is its components without the file, separated by spaces.
+ *
+ * @param hash the sum of the {@link RecordHash} of its records; backups of format 9 have none
+ */
+record Slice(String file, long keys, long bytes, String sha256, OptionalLong hash) {
     private static final int BUFFER_BYTES = 1 << 16;
+    private static final int STEP_RECORDS = 256;
 
     static String fileOf(String keyspace, int index) {
         return keyspace + "." + index + ".annulus";
     }
 
+    static String temporaryOf(String keyspace, int index, long random) {
+        return fileOf(keyspace, index) + "." + HexFormat.of().toHexDigits(random) + ".partial";
+    }
+
+    static Slice parse(String keyspace, int index, String text) {
+        String[] words = text.split(" ");
+        return new Slice(
+                fileOf(keyspace, index),
+                Long.parseLong(words[0]),
+                Long.parseLong(words[1]),
+                words[2],
+                words.length > 3 ? OptionalLong.of(Long.parseLong(words[3])) : OptionalLong.empty());
+    }
+
+    String text() {
+        return keys + " " + bytes + " " + sha256 + (hash.isPresent() ? " " + hash.getAsLong() : "");
+    }
+
     /** Decodes a new file in the pass that hashes it, so that no manifest vouches for bytes that cannot be imported. */
-    static Slice readBack(Path file, Records records, Runnable step) throws IOException {
+    static Slice readBack(Path file, String name, Records records, Versioning versioning, Runnable step)
+            throws IOException {
         MessageDigest digest = newDigest();
         long keys = 0;
+        long hash = 0;
+        long read = 0;
         try (InputStream in =
                 new BufferedInputStream(new DigestInputStream(Files.newInputStream(file), digest), BUFFER_BYTES)) {
             FileFormat.Source source = FileFormat.EXACT.read(in, records);
             for (Optional<StoredRecord> next = source.next(); next.isPresent(); next = source.next()) {
                 keys += next.get().values().isEmpty() ? 0 : 1;
-                step.run();
+                byte[] key = next.get().key();
+                hash += RecordHash.of(
+                        versioning, new Entry(Token.of(key), key, next.get().record()));
+                if (++read % STEP_RECORDS == 0) {
+                    step.run();
+                }
             }
         }
         return new Slice(
-                file.getFileName().toString(),
-                keys,
-                Files.size(file),
-                HexFormat.of().formatHex(digest.digest()));
+                name, keys, Files.size(file), HexFormat.of().formatHex(digest.digest()), OptionalLong.of(hash));
     }
 
     void checkSize(Path folder) throws IOException {

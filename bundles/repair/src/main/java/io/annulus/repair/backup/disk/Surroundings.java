@@ -14,6 +14,11 @@ public interface Surroundings {
 
     /** Starts the thread of a scheduled backup. */
     default Thread start(BackupJob job, Runnable task) {
+        return start(task);
+    }
+
+    /** Starts a thread for another node's task, or for a look at the directory. */
+    default Thread start(Runnable task) {
         Thread thread = new Thread(ClassLoaders.releasedAfter(task), "kv-backup");
         thread.setDaemon(true);
         thread.start();
@@ -25,7 +30,7 @@ public interface Surroundings {
         return LoopCall.await(loop, result);
     }
 
-    /** The progress of a scheduled backup. */
+    /** The progress of the work on those threads. */
     default Progress progress() {
         return Progress.NONE;
     }

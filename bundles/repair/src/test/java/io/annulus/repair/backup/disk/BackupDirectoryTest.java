@@ -5,14 +5,19 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.backup.BackupGap;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.repair.backup.Claim;
+import io.annulus.spi.backup.PurgeHistory;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.Set;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 class BackupDirectoryTest {
     private static final String OURS = "000000000000000a";
     private static final String THEIRS = "000000000000000b";
+    private static final long NOW = 1_000_000 + 3 * 3_600_000;
     private static final String FILE = "k.0.annulus";
 
     @TempDir
@@ -37,12 +43,13 @@ class BackupDirectoryTest {
         Path successor = directory().begin(claim(OURS, 8));
         Path foreign = Files.createFile(root.resolve("notes"));
 
-        directory().prune(claim(OURS, 7), 1);
+        directory().prune(claim(OURS, 7), keeping(1), List.of());
 
         Stream.of(linked.resolve(FILE), pinned.resolveSibling(FILE), lastWhole, successor, foreign)
                 .forEach(path -> assertTrue(Files.exists(path), path::toString));
         assertFalse(Files.exists(old) || Files.exists(killed));
-        assertThrows(IOException.class, () -> directory().publish(killed, new Manifest(claim(OURS, 6), List.of())));
+        assertThrows(IOException.class, () -> directory()
+                .publish(killed, new Manifest(claim(OURS, 6), OptionalLong.empty(), List.of())));
     }
 
     @Test
@@ -51,17 +58,73 @@ class BackupDirectoryTest {
         Path last = write(OURS, 2, 5);
         write(THEIRS, 9, 0);
         Path partial = directory().begin(claim(OURS, 3));
-        assertEquals(last, directory().choose());
-        assertThrows(IOException.class, () -> new BackupDirectory(partial).choose());
+        assertEquals(last, directory().choose(NOW));
+        assertThrows(IOException.class, () -> new BackupDirectory(partial).choose(NOW));
 
         write(THEIRS, 10, 1);
-        assertTrue(assertThrows(IOException.class, directory()::choose)
+        assertTrue(assertThrows(IOException.class, () -> directory().choose(NOW))
                 .getMessage()
                 .contains("several clusters"));
         Files.delete(last.resolve(Manifest.FILE));
-        assertTrue(assertThrows(IOException.class, directory()::choose)
+        assertTrue(assertThrows(IOException.class, () -> directory().choose(NOW))
                 .getMessage()
                 .contains("not known"));
+    }
+
+    @Test
+    void aRefusalListsTheCandidatesWithTheirAges() throws IOException {
+        Path ours = write(OURS, 1, 5);
+        Path theirs = write(THEIRS, 1, 7);
+
+        String message =
+                assertThrows(IOException.class, () -> directory().choose(NOW)).getMessage();
+
+        assertTrue(
+                message.contains(ours + " (5 keys, taken by n, 3 h 0 min old)")
+                        && message.contains(theirs + " (7 keys"),
+                message);
+    }
+
+    /** Two hosts' directories were merged, and one is from after a rollback of all machines. */
+    @Test
+    void aLaterBackupWithALowerNumberIsACandidateUnlessItIsAnAncestor() throws IOException {
+        Path highest = write(claim(OURS, 7), 6, 1, List.of());
+        Path rolledBack = write(claim(OURS, 5), 4, 1, List.of());
+
+        String message =
+                assertThrows(IOException.class, () -> directory().choose(NOW)).getMessage();
+        assertTrue(message.contains(highest.toString()) && message.contains(rolledBack.toString()), message);
+
+        write(claim(OURS, 6), 5, 1, List.of());
+        assertEquals(highest, directory().choose(NOW));
+    }
+
+    @Test
+    void incompleteBackupsDisplaceNeitherTheLastCompleteOneNorThoseOfEarlierPeriods() throws IOException {
+        List<BackupGap> gaps = List.of(Gaps.ofStandIns("k", Set.of(new NodeId("a"), new NodeId("b"))));
+        write(OURS, 1, 1);
+        write(OURS, 2, 1);
+        for (int number = 3; number <= 8; number++) {
+            write(claim(OURS, number), number - 1, 1, gaps);
+        }
+
+        directory().prune(claim(OURS, 8), new Retention(3, millis -> 0), List.of());
+        assertEquals(List.of(1L, 2L, 8L), numbers());
+
+        write(claim(OURS, 9), 8, 1, gaps);
+        write(claim(OURS, 10), 9, 1, gaps);
+        directory().prune(claim(OURS, 10), keeping(2), List.of());
+        assertEquals(List.of(2L, 9L, 10L), numbers());
+        assertEquals(gaps, Manifest.read(root.resolve(claim(OURS, 9).name())).gaps());
+    }
+
+    @Test
+    void aBackupIsFoundAlsoUnderAnotherNameButNotWithoutItsFiles() throws IOException {
+        Path renamed = Files.move(write(OURS, 1, 1), root.resolve("before-the-release"));
+        assertTrue(directory().has(claim(OURS, 1)));
+
+        Files.delete(renamed.resolve(FILE));
+        assertFalse(directory().has(claim(OURS, 1)));
     }
 
     @Test
@@ -87,15 +150,29 @@ class BackupDirectoryTest {
         return new Claim(series, number, 1_000_000 - 1_000L * number, new NodeId("n"));
     }
 
+    private List<Long> numbers() throws IOException {
+        return directory().list().stream()
+                .map(folder -> folder.backup().orElseThrow().number())
+                .sorted()
+                .toList();
+    }
+
+    /** Each backup has a period of its own. */
+    private static Retention keeping(int count) {
+        return new Retention(count, millis -> millis);
+    }
+
     private Path write(String series, int number, int keys) throws IOException {
-        Path partial = directory().begin(claim(series, number));
+        return write(claim(series, number), number - 1, keys, List.of());
+    }
+
+    private Path write(Claim claim, long previous, int keys, List<BackupGap> gaps) throws IOException {
+        Path partial = directory().begin(claim);
         Files.write(partial.resolve(FILE), new byte[1]);
+        List<Slice> slices = List.of(new Slice(FILE, keys, 1, "00", OptionalLong.of(-5)));
+        Manifest.Part part = new Manifest.Part("k", Map.of(), Optional.of(PurgeHistory.NONE), slices, gaps);
         return directory()
-                .publish(
-                        partial,
-                        new Manifest(
-                                claim(series, number),
-                                List.of(new Manifest.Part("k", Map.of(), List.of(new Slice(FILE, keys, 1, "00"))))))
+                .publish(partial, new Manifest(claim, OptionalLong.of(previous), List.of(part)))
                 .path();
     }
 }

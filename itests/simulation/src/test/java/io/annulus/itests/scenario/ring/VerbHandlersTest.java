@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.annulus.api.message.Verb;
 import io.annulus.api.runtime.Messenger;
+import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Test;
 
@@ -14,7 +15,8 @@ class VerbHandlersTest {
     @Test
     void aRunningNodeHandlesEveryVerb() {
         Messenger messenger = unitRing(29, 3).start().node(1).messenger();
-        for (Verb verb : Verb.values()) {
+        // The test kit has no backup service. SharedBackupsTest adds it, and needs both handlers.
+        for (Verb verb : EnumSet.complementOf(EnumSet.of(Verb.BACKUP_ORDERS, Verb.BACKUP_REPORT))) {
             assertThrows(
                     IllegalStateException.class,
                     () -> messenger.listen(Set.of(verb), (from, message) -> {}),

@@ -1,6 +1,7 @@
-package io.annulus.repair.backup;
+package io.annulus.spi.backup;
 
 import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.BackupSeries;
 import io.annulus.spi.ring.Generation;
 import java.util.Collection;
 import java.util.Map;
@@ -17,7 +18,18 @@ import java.util.TreeMap;
  * @param slices so many of the first slices are restored
  */
 public record RestoreMark(String backup, long generation, long emptyMillis, int slices) {
+    /** The consumer in whose name a restore reads and writes. */
+    public static final String CONSUMER = "annulus-restore";
+
+    /** The generation in the mark of a keyspace that the restore has yet to create. */
+    public static final long NOT_CREATED = -1;
+
     private static final String PREFIX = "restoring/";
+
+    /** Whether a keyspace has an unfinished restore, also one from before its last truncation. */
+    public static boolean existsIn(AgreedValues agreed, String keyspace) {
+        return agreed.get(PREFIX + keyspace).isPresent();
+    }
 
     /** By keyspace. */
     public static Map<String, RestoreMark> allOf(AgreedValues agreed) {
@@ -47,7 +59,7 @@ public record RestoreMark(String backup, long generation, long emptyMillis, int 
 
     /** It also ends the series, which stops a running backup. */
     public AgreedValues addTo(AgreedValues agreed, String keyspace) {
-        return agreed.without(Series.NAME)
+        return agreed.without(BackupSeries.NAME)
                 .with(PREFIX + keyspace, backup + " " + generation + " " + emptyMillis + " " + slices);
     }
 

@@ -1,14 +1,13 @@
-package io.annulus.regions.link;
+package io.annulus.spi.region;
 
 import io.annulus.api.admin.FeatureLevel;
-import io.annulus.spi.region.LinkedKeyspace;
-import io.annulus.spi.region.Links;
+import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.region.Links.Link;
-import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.ring.AgreedValues;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.stream.LongStream;
 
 /**
  * A region that has stopped receiving a keyspace purges by itself, so its time of purge no longer says which deletes of the sender it has seen.
@@ -21,10 +20,32 @@ public final class Separations {
 
     private Separations() {}
 
+    /** Present until this region has caught up with another after a separation, or after the restore of a backup. */
     public static OptionalLong purgedMillis(AgreedValues agreed, String region, String keyspace) {
-        return agreed.get(nameOf(region, keyspace)).stream()
-                .mapToLong(Long::parseLong)
-                .findAny();
+        return LongStream.concat(
+                        agreed.get(nameOf(region, keyspace)).stream().mapToLong(Long::parseLong),
+                        restoredMillis(agreed, keyspace)
+                                .filter(any -> !RestoredData.isChecked(agreed, keyspace, region)))
+                .min();
+    }
+
+    /** The least {@link #purgedMillis} of all regions, also of those that are not linked yet; {@code Long.MAX_VALUE} if there is none. */
+    public static long earliestMillis(AgreedValues agreed, String keyspace) {
+        List<Link> senders = new Links(agreed)
+                .all().stream().filter(link -> link.receives(keyspace)).toList();
+        boolean isChecked = !senders.isEmpty()
+                && senders.stream().allMatch(link -> RestoredData.isChecked(agreed, keyspace, link.region()));
+        return LongStream.concat(
+                        agreed.under(PREFIX).entrySet().stream()
+                                .filter(entry -> entry.getKey().endsWith("/" + keyspace))
+                                .mapToLong(entry -> Long.parseLong(entry.getValue())),
+                        restoredMillis(agreed, keyspace).filter(any -> !isChecked))
+                .reduce(Long.MAX_VALUE, Math::min);
+    }
+
+    private static LongStream restoredMillis(AgreedValues agreed, String keyspace) {
+        return RestoredData.of(agreed, keyspace).stream()
+                .mapToLong(data -> data.purges().sharedMillis());
     }
 
     /** The time up to which this region has missed no purge of another. */
@@ -45,7 +66,7 @@ public final class Separations {
         List<String> received = link.map(Link::received).orElse(List.of());
         for (String keyspace : new Links(before).to(region).map(Link::received).orElse(List.of())) {
             if (!received.contains(keyspace)
-                    && purgedMillis(after, region, keyspace).isEmpty()) {
+                    && after.get(nameOf(region, keyspace)).isEmpty()) {
                 long millis = host.keyspace(keyspace)
                         .map(LinkedKeyspace::announcedPurgeMillis)
                         .orElse(0L);
@@ -59,7 +80,7 @@ public final class Separations {
     /** @param link the one over which the region has caught up; nothing ends if it has changed since */
     public static AgreedValues ended(AgreedValues agreed, Link link, String keyspace) {
         return new Links(agreed).to(link.region()).equals(Optional.of(link))
-                ? agreed.without(nameOf(link.region(), keyspace))
+                ? RestoredData.checked(agreed.without(nameOf(link.region(), keyspace)), keyspace, link.region())
                 : agreed;
     }
 

@@ -1,0 +1,74 @@
+package io.annulus.repair.backup.disk;
+
+import io.annulus.api.admin.Problem;
+import io.annulus.api.runtime.Cancellable;
+import io.annulus.repair.backup.BackupConfig;
+import io.annulus.repair.backup.Claim;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+
+/**
+ * Looks now and then whether the last good backup is still in this node's directory. Only the node that took it, or one that has seen it there, can miss it.
+ * Owned by the event loop, but for {@link #problems} and the look itself, which has a thread because a mount may hang.
+ */
+final class LastGoodCheck {
+    private static final long MOST_PAUSE_MILLIS = 60_000;
+
+    private final BlockingNode node;
+    private Cancellable timer = () -> {};
+
+    /** These three are written by one look at a time, and read by other threads. */
+    private volatile boolean isLooking;
+
+    private volatile Optional<Claim> seen = Optional.empty();
+    private volatile Optional<Missing> missing = Optional.empty();
+
+    private record Missing(Claim backup, String why) {}
+
+    LastGoodCheck(BlockingNode node) {
+        this.node = node;
+    }
+
+    void start() {
+        BackupConfig config = node.parts().config();
+        config.directory().ifPresent(path -> {
+            long millis = Math.min(MOST_PAUSE_MILLIS, config.schedule().everyMillis() / 2);
+            timer = node.parts().runtime().loop().schedule(TimeUnit.MILLISECONDS.toNanos(millis), this::start);
+            Claim.lastGood(node.agreed()).filter(any -> !isLooking).ifPresent(good -> {
+                isLooking = true;
+                node.tasks().start(() -> look(new BackupDirectory(path), good));
+            });
+        });
+    }
+
+    void close() {
+        timer.cancel();
+    }
+
+    List<Problem> problems() {
+        return missing
+                .filter(gone -> Claim.lastGood(node.agreed()).equals(Optional.of(gone.backup())))
+                .map(gone -> Problem.degraded(
+                        Problem.BACKUP,
+                        "The last good backup has vanished: " + gone.why()
+                                + " Put it back, check the mount, or run kv:backup create."))
+                .stream()
+                .toList();
+    }
+
+    private void look(BackupDirectory directory, Claim good) {
+        boolean isExpected = good.node().equals(node.parts().settings().node()) || seen.equals(Optional.of(good));
+        try {
+            boolean isThere = directory.has(good);
+            seen = isThere ? Optional.of(good) : seen;
+            missing = Optional.of(new Missing(good, directory.path() + " lacks " + good.name() + ", or a file of it."))
+                    .filter(any -> isExpected && !isThere);
+        } catch (IOException e) {
+            missing = Optional.of(new Missing(good, BackupDirectory.reason(e))).filter(any -> isExpected);
+        } finally {
+            isLooking = false;
+        }
+    }
+}

@@ -1,0 +1,176 @@
+package io.annulus.itests.general;
+
+import static io.annulus.itests.general.BackupRing.assertHas;
+import static io.annulus.itests.general.BackupRing.hourly;
+import static io.annulus.itests.general.BackupRing.withoutPath;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.KeyspaceMode;
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.BackupGap;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.Token;
+import io.annulus.rig.sim.RingSetup;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.storage.TokenPrefix;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Backups beside absent nodes and ranges in doubt. */
+@Tag("slow")
+class IncompleteBackupsTest {
+    private static final int KEYS = 200;
+
+    private final BackupRing backups = new BackupRing();
+
+    @TempDir
+    Path directory;
+
+    @AfterEach
+    void endThreads() {
+        backups.close();
+    }
+
+    @Test
+    void oneAbsentNodeHidesNothing() {
+        SimulatedRing ring = filled(SimulatedRing.of(5));
+        ring.node(5).crash();
+        ring.seconds(5);
+
+        BackupFolder taken = backups.create(1);
+
+        assertEquals(Optional.empty(), taken.fault());
+        assertEquals(KEYS, taken.backup().orElseThrow().totalKeys());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void twoAbsentNodesAreNamedWithExactlyTheirCommonArcs(boolean isLinearizable) {
+        KeyspaceSettings keyspace = isLinearizable
+                ? KeyspaceSettings.ofLinearizable("default", 3)
+                : KeyspaceSettings.of("default", KeyspaceMode.CAUSAL, 3);
+        SimulatedRing ring = filled(SimulatedRing.of(7).keyspaces(keyspace));
+        Path complete = backups.create(1).path();
+        List<RingMember> voters = ring.ring(1).voters();
+        List<Integer> absent = ring.all()
+                .boxed()
+                .filter(node -> node > 1)
+                .sorted(Comparator.comparing(node -> voters.contains(ring.member(node))))
+                .limit(2)
+                .toList();
+        absent.forEach(node -> ring.node(node).crash());
+        ring.seconds(5);
+
+        assertHas(backups.refusal(1, () -> backups.service(1).create(BackupNodes.VIRTUAL)), "is incomplete");
+
+        List<String> names =
+                absent.stream().map(node -> ring.id(node).name()).sorted().toList();
+        List<BackupGap> expected = new ArrayList<>();
+        for (int index = 0; index < 1 << ring.ring(1).arcBits(); index++) {
+            TokenPrefix arc = new TokenPrefix(ring.ring(1).arcBits(), index);
+            if (absent.stream()
+                    .allMatch(node ->
+                            ring.ring(1).replicas(arc.first(), keyspace).read().isOwner(ring.id(node)))) {
+                expected.add(new BackupGap(
+                        new KeyspaceRange("default", arc.first(), arc.last()), BackupGap.ABSENT_OWNERS, names));
+            }
+        }
+        assertFalse(expected.isEmpty());
+        if (!isLinearizable) {
+            expected.add(new BackupGap(
+                    new KeyspaceRange("default", new Token(0, 0), new Token(-1, -1)), BackupGap.STAND_INS, names));
+        }
+        assertEquals(expected, backups.run(1, () -> backups.service(1).gaps(directory)));
+        assertEquals(complete.getFileName().toString(), backups.lastGood(1));
+        assertHas(backups.problem(1), names.toString());
+    }
+
+    @Test
+    void anIncompleteBackupRestoresOnlyByNameAndIsRepeatedWhenTheNodesAreBack() {
+        SimulatedRing ring = filled(SimulatedRing.of(5));
+        Path complete = backups.create(1).path();
+        ring.stop(4, 5);
+        backups.refusal(1, () -> backups.service(1).create(BackupNodes.VIRTUAL));
+        String name = backups.service(1).lastIncomplete().orElseThrow().name();
+        ring.seconds(120);
+        assertEquals(name, backups.service(2).lastIncomplete().orElseThrow().name());
+        assertTrue(Files.exists(complete));
+
+        SimulatedRing original = backups.ring;
+        backups.start(SimulatedRing.of(1), node -> withoutPath());
+        backups.assertRefused("--accept-incomplete " + name, directory);
+        backups.assertRefused("the last complete backup, " + complete, directory.resolve(name));
+        assertHas(
+                backups.refusal(
+                        1, () -> backups.service(1).restoreIncomplete(complete, name, Set.of(), BackupNodes.VIRTUAL)),
+                "There is no backup");
+        backups.run(1, () -> backups.service(1).restoreIncomplete(directory, name, Set.of(), BackupNodes.VIRTUAL));
+        assertEquals(KEYS, backups.filled("default", KEYS));
+
+        backups.ring = original;
+        ring.start(4, 5);
+        backups.until(() -> backups.problem(1).isEmpty());
+        assertEquals(Optional.empty(), backups.service(1).lastIncomplete());
+        assertFalse(Files.exists(directory.resolve(name)) || Files.exists(complete));
+    }
+
+    /** The first may hold a write as a stand-in, which it has acknowledged together with the second. */
+    @Test
+    void aNodeThatIsDownAtTheStartAndOneThatRestartsMeanwhileLeaveNoGapOnceTheSecondIsBack() {
+        SimulatedRing ring = filled(SimulatedRing.of(5));
+        ring.node(5).crash();
+        ring.seconds(5);
+        backups.after.put("default hash", () -> {
+            ring.node(4).stop();
+            ring.world.after(Duration.ofSeconds(20), ring.node(4)::restart);
+        });
+        long startNanos = ring.world.nanos();
+
+        assertEquals(Optional.empty(), backups.create(1).fault());
+        assertTrue(ring.secondsSince(startNanos) > 20);
+    }
+
+    @Test
+    void aRangeInDoubtIsNamedAlthoughItsSliceHasNotChanged() throws IOException {
+        SimulatedRing ring = filled(SimulatedRing.of(1));
+        Path complete = backups.create(1).path();
+        KeyspaceRange range = new KeyspaceRange("default", new Token(0, 0), new Token(0, 9));
+        ring.node(1).run(() -> ring.node(1).storage().integrity().doubts().add(range));
+        ring.seconds(1);
+
+        assertHas(backups.refusal(1, () -> backups.service(1).create(BackupNodes.VIRTUAL)), "doubt");
+        ring.seconds(120);
+
+        List<BackupGap> gaps = backups.run(1, () -> backups.service(1).gaps(directory));
+        assertEquals(
+                List.of(BackupGap.IN_DOUBT), gaps.stream().map(BackupGap::cause).toList());
+        assertTrue(gaps.get(0).range().contains(range));
+        assertHas(backups.problem(1), "doubt");
+        assertTrue(Files.exists(complete));
+        assertTrue(backups.service(1).list(directory).size() <= 3);
+    }
+
+    private SimulatedRing filled(RingSetup setup) {
+        SimulatedRing ring = backups.start(setup, node -> hourly(directory, 4));
+        backups.lastGood(1);
+        backups.fill("default", KEYS);
+        return ring;
+    }
+}
