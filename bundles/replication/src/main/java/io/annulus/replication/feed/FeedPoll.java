@@ -8,7 +8,10 @@ import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.feed.FeedCursor;
 import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.message.ViewReply;
+import io.annulus.api.message.ViewRequest;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.Floor;
@@ -22,6 +25,7 @@ import io.annulus.spi.ring.Disposables;
 import io.annulus.spi.ring.RestoreRecords;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.support.loop.Steps;
+import io.annulus.support.peer.Majority;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -103,20 +107,39 @@ final class FeedPoll extends Underway {
         } else if (mayBeOfThisCluster()) {
             int waitMillis = Math.min(leftMillis / 2, FeedCalls.REPLY_MILLIS);
             node.begin(this);
-            node.after(waitMillis, () -> pollUnlessBehind(leftMillis - waitMillis));
+            Set<RingMember> earlier = askVoters(waitMillis);
+            node.after(waitMillis, () -> pollUnlessBehind(leftMillis - waitMillis, earlier));
         } else {
             throw laterCursor();
         }
     }
 
-    /** A ring that no running node has shown during the wait was undone by a restore, and this node would wait for it for ever. A node that is cut off cannot tell. */
-    private void pollUnlessBehind(int leftMillis) {
+    /** Returns a set that fills with the voters whose ring is earlier than the cursor's. */
+    private Set<RingMember> askVoters(int waitMillis) {
+        Set<RingMember> earlier = new HashSet<>();
+        for (RingMember voter : node.ring().current().orElseThrow().voters()) {
+            if (node.isSelf(voter)) {
+                earlier.add(voter);
+            } else {
+                node.ask(voter, waitMillis, ViewRequest::new, ViewReply.class, reply -> reply.filter(
+                                view -> view.opinion().ringEpoch() < cursor.ringEpoch())
+                        .ifPresent(view -> earlier.add(voter)));
+            }
+        }
+        return earlier;
+    }
+
+    /**
+     * A ring that most voters lack, and that no running node has shown during the wait, was undone by a restore. This node would wait for it for ever.
+     * Silence proves nothing, because the node may just have been cut off.
+     */
+    private void pollUnlessBehind(int leftMillis, Set<RingMember> earlier) {
         if (!isUnderway()) {
             return;
         }
         epoch = node.ring().epoch();
         boolean isBehind = epoch < cursor.ringEpoch()
-                && (node.isCutOff()
+                && (!Majority.among(node.ring().current().orElseThrow().voters(), earlier::contains)
                         || node.membership().members().stream()
                                 .anyMatch(view -> view.status() != MemberStatus.DOWN
                                         && view.member().ringEpoch() > epoch));

@@ -1,5 +1,6 @@
 package io.annulus.itests.scenario.consensus;
 
+import static io.annulus.itests.scenario.consensus.LinearizableRings.assertUnavailable;
 import static io.annulus.itests.scenario.consensus.LinearizableRings.backUpStopped;
 import static io.annulus.itests.scenario.consensus.LinearizableRings.formed;
 import static io.annulus.itests.scenario.consensus.LinearizableRings.linearizable;
@@ -39,5 +40,19 @@ class RestoredFeedTest {
         assertTrue(first.gap().orElseThrow().contains("restore"));
         assertEquals(Optional.empty(), second.gap());
         assertEquals(1, second.items().size());
+    }
+
+    @Test
+    void aNodeThatHasJustBeenCutOffTakesNoLaterCursorForARestore() {
+        SimulatedRing cluster = formed(linearizable(3).using(FED));
+        cluster.await(cluster.annulus(1).createKeyspace(FED, Map.of("mode", "causal", "feed", "true")));
+        cluster.seconds(2);
+        FeedCursor now =
+                cluster.await(cluster.keyspace(1).changes(FeedCursor.now())).next();
+        cluster.isolate(3);
+
+        FeedCursor later = now.at(now.ringEpoch() + 1, now.positions());
+
+        assertUnavailable(cluster, cluster.keyspace(3).changes(later), "Retry");
     }
 }
