@@ -259,6 +259,7 @@ final class Redeploys {
             if (region.reports(Problem.VOTERS) || region.reports("disposable")) {
                 recover();
             }
+            members().stream().filter(Redeploys::isGivenUp).forEach(this::startEmpty);
             return members().stream()
                     .filter(node -> !isSettled(node))
                     .map(node -> node.node() + " "
@@ -267,6 +268,22 @@ final class Redeploys {
                                     .orElse("is down"))
                     .toList();
         });
+    }
+
+    /** A fault may have put an old copy of its directory back, before a recovery gave that directory up. */
+    private static boolean isGivenUp(SimulatedAnnulus node) {
+        return node.annulus()
+                .filter(annulus -> annulus.ring().explanation().startsWith("kv:recover gave up this data directory"))
+                .isPresent();
+    }
+
+    /** As its problem and the manual ask. */
+    private void startEmpty(SimulatedAnnulus node) {
+        stage.note("OPERATOR starts " + node.node() + " on an empty directory");
+        node.node().kill();
+        region.losses++;
+        node.node().wipe();
+        nodes.start(region, node);
     }
 
     private boolean isSettled(SimulatedAnnulus node) {
