@@ -155,7 +155,7 @@ final class BackupNodes implements Seams, AutoCloseable {
     }
 
     /** A view whose stages are complete when it returns them. */
-    private static <T> T waiting(Class<T> type, T real, String keyspace, Observer observer) {
+    static <T> T waiting(Class<T> type, T real, String keyspace, Observer observer) {
         return type.cast(
                 Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, (self, method, arguments) -> {
                     Object result;

@@ -1,5 +1,6 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
@@ -61,6 +62,7 @@ final class ExportAttempt implements FileFormat, Progress {
             case "read" ->
                 await("exports", () -> real.read((Cursor) arguments[0]))
                         .thenApply(page -> shortened((Cursor) arguments[0], page));
+            case "readBeyondDoubt" -> readBeyondDoubt(real, (Cursor) arguments[0]);
             default -> throw new UnsupportedOperationException(method.getName());
         });
         return proxy(Keyspace.class, (self, method, arguments) -> switch (method.getName()) {
@@ -136,6 +138,21 @@ final class ExportAttempt implements FileFormat, Progress {
         return CompletableFuture.completedStage(
                 stage.command("OPERATOR " + what + " " + call.space() + " at " + call, request)
                         .orElseThrow(() -> new UnavailableException("The request failed.", Receipt.none(0))));
+    }
+
+    /** A refusal for a range in doubt keeps its type, because the export may accept it. */
+    private CompletionStage<Chunk<StoredRecord>> readBeyondDoubt(Records real, Cursor cursor) {
+        CompletableFuture<GuaranteeNotMetException> doubt = new CompletableFuture<>();
+        try {
+            return await("exports", () -> real.readBeyondDoubt(cursor).whenComplete((page, failure) -> {
+                        if (failure != null && Call.causeOf(failure) instanceof GuaranteeNotMetException refusal) {
+                            doubt.complete(refusal);
+                        }
+                    }))
+                    .thenApply(page -> shortened(cursor, page));
+        } catch (UnavailableException e) {
+            throw doubt.isDone() ? doubt.join() : e;
+        }
     }
 
     /** All keys of a run would fit into one page. */

@@ -10,6 +10,8 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.repair.backup.Claim;
 import io.annulus.spi.backup.PurgeHistory;
 import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -69,6 +71,19 @@ class BackupDirectoryTest {
         assertTrue(assertThrows(IOException.class, () -> directory().choose(NOW))
                 .getMessage()
                 .contains("not known"));
+    }
+
+    /** Like the mount of an object store, a zip file cannot sync its folders. */
+    @Test
+    void aFileSystemThatCannotSyncFoldersIsRefusedAndStaysEmpty() throws IOException {
+        try (FileSystem zip = FileSystems.newFileSystem(root.resolve("mount.zip"), Map.of("create", "true"))) {
+            BackupDirectory mount = new BackupDirectory(Files.createDirectory(zip.getPath("/backups")));
+
+            IOException refusal = assertThrows(IOException.class, () -> mount.begin(claim(OURS, 1)));
+
+            assertTrue(refusal.getMessage().contains("cannot sync or rename folders"), refusal::getMessage);
+            assertEquals(List.of(), mount.list());
+        }
     }
 
     @Test
