@@ -37,7 +37,8 @@ public final class ExportCommand extends KeyspaceAction {
 
     @Option(
             name = "--accept-missing",
-            description = "Start although unreachable nodes or undelivered hints could hide acknowledged writes.")
+            description =
+                    "Export although unreachable nodes, undelivered hints or a range in doubt could hide acknowledged writes.")
     boolean acceptsMissing;
 
     @Argument(name = "file", required = true, description = "File to create.")
