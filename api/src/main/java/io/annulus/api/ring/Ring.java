@@ -28,6 +28,11 @@ public interface Ring {
         return AgreedValues.NONE;
     }
 
+    /** Whether another ring has the same members, owners, jobs and feature level, so that at most its epoch and agreed values differ. */
+    default boolean hasSameTopology(Ring other) {
+        return epoch() == other.epoch();
+    }
+
     /** N, R and W of a keyspace, if a finished topology change has altered them. */
     default Optional<KeyspaceQuorum> alteredQuorum(String keyspace) {
         return Optional.empty();

@@ -24,7 +24,7 @@ public record RestoreMark(String backup, long generation, long emptyMillis, int 
     /** The generation in the mark of a keyspace that the restore has yet to create. */
     public static final long NOT_CREATED = -1;
 
-    private static final String PREFIX = "restoring/";
+    private static final String PREFIX = BackupSeries.RESTORING;
 
     /** Whether a keyspace has an unfinished restore, also one from before its last truncation. */
     public static boolean existsIn(AgreedValues agreed, String keyspace) {

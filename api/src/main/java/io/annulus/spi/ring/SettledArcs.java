@@ -36,6 +36,14 @@ public record SettledArcs(Ring since) {
                 .isPresent();
     }
 
+    /** Whether a ring differs at most by votes that move no data and change no rule. Work that depends on the whole ring may then go on. */
+    public boolean areUnchangedIn(Ring now) {
+        return now.epoch() == since.epoch()
+                || since.featureLevel() >= FeatureLevel.THIRD
+                        && since.hasSameTopology(now)
+                        && haveSameRules(now.agreed(), since.agreed());
+    }
+
     /** Whether the arc of a token was settled when the work began. */
     public boolean include(Token token, KeyspaceSettings keyspace) {
         return since.replicas(token, keyspace).write().size() == 1;
@@ -51,13 +59,13 @@ public record SettledArcs(Ring since) {
                 && (now == since || directories(now, token, keyspace).equals(directories(since, token, keyspace)));
     }
 
-    /** Backups and leases may vote more often than any round could bear. */
+    /** Backups, restores and leases may vote more often than any round could bear. */
     private static boolean haveSameRules(AgreedValues one, AgreedValues other) {
         return one.equals(other) || rulesOf(one).equals(rulesOf(other));
     }
 
     private static AgreedValues rulesOf(AgreedValues agreed) {
-        return agreed.without(BackupSeries.NAME).withoutAll("leases/");
+        return BackupSeries.withoutProgress(agreed).withoutAll("leases/").withoutAll("lease-allowance/");
     }
 
     /** A moving arc has two lists. Addresses and weights may change. */

@@ -86,11 +86,11 @@ final class Auditor {
         Ring ring = usable.get();
         catchUp.look(ring);
         requested
-                .filter(asked -> !asked.isOver() && asked.ring() != ring)
+                .filter(asked -> !asked.isOver() && !asked.adopts(ring))
                 .ifPresent(asked -> asked.continueWith(
                         ring, pairs(ring), new Round.Manner(0, asked.progress().copies())));
         Optional<Round> running = round.filter(last -> !last.isOver());
-        if (seconds == 0 || running.filter(last -> last.ring() == ring).isPresent()) {
+        if (seconds == 0 || running.isPresent() && running.get().adopts(ring)) {
             return;
         }
         List<ArcPair> pairs = pairs(ring);

@@ -37,7 +37,7 @@ final class CatchUpRound {
             begin(ring);
         } else if (round.get().isOver()) {
             end(round.get());
-        } else if (round.get().ring() != ring) {
+        } else if (!round.get().adopts(ring)) {
             round.get().continueWith(ring, pairs.apply(ring), manner);
         }
     }

@@ -40,7 +40,7 @@ final class Cleaner {
      * @param inVain attempts in a row that dropped nothing
      */
     private record Attempt(
-            long epoch, boolean wasServed, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {}
+            boolean wasServed, int pending, String problem, boolean isFinal, int inVain, long nextNanos) {}
 
     private final RepairEnvironment environment;
     private final Calls<HandoverReply> requests;
@@ -51,6 +51,10 @@ final class Cleaner {
     private final KnownKeyspaces widest;
     private final Map<String, Attempt> attempts = new TreeMap<>();
     private Optional<Cleanup> running = Optional.empty();
+
+    /** The ring at the last look, for which {@link #attempts} hold. */
+    private Optional<Ring> lastRing = Optional.empty();
+
     private long dropped;
     private Cancellable timer = () -> {};
 
@@ -110,11 +114,13 @@ final class Cleaner {
         Set<String> open = keyspaces.stream().map(Served::name).collect(Collectors.toSet());
         Set<String> names = new HashSet<>(open);
         unserved.forEach(keyspace -> names.add(keyspace.keyspace()));
+        if (ring.isEmpty() || lastRing.filter(environment::mayHandOverSince).isEmpty()) {
+            attempts.clear();
+        }
+        lastRing = ring;
         attempts.entrySet()
-                .removeIf(last -> ring.isEmpty()
-                        || last.getValue().epoch() != ring.get().epoch()
-                        || !names.contains(last.getKey())
-                        || !last.getValue().wasServed() && open.contains(last.getKey()));
+                .removeIf(last ->
+                        !names.contains(last.getKey()) || !last.getValue().wasServed() && open.contains(last.getKey()));
         if (running.isEmpty() && ring.isPresent()) {
             // Leftovers of the arcs that a job brings back are not searched for.
             if (!names.isEmpty()
@@ -181,7 +187,6 @@ final class Cleaner {
         attempts.put(
                 cleanup.keyspace(),
                 new Attempt(
-                        cleanup.epoch(),
                         cleanup.isServed(),
                         cleanup.pending(),
                         cleanup.problem(),

@@ -25,13 +25,14 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * One attempt to drop the leftover arcs of a keyspace under one ring. The order is what makes it safe:
+ * One attempt to drop the leftover arcs of a keyspace. It outlasts only votes that {@linkplain SettledArcs#areUnchangedIn change nothing} for it.
+ * The order is what makes it safe:
  *
  * <ol>
  *   <li>The drop is prepared. It can never remove a record that arrives later, as from a coordinator with a newer ring.
- *   <li>Every owner of an arc copies from this node what it lacks, and confirms that under the same ring. That saves a write which
+ *   <li>Every owner of an arc copies from this node what it lacks, and confirms that under such a ring. That saves a write which
  *       only this node acknowledged. And if the arc is already moving back, the copy for that movement will find it all.
- *   <li>The confirmed arcs are dropped, in the same turn of the loop as the check that the ring is still the same.
+ *   <li>The confirmed arcs are dropped, in the same turn of the loop as the check that the ring is still unchanged.
  * </ol>
  *
  * <p>Owned by the event loop.
@@ -107,16 +108,9 @@ final class Cleanup {
         return isServed;
     }
 
-    long epoch() {
-        return ring.epoch();
-    }
-
     /** Whether the ring and this node's place in it are still the same. */
     boolean isCurrent() {
-        return environment
-                .handoverRing()
-                .filter(now -> now.epoch() == ring.epoch())
-                .isPresent();
+        return environment.mayHandOverSince(ring);
     }
 
     /** Arcs with leftovers that it has not dropped. */
@@ -209,7 +203,7 @@ final class Cleanup {
     }
 
     private void handOver(RingMember owner, Deque<KeyspaceRange> ranges, Runnable done) {
-        Handover handover = new Handover(environment, requests, owner, ranges.remove(), ring.epoch(), failure -> {
+        Handover handover = new Handover(environment, requests, owner, ranges.remove(), ring, failure -> {
             failure.ifPresent(why -> waitFor(owner, why));
             if (failure.isPresent() || ranges.isEmpty()) {
                 done.run();

@@ -4,8 +4,10 @@ import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.message.HandoverReply;
 import io.annulus.api.message.HandoverRequest;
 import io.annulus.api.message.ReplicaStatus;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.spi.ring.SettledArcs;
 import io.annulus.support.peer.Calls;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -19,7 +21,7 @@ final class Handover {
     private final Calls<HandoverReply> requests;
     private final RingMember owner;
     private final KeyspaceRange arc;
-    private final long epoch;
+    private final Ring since;
     private final Consumer<Optional<String>> ended;
     private final long id;
     private int failures;
@@ -32,18 +34,24 @@ final class Handover {
             Calls<HandoverReply> requests,
             RingMember owner,
             KeyspaceRange arc,
-            long epoch,
+            Ring since,
             Consumer<Optional<String>> ended) {
         this.environment = environment;
         this.requests = requests;
         this.owner = owner;
         this.arc = arc;
-        this.epoch = epoch;
+        this.since = since;
         this.ended = ended;
         this.id = environment.runtime().random().nextLong();
     }
 
+    /** An owner begins only under its own epoch, so the request carries the newest that changes nothing for the handover. */
     void start() {
+        long epoch = environment
+                .handoverRing()
+                .filter(new SettledArcs(since)::areUnchangedIn)
+                .orElse(since)
+                .epoch();
         requests.ask(
                 owner,
                 Asking.TIMEOUT.firstMillis(),
@@ -64,6 +72,9 @@ final class Handover {
         if (status.equals(Optional.of(ReplicaStatus.DONE))) {
             ended.accept(Optional.empty());
             return;
+        }
+        if (status.equals(Optional.of(ReplicaStatus.WRONG_EPOCH))) {
+            environment.rings().askFor(owner.endpoint());
         }
         failures = status.equals(Optional.of(ReplicaStatus.OVERLOADED)) ? 0 : failures + 1;
         if (failures < MOST_FAILURES && environment.isReachable(owner)) {

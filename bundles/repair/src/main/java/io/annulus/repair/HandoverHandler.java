@@ -43,11 +43,14 @@ final class HandoverHandler {
     }
 
     void onRequest(Sender from, HandoverRequest request) {
+        if (environment.ring().map(Ring::epoch).orElse(0L) < request.ringEpoch()) {
+            environment.rings().askFor(from.endpoint());
+        }
         KeyspaceRange range = request.range();
         Optional<Served> keyspace = served.named(range.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE);
-        } else if (!isCurrent(request)
+        } else if (!isCurrent(from, request)
                 || !environment
                         .settledArcs()
                         .orElseThrow()
@@ -59,10 +62,10 @@ final class HandoverHandler {
         }
     }
 
-    /** Gives up the handovers of other rings: what they copy from now on proves nothing. */
+    /** Gives up the handovers whose ring has changed: what they copy from now on proves nothing. */
     void dropOutdated() {
-        pulls.values().stream().filter(pull -> !isCurrent(pull.request)).forEach(Pull::close);
-        pulls.values().removeIf(pull -> !isCurrent(pull.request));
+        pulls.values().stream().filter(pull -> !pull.isCurrent()).forEach(Pull::close);
+        pulls.values().removeIf(pull -> !pull.isCurrent());
     }
 
     void close() {
@@ -70,8 +73,12 @@ final class HandoverHandler {
         pulls.clear();
     }
 
-    private boolean isCurrent(HandoverRequest request) {
-        return environment.handoverRing().map(Ring::epoch).equals(Optional.of(request.ringEpoch()));
+    /** A handover begins under the sender's epoch. From then on each side checks its own ring, so the epochs may differ. */
+    private boolean isCurrent(Sender from, HandoverRequest request) {
+        Pull known = pulls.get(from.node());
+        return known != null && known.request.handover() == request.handover()
+                ? known.isCurrent()
+                : environment.handoverRing().map(Ring::epoch).equals(Optional.of(request.ringEpoch()));
     }
 
     private Pull pullFor(Sender from, HandoverRequest request) {
@@ -103,6 +110,7 @@ final class HandoverHandler {
     /** One handover. After a failure the next request resumes it. */
     private final class Pull {
 
+        private final Ring since = environment.requireRing();
         private final SourceCopy source;
         private HandoverRequest request;
         private Optional<RangePass> pass = Optional.empty();
@@ -113,6 +121,10 @@ final class HandoverHandler {
             this.request = request;
             this.source = new SourceCopy(
                     new RingMember(from.node(), from.endpoint(), from.storeId(), "", 0), Span.of(request.range()));
+        }
+
+        boolean isCurrent() {
+            return environment.mayHandOverSince(since);
         }
 
         void goOn(Sender from, HandoverRequest latest, Served keyspace) {
@@ -128,7 +140,7 @@ final class HandoverHandler {
             } else {
                 timer = environment.loop().schedule(REPLY_NANOS, () -> reply(from, request, progress()));
                 if (pass.isEmpty()) {
-                    Copier copier = copierFor(from, request.ringEpoch());
+                    Copier copier = copierFor(from, since.epoch());
                     pass = Optional.of(
                             new RangePass(copier, keyspace, source, RangePass.Purpose.HANDOVER, end -> ended(from)));
                     pass.get().start();
@@ -146,7 +158,7 @@ final class HandoverHandler {
             hasUnnotedRecords |= pass.orElseThrow().records() > 0;
             pass = Optional.empty();
             timer.cancel();
-            if (source.isEnded() && isCurrent(request)) {
+            if (source.isEnded() && isCurrent()) {
                 confirm(from);
             } else {
                 reply(from, request, ReplicaStatus.FAILED);
@@ -164,7 +176,7 @@ final class HandoverHandler {
                             stored -> {
                                 hasNoted = true;
                                 hasUnnotedRecords = false;
-                                reply(from, request, isCurrent(request) ? ReplicaStatus.DONE : ReplicaStatus.FAILED);
+                                reply(from, request, isCurrent() ? ReplicaStatus.DONE : ReplicaStatus.FAILED);
                             },
                             failure -> reply(from, request, ReplicaStatus.FAILED)));
         }

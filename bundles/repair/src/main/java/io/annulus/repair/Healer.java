@@ -148,7 +148,7 @@ final class Healer {
         KeyspaceRange range = new KeyspaceRange(keyspace.name(), damaged.first(), damaged.last());
         if (underway.stream().noneMatch(healing -> healing.meets(range))) {
             RangeTask task = new RangeTask(keyspace, 0, damaged, environment);
-            underway.add(new RangeHealing(upkeep.under(ring.epoch()), task, this::oneHealed, this::lookSoon));
+            underway.add(new RangeHealing(upkeep.under(ring.epoch()), ring, task, this::oneHealed, this::lookSoon));
         }
     }
 

@@ -7,6 +7,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.consensus.Votes;
 import io.annulus.spi.repair.Span;
+import io.annulus.spi.ring.SettledArcs;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -19,6 +20,7 @@ import java.util.concurrent.TimeUnit;
 final class RangeHealing {
 
     private final Copier copier;
+    private final Ring since;
     private final RepairEnvironment environment;
     private final Served keyspace;
     private final Runnable healed;
@@ -31,10 +33,12 @@ final class RangeHealing {
     private boolean over;
 
     /**
+     * @param since the ring that names the owners
      * @param healed runs when the range was healed
      * @param waits runs when it has copied something and cannot go on at once
      */
-    RangeHealing(Copier copier, RangeTask task, Runnable healed, Runnable waits) {
+    RangeHealing(Copier copier, Ring since, RangeTask task, Runnable healed, Runnable waits) {
+        this.since = since;
         this.waits = waits;
         this.copier = copier;
         this.environment = copier.environment();
@@ -72,13 +76,13 @@ final class RangeHealing {
         return parts.size() == 1
                 ? List.of(this)
                 : parts.stream()
-                        .map(part -> new RangeHealing(copier, part, healed, waits))
+                        .map(part -> new RangeHealing(copier, since, part, healed, waits))
                         .toList();
     }
 
     /** Whether nothing more comes of it: it has ended, or the ring has changed, and its owners perhaps with it. */
     boolean isOver(Ring ring) {
-        if (!over && ring.epoch() != copier.epoch()) {
+        if (!over && !new SettledArcs(since).areUnchangedIn(ring)) {
             close();
         }
         return over;

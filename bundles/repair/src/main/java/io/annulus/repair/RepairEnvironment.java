@@ -117,6 +117,11 @@ public record RepairEnvironment(
         return settledArcs().map(SettledArcs::since);
     }
 
+    /** Whether handovers that began under a ring may go on. */
+    boolean mayHandOverSince(Ring since) {
+        return handoverRing().filter(new SettledArcs(since)::areUnchangedIn).isPresent();
+    }
+
     /** Whether a sound record must not be taken from a holder that is not admitted. */
     boolean hasSuspects(byte[] record) {
         return stale.check().hasSuspects(record);

@@ -5,6 +5,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.spi.ring.RingKeyspaces;
+import io.annulus.spi.ring.SettledArcs;
 import io.annulus.spi.storage.TokenPrefix;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -75,6 +76,15 @@ final class Round {
 
     void start() {
         goOn();
+    }
+
+    /** Takes a ring that changes nothing for this round. Any other needs {@link #continueWith}, which queues the skipped owners again. */
+    boolean adopts(Ring next) {
+        boolean isUnchanged = new SettledArcs(ring).areUnchangedIn(next);
+        if (isUnchanged) {
+            ring = next;
+        }
+        return isUnchanged;
     }
 
     /** Continues under another ring, with those of its pairs that this round has not compared yet. */

@@ -75,6 +75,12 @@ final class EvenRing implements Ring {
     }
 
     @Override
+    public boolean hasSameTopology(Ring other) {
+        return other instanceof EvenRing that
+                && value.at(that.epoch(), value.level()).with(that.agreed()).equals(that.value);
+    }
+
+    @Override
     public Optional<KeyspaceQuorum> alteredQuorum(String keyspace) {
         return value.layout().quorums().stream()
                 .filter(quorum -> quorum.keyspace().equals(keyspace))

@@ -9,6 +9,7 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.ring.vote.Electorate;
 import io.annulus.spi.health.LossAdvice;
 import io.annulus.spi.ring.Leavers;
+import io.annulus.spi.ring.SettledArcs;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -46,7 +47,7 @@ final class RingHealth {
     private final Membership membership;
     private final RingMover mover;
     private final Map<NodeId, List<Long>> copied = new TreeMap<>();
-    private long epoch;
+    private Optional<SettledArcs> lastChecked = Optional.empty();
     private long quietSeconds;
     private long jobSeconds;
     private long secondsWithoutLeavers;
@@ -121,8 +122,10 @@ final class RingHealth {
         Optional<Move> move = ring.value().move();
         boolean isDue = move.map(running -> !running.paused())
                 .orElse(!ring.value().waiting().isEmpty());
-        if (!isDue || ring.epoch() != epoch) {
-            epoch = ring.epoch();
+        boolean isUnchanged =
+                lastChecked.filter(last -> last.areUnchangedIn(ring)).isPresent();
+        lastChecked = Optional.of(new SettledArcs(ring));
+        if (!isDue || !isUnchanged) {
             copied.clear();
             jobSeconds = 0;
             quietSeconds = 0;

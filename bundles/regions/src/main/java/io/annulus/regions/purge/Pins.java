@@ -22,9 +22,15 @@ public final class Pins {
         this.roll = roll;
     }
 
-    /** A pin of the current ring. */
+    /** A pin of the current ring. Rings that differ only by harmless votes share one, so that those evict no other. */
     long current(Link link) {
-        SettledArcs.of(local.rings().state()).ifPresent(arcs -> byEpoch.putIfAbsent(local.epoch(), arcs));
+        Optional<SettledArcs> now = SettledArcs.of(local.rings().state());
+        if (now.isPresent()
+                && !byEpoch.isEmpty()
+                && byEpoch.lastEntry().getValue().areUnchangedIn(now.get().since())) {
+            return base(link) + byEpoch.lastKey();
+        }
+        now.ifPresent(arcs -> byEpoch.putIfAbsent(local.epoch(), arcs));
         if (byEpoch.size() > MOST_RINGS) {
             byEpoch.pollFirstEntry();
         }

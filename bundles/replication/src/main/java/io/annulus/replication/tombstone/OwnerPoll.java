@@ -27,11 +27,21 @@ import java.util.function.Predicate;
  * @param arcs those that were settled when the round began
  * @param asksSelf whether this node is asked too, where it is an owner
  * @param refusals is told why an owner did not take part
+ * @param outOfStep the owners whose last answer was that their epoch differs, despite all retries
  */
-record OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf, Consumer<String> refusals) {
+record OwnerPoll(
+        NodeContext node,
+        Optional<SettledArcs> arcs,
+        boolean asksSelf,
+        Consumer<String> refusals,
+        Set<RingMember> outOfStep) {
     private static final int TIMEOUT_MILLIS = 5_000;
     private static final int RETRY_MILLIS = 500;
     private static final int MOST_RETRIES = 8;
+
+    OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf, Consumer<String> refusals) {
+        this(node, arcs, asksSelf, refusals, new HashSet<>());
+    }
 
     /** Whether the round may go on. Otherwise nothing that was agreed may be purged. */
     boolean isValid() {
@@ -75,8 +85,13 @@ record OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf,
                 }
             }
         }
-        BiConsumer<RingMember, Consumer<List<Tombstone>>> ask = (owner, lacking) ->
-                ask(keyspace, owner, byOwner.get(owner), purges, purges ? MOST_RETRIES : 0, lacking);
+        BiConsumer<RingMember, Consumer<List<Tombstone>>> ask = (owner, lacking) -> ask(
+                keyspace,
+                owner,
+                byOwner.get(owner),
+                purges,
+                purges || !outOfStep.contains(owner) ? MOST_RETRIES : 0,
+                lacking);
         new Gather<>(byOwner.keySet(), ask).start(results -> {
             Set<Tombstone> lacking = new HashSet<>();
             results.values().forEach(lacking::addAll);
@@ -85,7 +100,7 @@ record OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf,
         });
     }
 
-    /** A ring takes a moment to spread. An owner that missed a purge because of that would keep its tombstones until anti-entropy has run. */
+    /** A ring takes a moment to spread. Without retries, every vote would cost a round the tombstones that it asks about meanwhile. */
     private void ask(
             KeyspaceState keyspace,
             RingMember owner,
@@ -100,9 +115,14 @@ record OwnerPoll(NodeContext node, Optional<SettledArcs> arcs, boolean asksSelf,
                 ForgetReply.class,
                 reply -> {
                     Runnable end = () -> lacking.accept(lacking(keyspace, owner, asked, reply));
-                    if (retries == 0
-                            || reply.filter(answer -> answer.status() == ReplicaStatus.WRONG_EPOCH)
-                                    .isEmpty()) {
+                    if (reply.filter(answer -> answer.status() == ReplicaStatus.WRONG_EPOCH)
+                            .isEmpty()) {
+                        outOfStep.remove(owner);
+                        end.run();
+                        return;
+                    }
+                    if (retries == 0) {
+                        outOfStep.add(owner);
                         end.run();
                         return;
                     }
