@@ -142,6 +142,7 @@ public final class AnnulusNode implements AutoCloseable {
     static AnnulusNode start(AnnulusConfig config, TimeSource time) {
         Configuration keys = keysOf(config);
         keys.files().values().forEach(values -> values.validated().doubts().forEach(LOG::warn));
+        keys.files().values().forEach(values -> values.risks().forEach(risk -> LOG.warn(risk.text())));
         AnnulusNode node = new AnnulusNode(keys, time);
         try {
             if (node.runtime.isInMemory()) {

@@ -161,6 +161,15 @@ class TerminalCommandsTest {
     }
 
     @Test
+    void theDoctorWarnsOfABackupScheduleThatKeepsOnlyMinutes(@TempDir Path data) throws IOException {
+        AnnulusNode hasty = LoneNode.serving(LoneNode.config(data).with("annulus.backup/every", "24"));
+        try (hasty) {
+            Result result = run(data.resolve("kv.jar"), 0, "kv:doctor");
+            assertTrue(result.output().contains("every = '24' means 24 seconds"), result::toString);
+        }
+    }
+
+    @Test
     void theJarRunsByItselfAndPassesOnTheExitCode() throws Exception {
         Process client = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

@@ -18,6 +18,7 @@ final class FileChecks {
     static final List<Check> ALL = List.of(
             new Check("invalid-values", FileChecks::invalidValues),
             new Check("unknown-keys", FileChecks::doubts),
+            new Check("risky-values", FileChecks::risks),
             new Check("kept-values", FileChecks::keptValues),
             new Check(
                     "unused-variables", patient -> Stream.concat(unusedVariables(patient), mistypedVariables(patient))),
@@ -52,6 +53,15 @@ final class FileChecks {
                                 fragment(doubt),
                                 "the value that you meant to set is not applied, and a new node does not start with this file",
                                 "correct the line, or delete it")));
+    }
+
+    private static Stream<Fault> risks(Patient patient) {
+        return patient.host()
+                .embeddedSettings()
+                .map(settings -> settings.files().values().stream())
+                .orElseGet(() -> values(patient))
+                .flatMap(values -> values.risks().stream())
+                .flatMap(risk -> Fault.warning(risk.evidence(), risk.consequence(), risk.fix()));
     }
 
     private static Stream<Fault> keptValues(Patient patient) {

@@ -234,6 +234,17 @@ class DoctorTest {
     }
 
     @Test
+    void aBackupScheduleThatKeepsOnlyMinutesIsAWarning() {
+        plant("risky-values", () -> host.texts.put("/karaf/etc/annulus.backup.cfg", "every = 24\n"));
+        assertFound();
+        Finding finding = examine().get(0);
+        assertEquals(
+                "annulus.backup.cfg, line 1: every = '24' means 24 seconds, and with keep = 7 keeps only 168 s of backups",
+                finding.evidence());
+        assertEquals("write the unit, as in every = 24h, or raise keep", finding.mend());
+    }
+
+    @Test
     void aNodeThatCannotStartIsToldWhy() {
         hasStarted = false;
         planted.add("node");

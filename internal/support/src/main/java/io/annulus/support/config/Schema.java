@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Function;
 
 /** The keys of one configuration file. Filled by the static initializer of its declaring class, and constant afterwards. */
 public final class Schema {
@@ -16,6 +17,7 @@ public final class Schema {
     private final String description;
     private final Map<String, Setting<?>> settings = new LinkedHashMap<>();
     private final List<Consumer<Values>> rules = new ArrayList<>();
+    private final List<Function<Values, Optional<Risk>>> warnings = new ArrayList<>();
 
     private Schema(String pid, boolean factory, String artifactId, String description) {
         this.pid = pid;
@@ -50,6 +52,15 @@ public final class Schema {
     /** Adds a rule between keys. It throws {@link Values#invalid} if valid values do not fit together. */
     public void require(Consumer<Values> rule) {
         rules.add(rule);
+    }
+
+    /** Adds a check for valid values that are probably a mistake. */
+    public void warn(Function<Values, Optional<Risk>> check) {
+        warnings.add(check);
+    }
+
+    List<Risk> risksOf(Values values) {
+        return warnings.stream().flatMap(check -> check.apply(values).stream()).toList();
     }
 
     void checkRules(Values values) {

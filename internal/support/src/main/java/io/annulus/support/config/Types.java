@@ -8,6 +8,8 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongPredicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
 /** The value types that declarations use. */
 public final class Types {
@@ -37,7 +39,28 @@ public final class Types {
             "a list of host or host:port, separated by commas; the default port is " + Addresses.DEFAULT_PORT,
             Addresses::endpoints);
 
+    /** Holds HH:MM. */
+    public static final ValueType<String> UTC_TIME =
+            new ValueType<>("a time of day from 00:00 to 23:59, optionally followed by UTC", Types::utcTime);
+
+    private static final Pattern TIME_AND_ZONE =
+            Pattern.compile("(?i)([01]?\\d|2[0-3])(:[0-5]\\d)\\h*+(?![ap]\\.?m\\b)([a-z+-].*)?");
+    private static final Pattern UTC = Pattern.compile("(?i)Z|(UTC|GMT)?([+-]00?(:?00)?)?");
+
     private Types() {}
+
+    /** A range of seconds that also accepts the names of periods. */
+    public static ValueType<Long> period(long minSeconds, long maxSeconds) {
+        ValueType<Long> range = longs(Unit.SECONDS, minSeconds, maxSeconds);
+        return new ValueType<>(range.allowed() + ", or hourly, daily or weekly", text -> range.parser()
+                .apply(
+                        switch (Texts.fold(text)) {
+                            case "hourly" -> "1h";
+                            case "daily" -> "1d";
+                            case "weekly" -> "1w";
+                            default -> text;
+                        }));
+    }
 
     public static ValueType<Long> longs(Unit unit, long min, long max) {
         return new ValueType<>(unit.format(min) + " to " + unit.format(max), text -> {
@@ -107,6 +130,17 @@ public final class Types {
                 .filter(choice -> Texts.fold(name.apply(choice)).equals(Texts.fold(text)))
                 .findFirst()
                 .orElseThrow(IllegalArgumentException::new));
+    }
+
+    private static String utcTime(String text) {
+        Matcher parts = TIME_AND_ZONE.matcher(text);
+        require(parts.matches());
+        String zone = parts.group(3);
+        if (zone != null && !UTC.matcher(zone).matches()) {
+            throw new IllegalArgumentException(
+                    "the time zone '" + zone + "' is not supported; convert the time to UTC");
+        }
+        return (parts.group(1).length() == 1 ? "0" : "") + parts.group(1) + parts.group(2);
     }
 
     private static String nonEmpty(String text) {

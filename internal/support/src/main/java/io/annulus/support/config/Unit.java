@@ -17,6 +17,10 @@ public enum Unit {
     HOURS(Scale.TIME, 3_600_000, "a duration such as 48 (hours) or 10d");
 
     private static final int MAX_LENGTH = 64;
+
+    /** Read but never printed, because ranges are easier to compare in days. */
+    private static final Suffix WEEK = new Suffix(7 * 86_400_000, "w week weeks");
+
     private static final Pattern NUMBER = Pattern.compile("([+-]?)(\\d[\\d_,' ]*?)(\\.\\d+)? *([a-z%][a-z/ ]*)?");
     private static final Pattern DIGITS = Pattern.compile("\\d+(_\\d+)*|\\d{1,3}([,' ]\\d{3})+");
 
@@ -96,6 +100,9 @@ public enum Unit {
         String name = this == BYTES_PER_SECOND ? suffix.replaceFirst("/s(ec|econd)?$", "") : suffix;
         if (name.isEmpty()) {
             return factor;
+        }
+        if (suffixes == Scale.TIME && WEEK.names().contains(name)) {
+            return WEEK.factor();
         }
         return suffixes.stream()
                 .filter(known -> known.names().stream().anyMatch(name::equalsIgnoreCase))

@@ -308,6 +308,11 @@ public final class Values {
         return this;
     }
 
+    /** None while there are {@link #errors}. */
+    public List<Risk> risks() {
+        return errors().isEmpty() ? schema.risksOf(this) : List.of();
+    }
+
     public List<String> doubts() {
         return findings.doubts().stream().map(Doubt::text).toList();
     }

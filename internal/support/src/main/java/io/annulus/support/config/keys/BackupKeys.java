@@ -1,5 +1,6 @@
 package io.annulus.support.config.keys;
 
+import io.annulus.support.config.Risk;
 import io.annulus.support.config.Schema;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Types;
@@ -10,6 +11,7 @@ import java.util.Optional;
 
 /** The keys of {@code annulus.backup.cfg}. */
 public final class BackupKeys {
+    private static final long HOUR_SECONDS = 3_600;
     private static final long YEAR_SECONDS = 365 * 86_400L;
 
     public static final Schema FILE = Schema.single(
@@ -25,13 +27,13 @@ public final class BackupKeys {
             "Absolute path of an existing directory for the backups, shared or local. If empty, this node takes none.");
 
     public static final Setting<Long> EVERY = FILE.declare(
-            "every", Types.longs(Unit.SECONDS, 10, YEAR_SECONDS), "86400", "Time between the starts of two backups.");
+            "every",
+            Types.period(10, YEAR_SECONDS),
+            "86400",
+            "Time between the starts of two backups. A number without a unit is seconds.");
 
-    public static final Setting<String> AT = FILE.declare(
-            "at",
-            Types.matching("([01]\\d|2[0-3]):[0-5]\\d", "a time of day from 00:00 to 23:59"),
-            "02:00",
-            "Time of day in UTC from which the periods count.");
+    public static final Setting<String> AT =
+            FILE.declare("at", Types.UTC_TIME, "02:00", "Time of day in UTC from which the periods count.");
 
     public static final Setting<Integer> KEEP = FILE.declare(
             "keep",
@@ -41,7 +43,7 @@ public final class BackupKeys {
 
     public static final Setting<Optional<Long>> MAX_AGE = FILE.declare(
             "max.age",
-            Types.autoOr(Types.longs(Unit.SECONDS, 10, 2 * YEAR_SECONDS)),
+            Types.autoOr(Types.period(10, 2 * YEAR_SECONDS)),
             Types.AUTO,
             "Time since the start of the last good backup after which the node reports a problem. auto is two periods.");
 
@@ -62,9 +64,26 @@ public final class BackupKeys {
 
     static {
         FILE.require(BackupKeys::checkTogether);
+        FILE.warn(BackupKeys::keepsOnlyMinutes);
     }
 
     private BackupKeys() {}
+
+    private static Optional<Risk> keepsOnlyMinutes(Values values) {
+        long every = values.get(EVERY);
+        int keep = values.get(KEEP);
+        if (every * keep >= HOUR_SECONDS) {
+            return Optional.empty();
+        }
+        boolean lacksUnit = values.text(EVERY).chars().noneMatch(Character::isLetter);
+        return Optional.of(new Risk(
+                values.describe(EVERY) + (lacksUnit ? " means " + every + " seconds, and" : "") + " with keep = " + keep
+                        + " keeps only " + Unit.SECONDS.format(every * keep) + " of backups",
+                "a mistake that is noticed later cannot be undone from a backup",
+                lacksUnit
+                        ? "write the unit, as in every = " + every + "h, or raise keep"
+                        : "raise every or keep until they cover at least an hour, as in every = daily"));
+    }
 
     private static void checkTogether(Values values) {
 

@@ -47,9 +47,10 @@ public final class KarafValues {
         return logged(() -> NodeHistory.admit(values, system::read));
     }
 
-    /** Validates values, and logs their errors and doubts. */
+    /** Validates values, and logs their errors, doubts and risks. */
     public static Values checked(Values values) {
         warnOfDoubts(logged(values::validated));
+        values.risks().forEach(risk -> LOG.warn("{}", risk.text()));
         return values;
     }
 
