@@ -124,7 +124,7 @@ groups:
         expr: max by (job, cluster_name, own_region) (annulus_backup_failed * on (job, instance) group_left (cluster_name, own_region) annulus_info) > 0
         for: 5m
         labels: {severity: warning}
-        annotations: {summary: "The last backup of {{ $labels.cluster_name }} {{ $labels.own_region }} failed", mend: "Run kv:backup status to see the cause.", runbook: docs/runbooks/backup.md}
+        annotations: {summary: "The last backup of {{ $labels.cluster_name }} {{ $labels.own_region }} failed or is incomplete", mend: "Run kv:backup status to see the cause.", runbook: docs/runbooks/backup.md}
       - alert: AnnulusBackupOverdue
         expr: max by (job, cluster_name, own_region) (annulus_backup_overdue * on (job, instance) group_left (cluster_name, own_region) annulus_info) > 0
         for: 5m

@@ -12,6 +12,7 @@ import io.annulus.api.region.Regions;
 import io.annulus.api.repair.RepairRound;
 import io.annulus.api.repair.RepairStatus;
 import io.annulus.api.ring.Topology;
+import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.JvmAccess;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.Stage;
@@ -283,6 +284,8 @@ public final class AnnulusNode implements AutoCloseable {
         loop.run(backups::start);
         parts.push(() -> loop.run(backups::close));
         loop.run(() -> backups.shareWork(messenger));
+        Cancellable backupLog = loop.call(() -> BackupLog.follow(rings.service()));
+        parts.push(() -> loop.run(backupLog::cancel));
         waits = new ClusterWait(
                 loop, settings, membership, () -> rings.service().state().explanation());
         parts.push(waits::close);

@@ -4,6 +4,7 @@ import io.annulus.api.Annulus;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.NodeOpinion;
 import io.annulus.api.OperationFigures;
+import io.annulus.api.backup.BackupStatus;
 import io.annulus.api.cluster.MemberStatus;
 import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
@@ -15,7 +16,9 @@ import io.annulus.api.ring.RingJob;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.storage.Job;
+import io.annulus.spi.backup.BackupState;
 import io.annulus.spi.health.Quorums;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.json.Json;
 import io.annulus.watch.quorum.Shares;
 import java.util.LinkedHashMap;
@@ -61,6 +64,7 @@ public final class PageState {
         state.put(
                 "regions",
                 scene.figures().links().stream().map(PageState::region).toList());
+        state.put("backups", backups(BackupState.of(AgreedValues.of(annulus.ring()))));
         state.put("storage", name(annulus.status().storage().state()));
         state.put("reportsAt", scene.heard().reportsMillis());
         state.put(
@@ -130,6 +134,7 @@ public final class PageState {
                         .orElse(-1));
         Optional.ofNullable(scene.heard().opinions().get(id)).ifPresent(opinion -> node.put("says", opinion(opinion)));
         Optional.ofNullable(scene.heard().reports().get(id)).ifPresent(report -> node.put("report", report.figures()));
+        node.put("outOfStep", scene.heard().outOfStep().contains(id));
         node.put("toCopy", progress(id, scene, RingJob.Progress::ranges));
         node.put("copied", progress(id, scene, RingJob.Progress::done));
         return node;
@@ -142,6 +147,20 @@ public final class PageState {
                 .filter(progress -> progress.node().equals(node))
                 .mapToLong(figure)
                 .sum();
+    }
+
+    private static Map<String, Object> backups(BackupState state) {
+        Map<String, Object> backups = new LinkedHashMap<>();
+        state.running().ifPresent(backup -> backups.put("running", backup(backup)));
+        state.lastGood().ifPresent(backup -> backups.put("lastGood", backup(backup)));
+        state.lastIncomplete().ifPresent(backup -> backups.put("lastIncomplete", backup(backup)));
+        state.failed().ifPresent(backup -> backups.put("failed", backup(backup)));
+        state.restoring().ifPresent(name -> backups.put("restoring", map("name", name)));
+        return backups;
+    }
+
+    private static Map<String, Object> backup(BackupStatus.Attempt backup) {
+        return map("name", backup.name(), "node", backup.node(), "startMillis", backup.startMillis());
     }
 
     private static Map<String, Object> history(Scene scene) {

@@ -17,6 +17,7 @@ import io.annulus.watch.metrics.FakeFigures;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 
 /** What the ring page is made of, for a node. */
 final class FakeScene {
@@ -56,7 +57,7 @@ final class FakeScene {
         return new Scene(
                 node.annulus(),
                 FakeFigures.of(node),
-                new Heard(Map.of(owner(1).node(), opinion), Map.of(owner(0).node(), report), NOW),
+                new Heard(Map.of(owner(1).node(), opinion), Map.of(owner(0).node(), report), NOW, 7, Set.of()),
                 List.of(new Moves.Move(owner(3).node(), owner(0).node(), 0.1)),
                 List.of(
                         new History.Point(NOW - 10_000, 700, 200, 1_500, 800, 9_000),

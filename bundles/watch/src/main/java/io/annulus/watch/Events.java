@@ -1,6 +1,7 @@
 package io.annulus.watch;
 
 import io.annulus.api.watch.NodeEvent;
+import io.annulus.spi.backup.BackupEvents;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
@@ -21,6 +22,7 @@ public final class Events {
     private static final int MOST_OF_A_LOOK = 50;
 
     private final Facts reader = new Facts();
+    private final BackupEvents backups = new BackupEvents();
     private Map<String, Fact> facts = Map.of();
 
     /** Written by the thread that looks, read by all. */
@@ -32,7 +34,10 @@ public final class Events {
                 sight.annulus().map(annulus -> reader.of(annulus, sight)).orElse(facts));
         String is = sight.annulus().isPresent() ? "started" : "stopped";
         now.put("node", new Fact("node/" + is, is, "the node " + is, Map.of()));
-        List<NodeEvent> found = bounded(changes(now, sight.wallMillis()), sight.wallMillis());
+        List<NodeEvent> changes = new ArrayList<>();
+        sight.annulus().ifPresent(annulus -> changes.addAll(backups.next(annulus.ring(), sight.wallMillis())));
+        changes.addAll(changes(now, sight.wallMillis()));
+        List<NodeEvent> found = bounded(List.copyOf(changes), sight.wallMillis());
         facts = now;
         if (!found.isEmpty()) {
             List<NodeEvent> all = new ArrayList<>(found);
@@ -65,7 +70,7 @@ public final class Events {
                 fact.ended(wallMillis).ifPresent(changes::add);
             }
         });
-        return Collections.unmodifiableList(changes);
+        return changes;
     }
 
     private static List<NodeEvent> bounded(List<NodeEvent> found, long wallMillis) {

@@ -62,6 +62,46 @@ class EventsTest {
     }
 
     @Test
+    void backupsAreReportedByName() {
+        String good = "ff 1 1000 a";
+        series(good, false, good, "", "");
+        assertTold();
+        series("ff 2 2000 b", true, good, "", "");
+        assertTold("backup/started: backup 19700101T000002Z-ff-2 started on b");
+        series("ff 2 2000 b", false, good, "Backup 19700101T000002Z-ff-2 failed on b. No room.", "");
+        assertTold("backup/failed: backup 19700101T000002Z-ff-2 failed: No room.");
+        assertEquals(
+                Map.of("backup", "19700101T000002Z-ff-2", "member", "b", "cause", "No room."),
+                events.latest().get(0).details());
+        series("ff 3 3000 b", false, good, "Backup 19700101T000003Z-ff-3 is incomplete. 2 arcs.", "ff 3 3000 b");
+        assertTold("backup/incomplete: backup 19700101T000003Z-ff-3 is incomplete: 2 arcs.");
+        series("ff 5 5000 a", true, "ff 4 4000 b", "", "");
+        assertTold(
+                "backup/finished: backup 19700101T000004Z-ff-4 finished",
+                "backup/started: backup 19700101T000005Z-ff-5 started on a");
+        assertTold();
+    }
+
+    @Test
+    void aRestoreIsReportedOnceAndStopsTheRunningBackup() {
+        series("ff 1 1000 a", true, "", "", "");
+        assertTold();
+        node.agreed = node.agreed.without("backup").with("restoring/carts", "older 0 0 0");
+        assertTold(
+                "backup/failed: backup 19700101T000001Z-ff-1 failed: A restore, a clone or an operator ended its series.",
+                "restore/started: the restore of backup older started");
+        node.agreed = node.agreed.with("restoring/carts", "older 0 0 8");
+        assertTold();
+        node.agreed = node.agreed.without("restoring/carts");
+        assertTold("restore/ended: the restore of backup older ended");
+    }
+
+    private void series(String last, boolean isRunning, String good, String failure, String incomplete) {
+        node.agreed = node.agreed.with(
+                "backup", String.join("\n", "0", last, "" + isRunning, good, "0", "0", failure, incomplete));
+    }
+
+    @Test
     void storageAndClock() {
         assertTold();
         node.cause = "12 bytes left";

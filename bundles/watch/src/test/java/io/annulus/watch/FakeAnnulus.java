@@ -55,6 +55,7 @@ public final class FakeAnnulus {
     public String cause = "";
     public List<Problem> diagnosed = List.of();
     public boolean isStrict;
+    public AgreedValues agreed = AgreedValues.NONE.with("region", "east");
 
     /** A power of two, since each owns as many arcs as the others. */
     public int nodes = 4;
@@ -162,7 +163,7 @@ public final class FakeAnnulus {
     private RingState ring() {
         Ring ring = fake(Ring.class, (method, arguments) -> switch (method) {
             case "epoch" -> 7L;
-            case "agreed" -> AgreedValues.NONE.with("region", "east");
+            case "agreed" -> agreed;
             case "owningMembers" -> nodes;
             case "movement" -> Optional.empty();
             case "arcBits" -> Integer.numberOfTrailingZeros(nodes);

@@ -1,6 +1,7 @@
 package io.annulus.http.osgi;
 
 import io.annulus.api.Annulus;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingJob;
 import io.annulus.api.watch.NodeWatch;
 import io.annulus.http.Heard;
@@ -118,8 +119,10 @@ public final class Watcher {
         looksSinceAsked++;
         if (looksSinceAsked >= ASK_LOOKS) {
             looksSinceAsked = 0;
+            long epoch = annulus.ring().ring().map(Ring::epoch).orElse(0L);
             // What fails is asked for again; until then the last answer stands.
-            annulus.opinions(ASK_MILLIS).thenAccept(answer -> heard.updateAndGet(last -> last.withOpinions(answer)));
+            annulus.opinions(ASK_MILLIS)
+                    .thenAccept(answer -> heard.updateAndGet(last -> last.withOpinions(answer, epoch)));
             annulus.reports(ASK_MILLIS)
                     .thenAccept(
                             answer -> heard.updateAndGet(last -> last.withReports(answer, System.currentTimeMillis())));

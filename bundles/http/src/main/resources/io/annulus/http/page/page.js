@@ -90,7 +90,7 @@ function drawNodes(state) {
         right((100 * node.share).toFixed(1) + ' %'),
         mark(node.status + (node.status === 'up' ? '' : ' for ' + span(node.silentMillis)) + (node.maintenanceMillis ? ', in maintenance' : ''), node.status === 'up'),
         ...(beside ? [mark(belief, belief === 'up')] : []),
-        node.says ? mark(node.says.standing + (node.says.epoch === state.epoch ? '' : `, epoch ${node.says.epoch}`), node.says.serving && node.says.epoch === state.epoch) : 'no response',
+        node.says ? mark(node.says.standing + (node.outOfStep ? `, epoch ${node.says.epoch}` : ''), node.says.serving && !node.outOfStep) : 'no response',
         ...reported(node),
       ],
     };
@@ -149,6 +149,21 @@ function drawRegions(state) {
     ],
   }));
   fill(at('regions'), ['Region', 'State', 'Direction', 'Keyspaces', 'Lag', 'Last full sync'], rows);
+}
+
+function drawBackups(state) {
+  const {running, lastGood, lastIncomplete, failed, restoring} = state.backups || {};
+  const rows = [
+    [restoring, 'restore unfinished'],
+    [running, 'running'],
+    [failed, mark('failed', false)],
+    [lastIncomplete, mark('incomplete', false)],
+    [lastGood, mark('last good', true)],
+  ]
+    .filter(([backup]) => backup)
+    .map(([backup, what]) => ({cells: [backup.name, what, backup.node || '', backup.node ? `${span(Math.max(0, state.at - backup.startMillis))} ago` : '']}));
+  at('series').hidden = rows.length === 0;
+  fill(at('backups'), ['Backup', 'State', 'Node', 'Started'], rows);
 }
 
 function drawPast(state) {
@@ -212,6 +227,7 @@ function draw(state) {
   drawNodes(state);
   drawKeyspaces(state);
   drawRegions(state);
+  drawBackups(state);
   drawEvents(state);
 }
 

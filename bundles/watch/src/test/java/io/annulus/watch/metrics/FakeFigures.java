@@ -59,6 +59,7 @@ public final class FakeFigures {
                                 "resp.siblings.resolved",
                                 "backup.age.seconds",
                                 "backup.failed",
+                                "backup.incomplete",
                                 "backup.overdue",
                                 "disk.slow",
                                 "disk.probe.millis",
