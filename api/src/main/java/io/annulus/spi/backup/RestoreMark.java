@@ -21,8 +21,8 @@ public record RestoreMark(String backup, long generation, long emptyMillis, int 
     /** The consumer in whose name a restore reads and writes. */
     public static final String CONSUMER = "annulus-restore";
 
-    /** The generation in the mark of a keyspace that the restore has yet to create. */
-    public static final long NOT_CREATED = -1;
+    /** The generation in the mark of a keyspace that the restore has yet to create, or to find empty. */
+    public static final long ANNOUNCED = -1;
 
     private static final String PREFIX = BackupSeries.RESTORING;
 

@@ -55,6 +55,7 @@ import io.annulus.replication.keys.LocalReads;
 import io.annulus.replication.keys.QuorumKeys;
 import io.annulus.replication.keys.StoredKeys;
 import io.annulus.replication.keyspace.KeyspaceRecords;
+import io.annulus.replication.keyspace.RecordParts;
 import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.keyspace.TypedKeys;
 import io.annulus.replication.lease.NodeLeases;
@@ -241,8 +242,7 @@ final class RequestPath {
                         agreedRetention.retention(),
                         writes,
                         leases,
-                        new KeyspaceRecords.Parts(
-                                annulus.hintWaits()::awaitStandIns, purged, environment.storage()::space)),
+                        new RecordParts(annulus.hintWaits()::awaitStandIns, purged, environment.storage()::space)),
                 new Notifications(keys, environment.versioning(), subscriptions),
                 other -> newHandle(own, typed, other));
     }

@@ -102,7 +102,7 @@ public final class BackupScheduler {
     private void look() {
         Optional<Series> series = seen();
         Optional<Claim> running = series.flatMap(Series::running);
-        job.ifPresent(own -> watch(own, running));
+        job.ifPresent(own -> watch(own, series));
         health = healthWatch.look(series, obstacle(series));
         boolean isTurn = isTurn(series);
         boolean isUnlistedCopy = clones.look(series);
@@ -145,9 +145,12 @@ public final class BackupScheduler {
                 : series;
     }
 
-    private void watch(BackupJob own, Optional<Claim> running) {
-        if (!running.equals(Optional.of(own.claim()))) {
-            own.interrupt("Another node has taken the backup over, or a restore has begun.");
+    private void watch(BackupJob own, Optional<Series> series) {
+        if (series.filter(known -> known.last().series().equals(own.claim().series()))
+                .isEmpty()) {
+            own.fail("Its series has ended, for example because a restore has begun.");
+        } else if (!series.flatMap(Series::running).equals(Optional.of(own.claim()))) {
+            own.interrupt("Another node has taken the backup over.");
         } else if (sameSteps.millis(List.of(own.claim(), own.steps())) > TimeUnit.MINUTES.toMillis(STALL_MINUTES)) {
             own.fail(
                     "It made no progress for " + STALL_MINUTES + " minutes. Check the disk or mount of the directory.");

@@ -207,6 +207,9 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
             if (needsValue && command.writes()) {
                 throw caller.restoreRefusal();
             }
+            if (command.writes()) {
+                caller.checkRestore(any -> true);
+            }
             Completion<KeyOutcome> decided = Completions.then(done, outcome -> {
                 if (needsValue && outcome.seen().value().isEmpty()) {
                     done.onFailure(caller.restoreRefusal());

@@ -126,7 +126,7 @@ public record QuorumKeys(
     public CompletionStage<WriteResult> write(Caller caller, PutRequest request) {
         Lifetime lifetime = request.value().isPresent() ? caller.lifetime(request.options()) : Lifetime.UNLIMITED;
         Body<WriteResult> body = (state, leftMillis, done) -> {
-            if (caller.awaitsRestore() && dependsOnStored(state, request.options())) {
+            if (caller.awaitsRestore() && (lifetime.keeps() || dependsOnStored(state, request.options()))) {
                 throw caller.restoreRefusal();
             }
             IntConsumer write =

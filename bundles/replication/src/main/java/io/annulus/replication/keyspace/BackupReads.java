@@ -26,8 +26,7 @@ import java.util.function.Function;
  *
  * @param opener turns a page into what an export holds
  */
-record BackupReads(
-        Caller caller, Pages pages, KeyspaceRecords.Parts parts, Function<Pages.Page, Chunk<StoredRecord>> opener)
+record BackupReads(Caller caller, Pages pages, RecordParts parts, Function<Pages.Page, Chunk<StoredRecord>> opener)
         implements BackupSource {
 
     /** For a page, and for a hash whose owners may have to rebuild the leaves of their Merkle trees. */
@@ -35,8 +34,8 @@ record BackupReads(
 
     @Override
     public CompletionStage<Hiding> hiding(Duration age) {
-        return caller.run(Operation.GET, 0, KeyspaceRecords.STAND_IN_MILLIS, (keyspace, leftMillis, done) -> {
-            int writes = KeyspaceRecords.writesOf(caller, keyspace);
+        return caller.run(Operation.GET, 0, RecordParts.STAND_IN_MILLIS, (keyspace, leftMillis, done) -> {
+            int writes = RecordParts.writesOf(caller, keyspace);
             if (keyspace.isDecidedHere(caller.node().ring().links())) {
                 done.onResult(new Hiding(Set.of(), false));
             } else {

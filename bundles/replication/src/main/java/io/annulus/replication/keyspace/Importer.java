@@ -14,7 +14,6 @@ import io.annulus.replication.bulk.Batches;
 import io.annulus.replication.context.Retention;
 import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.operation.Caller;
-import io.annulus.spi.backup.RestoreMark;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.List;
@@ -92,7 +91,7 @@ abstract class Importer {
 
     /** A purge follows the retention by the quiet time, which outlasts the write that passes this check. */
     void checkAge(long asOfMillis, long nowMillis) {
-        checkRestore(asOfMillis);
+        caller.checkRestore(mark -> mark.emptyMillis() == asOfMillis);
         long keepMillis = retention.keepMillis();
         if (keepMillis > 0 && asOfMillis < nowMillis - keepMillis) {
             throw new LimitExceededException(
@@ -100,19 +99,6 @@ abstract class Importer {
                             + " hours old, but deletes are remembered for " + TimeUnit.MILLISECONDS.toHours(keepMillis)
                             + " hours, so they could bring deleted keys back. The key was not applied."
                             + " Use a newer export, or accept that with merge-any-age.",
-                    Receipt.none(0));
-        }
-    }
-
-    /** A node may work on a restore for a while after it was abandoned, or after the keyspace was truncated for another. */
-    private void checkRestore(long asOfMillis) {
-        if (caller.access().isOfRestore()
-                && RestoreMark.of(
-                                caller.node().ring().agreed(), caller.settings().name())
-                        .filter(mark -> mark.emptyMillis() == asOfMillis)
-                        .isEmpty()) {
-            throw new LimitExceededException(
-                    "The restore has ended, or its keyspace was truncated. The key was not applied. See kv:backup status.",
                     Receipt.none(0));
         }
     }

@@ -15,7 +15,6 @@ import io.annulus.api.bulk.StoredValue;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
-import io.annulus.api.runtime.Completion;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.bulk.Pages;
 import io.annulus.replication.context.KeyspaceState;
@@ -25,7 +24,6 @@ import io.annulus.replication.keys.CheckedKeys;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.operation.Caller;
 import io.annulus.replication.scan.PageScan;
-import io.annulus.replication.tombstone.PurgedTimes;
 import io.annulus.replication.write.Writes;
 import io.annulus.spi.backup.BackupSource;
 import io.annulus.spi.consensus.LeaseBreaks;
@@ -52,26 +50,15 @@ import java.util.stream.Collectors;
 
 /** Exports and imports whole records for one consumer. Any thread; never blocks. */
 public final class KeyspaceRecords implements Records, OnDisk {
-    /** Waits on the event loop for the hints that could hide a write. */
-    @FunctionalInterface
-    public interface StandIns {
-        void await(int writes, long ageNanos, int timeoutMillis, Completion<Set<NodeId>> done);
-    }
-
-    /** What the node tells of its hints, purges and disk. */
-    public record Parts(StandIns standIns, PurgedTimes purged, OnDisk disk) {}
-
-    static final int STAND_IN_MILLIS = 3_500;
-
     private final Caller caller;
-    private final Parts parts;
+    private final RecordParts parts;
     private final Pages pages;
     private final RecordFormat versioning;
     private final Retention retention;
     private final ByKind<Importer> importers;
 
     public KeyspaceRecords(
-            CheckedKeys keys, Pages pages, Retention retention, Writes writes, NodeLeases leases, Parts parts) {
+            CheckedKeys keys, Pages pages, Retention retention, Writes writes, NodeLeases leases, RecordParts parts) {
         this.parts = parts;
         this.caller = keys.caller();
         this.pages = pages;
@@ -168,24 +155,14 @@ public final class KeyspaceRecords implements Records, OnDisk {
     @Override
     public CompletionStage<Set<NodeId>> awaitStandIns(Duration age) {
         long ageNanos = age.toNanos();
-        return caller.run(Operation.GET, 0, STAND_IN_MILLIS, (keyspace, leftMillis, done) -> {
-            int writes = writesOf(caller, keyspace);
+        return caller.run(Operation.GET, 0, RecordParts.STAND_IN_MILLIS, (keyspace, leftMillis, done) -> {
+            int writes = RecordParts.writesOf(caller, keyspace);
             if (keyspace.isDecidedHere(caller.node().ring().links())) {
                 done.onResult(Set.of());
             } else {
                 parts.standIns().await(writes, ageNanos, leftMillis, done);
             }
         });
-    }
-
-    /** The W in force. */
-    static int writesOf(Caller caller, KeyspaceState keyspace) {
-        return caller.node()
-                .ring()
-                .place(keyspace, Cursor.start().first())
-                .replicas()
-                .read()
-                .writes();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.annulus.api.Context;
 import io.annulus.api.Expiry;
 import io.annulus.api.KeyspaceMode;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.LimitExceededException;
 import io.annulus.api.Operation;
 import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
@@ -16,10 +17,12 @@ import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.operation.Operations.Body;
+import io.annulus.spi.backup.RestoreMark;
 import java.time.Instant;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Predicate;
 
 /**
  * One consumer of one keyspace, in whose name operations are admitted. Any thread.
@@ -102,6 +105,18 @@ public record Caller(
     /** Whether keys may still arrive from a backup, so that this consumer must not take one for absent. Event loop only. */
     public boolean awaitsRestore() {
         return node.ring().isRestoring(settings().name()) && !access.isOfRestore();
+    }
+
+    /** A node may work on a restore for a while after it was abandoned, or after the keyspace was truncated for another. */
+    public void checkRestore(Predicate<RestoreMark> isOwn) {
+        if (access.isOfRestore()
+                && RestoreMark.of(node.ring().agreed(), settings().name())
+                        .filter(isOwn)
+                        .isEmpty()) {
+            throw new LimitExceededException(
+                    "The restore has ended, or its keyspace was truncated. The key was not applied. See kv:backup status.",
+                    Receipt.none(0));
+        }
     }
 
     public UnavailableException restoreRefusal() {

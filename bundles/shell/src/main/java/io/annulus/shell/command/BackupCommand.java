@@ -1,5 +1,7 @@
 package io.annulus.shell.command;
 
+import io.annulus.api.Annulus;
+import io.annulus.api.admin.Problem;
 import io.annulus.api.backup.Backup;
 import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.backup.BackupGap;
@@ -40,7 +42,7 @@ public final class BackupCommand extends ListAction {
             index = 0,
             name = "action",
             description =
-                    "list, status (exit code 2 after a failure, if a backup is overdue or a restore unfinished), create, verify, gaps (the ranges that an incomplete backup may lack), restore, abandon to give up an unfinished restore, or end-series when backups are no longer wanted.")
+                    "list, status (exit code 2 if something is wrong, such as a failed, overdue or vanished backup), create, verify, gaps (the ranges that an incomplete backup may lack), restore, abandon to give up an unfinished restore, or end-series when backups are no longer wanted.")
     @Completion(
             value = StringsCompleter.class,
             values = {"list", "status", "create", "verify", "gaps", "restore", "abandon", "end-series"})
@@ -81,7 +83,7 @@ public final class BackupCommand extends ListAction {
         Set<String> chosen = keyspaces == null ? Set.of() : new TreeSet<>(keyspaces);
         switch (action) {
             case "list" -> list(backups.list(place(backups)), out);
-            case "status" -> status(backups, out);
+            case "status" -> status(backups, node.await(Annulus.class), out);
             case "create" -> follow(node, out, "Created", backups::create);
             case "verify" -> follow(node, out, "Verified", progress -> backups.verify(place(backups), progress));
             case "gaps" -> gaps(backups.gaps(place(backups)), out);
@@ -169,7 +171,7 @@ public final class BackupCommand extends ListAction {
                         folder.fault().orElse("complete")));
     }
 
-    private void status(Backups backups, PrintStream out) {
+    private void status(Backups backups, Annulus annulus, PrintStream out) {
         BackupStatus status = backups.status();
         Map<String, Object> fields = new LinkedHashMap<>();
         status.directory().ifPresent(directory -> fields.put("directory", directory.toString()));
@@ -180,8 +182,17 @@ public final class BackupCommand extends ListAction {
         fields.put("overdue", status.isOverdue());
         status.failure().ifPresent(failure -> fields.put("failure", failure));
         status.restoring().ifPresent(name -> fields.put("restoring", name));
+        List<String> others = annulus.diagnose().stream()
+                .filter(problem -> problem.kind().equals(Problem.BACKUP))
+                .map(Problem::message)
+                .filter(message -> status.failure().filter(message::startsWith).isEmpty())
+                .toList();
+        if (!others.isEmpty()) {
+            fields.put("problems", others);
+        }
         printMap(out, fields, "Backups");
-        if (status.isOverdue()
+        if (!others.isEmpty()
+                || status.isOverdue()
                 || status.failure().isPresent()
                 || status.restoring().isPresent()) {
             answerNo();

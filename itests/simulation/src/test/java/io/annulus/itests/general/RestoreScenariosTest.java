@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.ReadOptions;
@@ -18,6 +19,7 @@ import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.transfer.Progress;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.backup.RestoreMark;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -166,6 +168,60 @@ class RestoreScenariosTest {
 
         assertEquals(Map.of(), backups.after);
         assertEquals(0, count("causal"));
+    }
+
+    /** Its write may have waited for the next generation, after it had passed the check of the import. */
+    @Test
+    void aRestoreThatHasEndedCannotWriteToALinearizableKeyspace() {
+        start(1, 0);
+        cluster.await(cluster.annulus(1).createKeyspace("ids", Map.of("mode", "linearizable")));
+        Keyspace ids = cluster.annulus(1).keyspace("ids", RestoreMark.CONSUMER).orElseThrow();
+
+        assertHas(cluster.failure(ids.put(bytes("k"), bytes("v"))).getMessage(), "The restore has ended");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"causal", "linearizable"})
+    void aWriteJustAfterTheCheckForEmptinessStopsTheRestore(String name) {
+        start(1, 0);
+        cluster.await(cluster.annulus(1).createKeyspace(name, Map.of("mode", name)));
+        backups.after.put(
+                name + " read", () -> Coroutine.await(backups.keyspace(name).put(new byte[] {0}, bytes("client"))));
+
+        backups.assertRefused("already has keys", frozen());
+
+        cluster.seconds(2);
+        assertEquals("", backups.problem(1));
+        assertInstanceOf(
+                ReadResult.Absent.class, cluster.await(backups.keyspace(name).get(new byte[] {1})));
+    }
+
+    @Test
+    void aPutIntoAKeyspaceThatTheRestoreHasJustCreatedStays() {
+        start(1, 0);
+        backups.after.put(" createKeyspace", new Runnable() {
+            @Override
+            public void run() {
+                cluster.at(1)
+                        .keyspace("last-write-wins")
+                        .ifPresentOrElse(
+                                created -> Coroutine.await(created.put(new byte[] {0}, bytes("client"))),
+                                () -> backups.after.put(" createKeyspace", this));
+            }
+        });
+
+        backups.restore(1, frozen());
+
+        assertEquals(KEYS - 1, count("last-write-wins"));
+    }
+
+    @Test
+    void aPutCannotKeepTheExpiryOfAKeyThatMayStillArrive() {
+        start(1, 0);
+        interruptRestore("causal");
+
+        assertAwaitsRestore(
+                backups.keyspace("last-write-wins").withExpiry(Expiry.keep()).put(new byte[] {0}, bytes("v")));
     }
 
     @Test

@@ -5,8 +5,10 @@ import static io.annulus.itests.general.BackupRing.bytes;
 import static io.annulus.itests.general.BackupRing.hourly;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.Expiry;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.repair.backup.BackupConfig;
@@ -17,11 +19,13 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.CancellationException;
 import java.util.function.IntFunction;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -143,6 +147,57 @@ class SharedBackupsTest {
         assertEquals(
                 List.of((long) KEYS, KEYS - 1L),
                 List.of(backups.filled("default", KEYS), backups.filled("data", KEYS)));
+    }
+
+    @Test
+    void aNodeThatFailsAndThenFallsSilentHoldsUpNothing() {
+        SimulatedRing ring = filled(2, node -> hourly(directory, SLICES));
+        backups.writing = node -> {
+            Coroutine.pause(Duration.ofMillis(370));
+            if (node == 2) {
+                ring.world.after(Duration.ofMillis(20), () -> ring.node(2).run(backups.service(2)::close));
+                throw new IOException("Stale file handle");
+            }
+        };
+
+        assertEquals(KEYS, backups.create(1).backup().orElseThrow().totalKeys());
+    }
+
+    /** The owners' hashes do not depend on the time, so they match a file without the value. */
+    @Test
+    void aSliceThatWasReadUnderAClockThatWasAheadIsNotReused() {
+        SimulatedRing ring = filled(1, node -> hourly(directory, SLICES));
+        ring.await(backups.keyspace("default")
+                .withExpiry(Expiry.at(Instant.ofEpochMilli(ring.node(1).time().wallMillis() + 1_200_000)))
+                .put(bytes("brief"), bytes("v")));
+        ring.node(1).skewWall(Duration.ofMinutes(30));
+        backups.restart(1);
+        assertEquals(KEYS, backups.create(1).backup().orElseThrow().totalKeys());
+        ring.node(1).skewWall(Duration.ZERO);
+        backups.restart(1);
+        assertTrue(ring.await(backups.keyspace("default").get(bytes("brief")))
+                .value()
+                .isPresent());
+
+        assertEquals(KEYS + 1, backups.create(1).backup().orElseThrow().totalKeys());
+    }
+
+    @Test
+    void aBackupWhoseSeriesEndsLeavesNoFolder() {
+        SimulatedRing ring = filled(1, node -> hourly(directory, SLICES));
+        backups.after.put("default read", () -> {
+            backups.service(1).endSeries();
+            Coroutine.pause(Duration.ofSeconds(2));
+        });
+
+        assertThrows(CancellationException.class, () -> backups.create(1));
+
+        ring.seconds(10);
+        assertEquals(
+                List.of(),
+                backups.run(1, () -> backups.service(1).list(directory)).stream()
+                        .flatMap(folder -> folder.fault().stream())
+                        .toList());
     }
 
     /** Another node's copy of the folder is sound. */

@@ -35,12 +35,13 @@ import java.util.stream.Stream;
  *   previous NUMBER                 the last finished backup that the ring knew, or 0
  *   keyspace NAME KEY=VALUE ...     the keys of its file, with URL-encoded values
  *   purges SHARED ANNOUNCED ASSUMED its {@link PurgeHistory}
- *   slice KEYS BYTES SHA256 HASH    for each of its slices, from 0
+ *   slice KEYS BYTES SHA256 HASH READ_MILLIS
+ *                                   for each of its slices, from 0
  *   gap FIRST LAST CAUSE NODE ...   for each range that may lack writes
  *   SHA256                          of all lines before
  * </pre>
  *
- * <p>Version 1 has no lines {@code previous}, {@code purges} and {@code gap}, and no hashes.
+ * <p>Version 1 has no lines {@code previous}, {@code purges} and {@code gap}, and its slices end with SHA256.
  */
 record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
     static final String FILE = "MANIFEST";

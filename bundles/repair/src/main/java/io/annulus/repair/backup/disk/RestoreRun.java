@@ -13,12 +13,14 @@ import io.annulus.spi.ring.Definitions;
 import io.annulus.spi.ring.Generation;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Restores a verified backup, or continues its restore. The ring holds the progress, so the backup may be read-only. Used by the thread that creates it. */
 final class RestoreRun {
@@ -54,15 +56,25 @@ final class RestoreRun {
                 .collect(Collectors.partitioningBy(part ->
                         before.get(Definitions.KEYSPACE + part.keyspace()).isPresent()
                                 && !Generation.of(before, part.keyspace()).isDropped()));
+        List<RestoreTarget> unmarked = new ArrayList<>();
         for (Manifest.Part part : byExistence.get(true)) {
-            admit(part, RestoreMark.of(before, part.keyspace()));
+            Optional<RestoreMark> earlier = RestoreMark.of(before, part.keyspace());
+            RestoreTarget target = admit(part, earlier);
+            if (earlier.isEmpty()) {
+                target.checkEmpty();
+                unmarked.add(target);
+            }
         }
-        AgreedValues announced = announce(before, byExistence.get(false));
+        AgreedValues announced = announce(
+                before,
+                Stream.concat(unmarked.stream().map(RestoreTarget::part), byExistence.get(false).stream())
+                        .toList());
         for (Manifest.Part part : byExistence.get(false)) {
             Blocking.await(node.parts().annulus().createKeyspace(part.keyspace(), part.settings()));
             progress.note("Created keyspace '" + part.keyspace() + "'.");
-            admit(part, Optional.empty());
+            unmarked.add(admit(part, Optional.empty()));
         }
+        checkStillEmpty(unmarked);
         node.vote(ring -> begun(ring, announced));
         node.awaitSpread(run.idle());
         write();
@@ -73,21 +85,42 @@ final class RestoreRun {
         node.awaitSpread(run.idle());
     }
 
-    /** Marks keyspaces before they are created, because a waiting client would otherwise find them empty. */
-    private AgreedValues announce(AgreedValues before, List<Manifest.Part> missing) {
-        if (missing.isEmpty()) {
+    /** From this mark on, no client takes a key for absent. It precedes the creation of a keyspace, for which a client may be waiting. */
+    private AgreedValues announce(AgreedValues before, List<Manifest.Part> fresh) {
+        if (fresh.isEmpty()) {
             return before;
         }
         long nowMillis = node.nowMillis();
         return node.vote(ring -> {
             require(RestoreMark.allOf(ring.agreed()).equals(RestoreMark.allOf(before)));
             AgreedValues marked = ring.agreed();
-            for (Manifest.Part part : missing) {
-                marked = new RestoreMark(manifest.claim().name(), RestoreMark.NOT_CREATED, nowMillis, 0)
+            for (Manifest.Part part : fresh) {
+                marked = new RestoreMark(manifest.claim().name(), RestoreMark.ANNOUNCED, nowMillis, 0)
                         .addTo(marked, part.keyspace());
             }
             return marked;
         });
+    }
+
+    /** A client may have written before its node knew of the marks. That could hide a restored value, unless the later write wins anyway. */
+    private void checkStillEmpty(List<RestoreTarget> targets) throws InterruptedException {
+        node.awaitSpread(run.idle());
+        try {
+            for (RestoreTarget target : targets) {
+                if (!target.takesPutsMeanwhile()) {
+                    target.checkEmpty();
+                }
+            }
+        } catch (IllegalStateException refusal) {
+            node.vote(ring -> RestoreMark.without(
+                    ring.agreed(),
+                    targets.stream()
+                            .map(target -> target.part().keyspace())
+                            .filter(keyspace ->
+                                    RestoreMark.of(ring.agreed(), keyspace).isEmpty())
+                            .toList()));
+            throw refusal;
+        }
     }
 
     private AgreedValues begun(Ring ring, AgreedValues before) {
@@ -101,7 +134,7 @@ final class RestoreRun {
         return marked;
     }
 
-    private void admit(Manifest.Part part, Optional<RestoreMark> earlier) throws InterruptedException {
+    private RestoreTarget admit(Manifest.Part part, Optional<RestoreMark> earlier) throws InterruptedException {
         String name = part.keyspace();
         long generation = node.generation(name).epoch();
         long nowMillis = node.nowMillis();
@@ -112,8 +145,6 @@ final class RestoreRun {
             target.checkContinuation(earlier.get(), manifest.claim().name(), nowMillis);
             progress.note("Continuing keyspace '" + name + "' after "
                     + earlier.get().slices() + " of " + part.slices().size() + " slices.");
-        } else {
-            target.checkEmpty();
         }
         if (!differing.isEmpty()) {
             progress.note("Keyspace '" + name + "' keeps its settings. Those of the backup differ: " + differing + ".");
@@ -125,6 +156,7 @@ final class RestoreRun {
                         .orElseGet(() -> PurgeHistory.unknown(
                                 manifest.claim().startMillis(),
                                 keyspace.records().tombstoneRetention().toMillis())));
+        return target;
     }
 
     private void write() throws IOException, InterruptedException {

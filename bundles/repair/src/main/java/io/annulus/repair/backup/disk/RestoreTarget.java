@@ -1,6 +1,7 @@
 package io.annulus.repair.backup.disk;
 
 import io.annulus.api.Keyspace;
+import io.annulus.api.KeyspaceMode;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.StoredRecord;
 import io.annulus.api.transfer.Import;
@@ -35,10 +36,15 @@ record RestoreTarget(Manifest.Part part, Keyspace keyspace, RecordFormat version
         return differing;
     }
 
+    boolean takesPutsMeanwhile() {
+        return !keyspace.settings().linearizable() && keyspace.settings().mode() == KeyspaceMode.LAST_WRITE_WINS;
+    }
+
     void checkEmpty() throws InterruptedException {
         if (Import.anyMatch(keyspace, Cursor.start(), this::wasWritten, progress)) {
             throw refusal(
-                    "already has keys or tombstones", "Empty it with kv:truncate or choose other keyspaces with -k");
+                    "already has keys or tombstones",
+                    "Choose other keyspaces with -k, or take it off any link and empty it with kv:truncate");
         }
     }
 

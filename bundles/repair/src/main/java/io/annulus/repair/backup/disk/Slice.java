@@ -24,8 +24,9 @@ import java.util.OptionalLong;
  * One file of a backup. As text it is its components without the file, separated by spaces.
  *
  * @param hash the sum of the {@link RecordHash} of its records; backups of format 9 have none
+ * @param readMillis the latest time at which a page was read; values that had expired by then are left out. 0 without a hash
  */
-record Slice(String file, long keys, long bytes, String sha256, OptionalLong hash) {
+record Slice(String file, long keys, long bytes, String sha256, OptionalLong hash, long readMillis) {
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int STEP_RECORDS = 256;
 
@@ -44,15 +45,17 @@ record Slice(String file, long keys, long bytes, String sha256, OptionalLong has
                 Long.parseLong(words[0]),
                 Long.parseLong(words[1]),
                 words[2],
-                words.length > 3 ? OptionalLong.of(Long.parseLong(words[3])) : OptionalLong.empty());
+                words.length > 4 ? OptionalLong.of(Long.parseLong(words[3])) : OptionalLong.empty(),
+                words.length > 4 ? Long.parseLong(words[4]) : 0);
     }
 
     String text() {
-        return keys + " " + bytes + " " + sha256 + (hash.isPresent() ? " " + hash.getAsLong() : "");
+        return keys + " " + bytes + " " + sha256 + (hash.isPresent() ? " " + hash.getAsLong() + " " + readMillis : "");
     }
 
     /** Decodes a new file in the pass that hashes it, so that no manifest vouches for bytes that cannot be imported. */
-    static Slice readBack(Path file, String name, Records records, Versioning versioning, Runnable step)
+    static Slice readBack(
+            Path file, String name, long readMillis, Records records, Versioning versioning, Runnable step)
             throws IOException {
         MessageDigest digest = newDigest();
         long keys = 0;
@@ -72,7 +75,12 @@ record Slice(String file, long keys, long bytes, String sha256, OptionalLong has
             }
         }
         return new Slice(
-                name, keys, Files.size(file), HexFormat.of().formatHex(digest.digest()), OptionalLong.of(hash));
+                name,
+                keys,
+                Files.size(file),
+                HexFormat.of().formatHex(digest.digest()),
+                OptionalLong.of(hash),
+                readMillis);
     }
 
     void checkSize(Path folder) throws IOException {

@@ -33,6 +33,7 @@ final class SliceExport {
     private static final Logger LOG = LoggerFactory.getLogger(SliceExport.class);
     private static final int BUFFER_BYTES = 1 << 16;
     private static final int MOST_GAPS = 128;
+    private static final long CLOCK_SLACK_MILLIS = 1_000;
 
     /** For a page with a gap whose owners are up. */
     private static final int GAP_TRIES = 5;
@@ -44,6 +45,7 @@ final class SliceExport {
     private final List<BackupGap> gaps = new ArrayList<>();
     private Keyspace keyspace;
     private long keys;
+    private long readMillis;
 
     SliceExport(BlockingNode node, ExportTask task, Progress progress) {
         this.node = node;
@@ -92,6 +94,7 @@ final class SliceExport {
             slice = Slice.readBack(
                     file,
                     Slice.fileOf(task.keyspace(), task.index()),
+                    readMillis,
                     keyspace.records(),
                     node.parts().versioning(),
                     () -> progress.at(keys, 1));
@@ -103,6 +106,10 @@ final class SliceExport {
     /** The old file is read, because its damage would otherwise spread to every later backup. */
     private boolean reuse(ExportTask.Earlier earlier, Path file, DataDisk disk) throws InterruptedException {
         Slice slice = earlier.slice();
+        if (slice.readMillis() > node.nowMillis() + CLOCK_SLACK_MILLIS) {
+            // The clocks were ahead, so the file may lack values that have not expired. Their hash would not show that.
+            return false;
+        }
         if (!earlier.isCurrent()
                 && (slice.hash().isEmpty()
                         || !slice.hash()
@@ -136,6 +143,7 @@ final class SliceExport {
             Optional<Cursor> next = Optional.of(Cursor.start().at(task.range().first(), new byte[0]));
             while (next.isPresent()) {
                 Chunk<StoredRecord> page = read(next.get());
+                readMillis = Math.max(readMillis, node.nowMillis());
                 disk.requireRoom(0);
                 format.write(out, page.items());
                 keys += page.items().stream()

@@ -193,7 +193,7 @@ public final class Crew {
         Map<NodeId, Endpoint> others = sharing.others();
         for (NodeId node : List.copyOf(workers.keySet())) {
             Worker worker = workers.get(node);
-            if (tasks.of(node).isEmpty() && others.containsKey(node)) {
+            if (tasks.of(node).isEmpty() && worker.reported.isEmpty() && others.containsKey(node)) {
                 worker.heardTick = ticks;
                 worker.steppedTick = ticks;
             } else if (ticks - worker.steppedTick > STALLED_TICKS) {

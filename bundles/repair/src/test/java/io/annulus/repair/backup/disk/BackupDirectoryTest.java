@@ -184,7 +184,7 @@ class BackupDirectoryTest {
     private Path write(Claim claim, long previous, int keys, List<BackupGap> gaps) throws IOException {
         Path partial = directory().begin(claim);
         Files.write(partial.resolve(FILE), new byte[1]);
-        List<Slice> slices = List.of(new Slice(FILE, keys, 1, "00", OptionalLong.of(-5)));
+        List<Slice> slices = List.of(new Slice(FILE, keys, 1, "00", OptionalLong.of(-5), 7));
         Manifest.Part part = new Manifest.Part("k", Map.of(), Optional.of(PurgeHistory.NONE), slices, gaps);
         return directory()
                 .publish(partial, new Manifest(claim, OptionalLong.of(previous), List.of(part)))

@@ -17,7 +17,7 @@ public final class BackupKeys {
     public static final Schema FILE = Schema.single(
             "annulus.backup",
             "annulus-repair",
-            "Scheduled backups of the whole cluster. One of the nodes that have a path takes each backup, so give them the same values."
+            "Scheduled backups of the whole cluster. The nodes that have a path take them, so give them the same values."
                     + " A change stops a backup or restore that runs on this node.");
 
     public static final Setting<Optional<Path>> PATH = FILE.declare(
@@ -39,7 +39,7 @@ public final class BackupKeys {
             "keep",
             Types.ints(Unit.COUNT, 1, 1_000),
             "7",
-            "Number of good backups that stay in the directory. It needs room for one more.");
+            "Number of backups that stay in the directory. The last complete one stays in any case, and the directory needs room for one more.");
 
     public static final Setting<Optional<Long>> MAX_AGE = FILE.declare(
             "max.age",
@@ -53,8 +53,11 @@ public final class BackupKeys {
             "",
             "Keyspaces that are not backed up, such as caches.");
 
-    public static final Setting<Integer> SLICES =
-            FILE.declare("slices", Types.ints(Unit.COUNT, 1, 1_024), "16", "Number of files for each keyspace.");
+    public static final Setting<Integer> SLICES = FILE.declare(
+            "slices",
+            Types.ints(Unit.COUNT, 1, 1_024),
+            "16",
+            "Least number of files for each keyspace. It is raised to the number of owners, and to a power of two.");
 
     public static final Setting<Integer> PARALLEL_SLICES = FILE.declare(
             "parallel.slices",
