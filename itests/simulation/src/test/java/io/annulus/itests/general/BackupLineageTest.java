@@ -56,6 +56,27 @@ class BackupLineageTest {
     }
 
     @Test
+    void aLocalDirectoryWithOnlyTheSeriesBeforeARestoreIsRefused() throws IOException {
+        List<Path> local = List.of(
+                Files.createDirectory(directory.resolve("1")),
+                Files.createDirectory(directory.resolve("2")),
+                Files.createDirectory(directory.resolve("3")));
+        cluster = backups.start(SimulatedRing.of(3).seed(1), node -> BackupRing.hourly(local.get(node - 1), 2));
+        backups.fill(SimulatedRing.KEYSPACE, 4);
+        cluster.backUp();
+        cluster.all().forEach(backups::create);
+        cluster.world.nodes().forEach(SimulatedNode::stop);
+        cluster.restoreAll();
+        cluster.seconds(10);
+        String last = backups.lastGood(1);
+        int other = Files.exists(local.get(0).resolve(last)) ? 2 : 1;
+
+        BackupRing.assertHas(
+                backups.refusal(other, () -> backups.service(other).verify(local.get(other - 1), BackupNodes.VIRTUAL)),
+                "lacks the last backup, " + last);
+    }
+
+    @Test
     void aDirectoryThatIsAheadOfTheRingEndsTheSeries() throws IOException {
         start(1, 3_600);
         String first = backups.lastGood(1);

@@ -16,6 +16,7 @@ import io.annulus.repair.backup.Claim;
 import io.annulus.spi.backup.RestoreMark;
 import io.annulus.spi.ring.BackupSeries;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
@@ -227,12 +228,16 @@ public final class NodeBackups implements Backups {
         refresh();
     }
 
-    /** With local directories, another node may have a later backup. */
+    /** With local directories, another node may have a later backup, also of a series that a restore has begun since. */
     private Path choose(Path path) throws IOException {
         Path folder = new BackupDirectory(path).choose(node.nowMillis());
         Claim found = Manifest.read(folder).claim();
+        Optional<Path> own = node.parts().config().directory().filter(Files::isDirectory);
+        boolean isOwn = own.isPresent() && Files.isSameFile(own.get(), path);
         Optional<Claim> later = Claim.lastFinished(node.agreed())
-                .filter(last -> last.series().equals(found.series()) && last.number() > found.number());
+                .filter(last -> last.series().equals(found.series())
+                        ? last.number() > found.number()
+                        : isOwn && !Files.exists(path.resolve(last.name())));
         if (later.isPresent() && !folder.equals(path)) {
             throw new IllegalStateException(
                     path + " lacks the last backup, " + later.get().name() + ". Run the command on "
