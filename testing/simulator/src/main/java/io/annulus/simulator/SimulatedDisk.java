@@ -170,8 +170,18 @@ public final class SimulatedDisk implements SimulatedStore {
 
     @Override
     public void backUp() {
+        backUp(this);
+    }
+
+    /** Takes a copy of a disk, which may be of another world, as the backup of this one. */
+    public void backUp(SimulatedDisk source) {
         backup = Optional.of(new Backup(
-                copyOf(tables), new TreeMap<>(blobs), lineage, generation, closedCleanly, engine.isPresent()));
+                copyOf(source.tables),
+                new TreeMap<>(source.blobs),
+                source.lineage,
+                source.generation,
+                source.closedCleanly,
+                source.engine.isPresent()));
     }
 
     @Override

@@ -132,15 +132,19 @@ final class BackupNodes implements Seams, AutoCloseable {
     /** Runs the world until a command has ended. The result stays incomplete if the node was killed. */
     <T> CompletableFuture<T> command(SimulatedAnnulus node, Command<T> command) {
         CompletableFuture<T> result = new CompletableFuture<>();
-        Coroutine thread = begin(node.node(), () -> {
+        node.node().world().runUntil(begin(node, command, result)::hasEnded, Duration.ofMinutes(10));
+        return result;
+    }
+
+    /** Begins a command, and lets no time pass. */
+    <T> Coroutine begin(SimulatedAnnulus node, Command<T> command, CompletableFuture<T> result) {
+        return begin(node.node(), () -> {
             try {
                 result.complete(command.run());
             } catch (IOException | InterruptedException | IllegalStateException | AnnulusException e) {
                 result.completeExceptionally(e);
             }
         });
-        node.node().world().runUntil(thread::hasEnded, Duration.ofMinutes(10));
-        return result;
     }
 
     @Override

@@ -101,6 +101,7 @@ final class Backups {
 
     private void restore(Region region, Backup backup, Map<SimulatedAnnulus, Runnable> snapshots) {
         region.machines().stream().filter(SimulatedNode::isRunning).forEach(SimulatedNode::stop);
+        region.lineage++;
         snapshots.forEach((node, snapshot) -> {
             snapshot.run();
             node.node().restore();

@@ -64,6 +64,11 @@ record Call(
         return at(stage, region, space).filter(call -> isCurrent() && call.generation == generation);
     }
 
+    /** The same call as if it had begun earlier. */
+    Call since(long tick, long itsGeneration, int itsEra) {
+        return new Call(stage, region, node, space, keyspace, tick, itsGeneration, itsEra);
+    }
+
     /** Whether the data that it began with is still that of its node. */
     boolean isCurrent() {
         return era == region.era && !region.isChanging && generation == Region.generation(node, space);

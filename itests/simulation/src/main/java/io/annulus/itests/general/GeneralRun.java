@@ -62,7 +62,7 @@ public final class GeneralRun {
         }
         Linking linking = new Linking(stage);
         Clients clients = new Clients(stage, linking);
-        Operator operator = new Operator(stage, clients, linking);
+        Operator operator = new Operator(stage, clients, linking, backups);
         linking.begin();
         backups.begin(clients.registers);
         operator.work();
@@ -74,6 +74,7 @@ public final class GeneralRun {
         }
         clients.end();
         stage.note("The faults have ended.");
+        backups.expectComplete();
         Supplier<List<String>> unrest = () -> Stream.of(
                         operator.tendAll() ? List.<String>of() : List.of("the operator has work left"),
                         health.problems(),

@@ -67,7 +67,7 @@ public enum Ingredient {
     ZONE_LOSS(Kind.ACTION, 10),
     /** Nodes get {@code join = auto}, at times beside an open plan or without the files of the keyspaces. */
     AUTO_JOIN(Kind.ACTION, 15),
-    /** The nodes take scheduled backups, on disks that are slow and at times full. The last one is restored into a new cluster. */
+    /** The nodes take scheduled backups, on disks that are slow and at times full. The operator restores them in place and into a new cluster, and starts clones. */
     BACKUPS(Kind.FEATURE, 8),
     /** Values get a TTL or an instant, or keep their expiry. */
     EXPIRY(Kind.FEATURE, 30),

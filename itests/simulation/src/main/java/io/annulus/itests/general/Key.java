@@ -1,5 +1,7 @@
 package io.annulus.itests.general;
 
+import io.annulus.api.admin.KeyspaceRange;
+import io.annulus.api.ring.Token;
 import java.nio.charset.StandardCharsets;
 
 /** A key of the ledger. The beginning of its name says what it holds. */
@@ -16,6 +18,11 @@ record Key(Space space, String name) {
 
     byte[] bytes() {
         return name.getBytes(StandardCharsets.UTF_8);
+    }
+
+    boolean isIn(KeyspaceRange range) {
+        Token token = Token.of(bytes());
+        return range.contains(new KeyspaceRange(space.keyspace, token, token));
     }
 
     boolean isCounter() {

@@ -123,6 +123,22 @@ final class Linking {
         return isPromoted;
     }
 
+    /** Detaches a region from all others, which at times keep their sides. */
+    void detachAll(Region region) {
+        for (Side side : all) {
+            if (side.own() == region || side.other() == region && !stage.oneIn(4)) {
+                detach(side);
+            }
+        }
+    }
+
+    /** Adds the links of a region again, without accepting old data. */
+    void linkAgain(Region region) {
+        all.stream()
+                .filter(side -> (side.own() == region || side.other() == region) && !added.containsKey(side))
+                .forEach(side -> add(side, false));
+    }
+
     /** One round of bringing all links back. Returns whether they are all there. */
     boolean restore() {
         List.copyOf(paused).forEach(side -> pause(side, false));

@@ -24,11 +24,13 @@ final class Operator {
     private final Generations generations;
     private final Decisions decisions;
     private final AutoJoins joins;
+    private final InPlaceRestores inPlace;
+    private final Clones clones;
     private final SimulatedRandom duringLeaps;
     private final Map<Ingredient, Procedure> procedures = new EnumMap<>(Ingredient.class);
     private int leaps;
 
-    Operator(Stage stage, Clients clients, Linking linking) {
+    Operator(Stage stage, Clients clients, Linking linking, ScheduledBackups scheduled) {
         this.stage = stage;
         this.clients = clients;
         this.linking = linking;
@@ -40,6 +42,8 @@ final class Operator {
         generations = new Generations(stage);
         decisions = new Decisions(stage);
         joins = new AutoJoins(stage, nodes, rings, weather);
+        inPlace = new InPlaceRestores(stage, clients, linking, nodes, weather, scheduled);
+        clones = new Clones(stage, scheduled);
         duringLeaps = new SimulatedRandom(stage.plan.seed()).fork("leaps");
         procedures.put(Ingredient.GREATEST_TTL, new GreatestTtls(stage, clients, weather));
         procedures.put(Ingredient.WRONG_BOOT, new WrongBoots(stage, clients, nodes, this::leap));
@@ -68,6 +72,10 @@ final class Operator {
             stage.oneOf(actions.stream())
                     .filter(action -> perform(action, region))
                     .ifPresent(stage.met::add);
+            if (stage.plan.has(Ingredient.BACKUPS)) {
+                clones.mayStart(region, steps - step);
+                inPlace.mayBegin(region, steps - step);
+            }
             // Purges matter most while somebody misses them.
             boolean isApart = region.absent.isPresent() || linking.isDetached();
             if (stage.plan.has(Ingredient.PURGE) && leaps == 0 && step > 0 && stage.oneIn(isApart ? 2 : 5)) {
@@ -120,12 +128,18 @@ final class Operator {
         for (Procedure procedure : procedures.values()) {
             isAtRest &= procedure.tend(region);
         }
+        isAtRest &= inPlace.tend(region);
         decisions.take(region);
         return isAtRest;
     }
 
     /** Returns whether the action had an effect. */
     private boolean perform(Ingredient action, Region region) {
+        // These two check that writes succeed, which an unfinished restore refuses.
+        if ((action == Ingredient.ZONE_LOSS || action == Ingredient.FILLING_DISKS)
+                && !stage.regions.stream().allMatch(inPlace::tend)) {
+            return false;
+        }
         if (!EnumSet.of(
                         Ingredient.LEAP,
                         Ingredient.JOIN,

@@ -35,6 +35,9 @@ final class Region {
     /** Rises when the operator replaces data, as by a restore. Operations that span a change of era are not judged. */
     int era;
 
+    /** Rises with each restore of the whole ring, from snapshots or from a backup. */
+    int lineage;
+
     /** While true, the operator is replacing data, and no era holds. */
     boolean isChanging;
 

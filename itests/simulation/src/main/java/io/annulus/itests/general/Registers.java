@@ -19,6 +19,7 @@ import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 
 /**
@@ -78,10 +79,10 @@ final class Registers implements Workload {
                 });
     }
 
-    /** Counts an iteration or an export that begins now as a read of every register. The result takes all that it has found. */
-    Consumer<Map<Key, List<byte[]>>> beginScan(Call call) {
+    /** Counts an iteration or an export that begins now as a read of every register. The result takes all that it has found, and the keys that it vouches for. */
+    BiConsumer<Map<Key, List<byte[]>>, Predicate<Key>> beginScan(Call call) {
         if (call.space() != Space.DECIDED || !call.mayWrite() || !call.isCurrent()) {
-            return found -> {};
+            return (found, vouched) -> {};
         }
         List<Register> read = IntStream.range(0, KEYS)
                 .mapToObj(number -> register(call, number))
@@ -89,12 +90,14 @@ final class Registers implements Workload {
         List<ConditionalHistory.Call> calls = read.stream()
                 .map(register -> register.history.begin(ConditionalHistory.ANY, ++lastValue))
                 .toList();
-        return found -> IntStream.range(0, KEYS).forEach(i -> read.get(i)
-                .history
-                .sawValue(
-                        calls.get(i),
-                        valueOf(found.getOrDefault(Key.of(Space.DECIDED, read.get(i).key), List.of()).stream()
-                                .findFirst())));
+        return (found, vouched) -> IntStream.range(0, KEYS)
+                .filter(i -> vouched.test(Key.of(Space.DECIDED, read.get(i).key)))
+                .forEach(i -> read.get(i)
+                        .history
+                        .sawValue(
+                                calls.get(i),
+                                valueOf(found.getOrDefault(Key.of(Space.DECIDED, read.get(i).key), List.of()).stream()
+                                        .findFirst())));
     }
 
     @Override

@@ -1,6 +1,7 @@
 package io.annulus.itests.general;
 
 import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.Backups;
 import io.annulus.api.bulk.Chunk;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Records;
@@ -62,8 +63,13 @@ final class RestoreTrial {
                     }));
             Function<SimulatedAnnulus, CompletableFuture<BackupFolder>> restore = node -> {
                 world.runFor(Duration.ofSeconds(4));
+                Backups service = services.of(node).orElseThrow();
                 return services.command(
-                        node, () -> services.of(node).orElseThrow().restore(folder, Set.of(), BackupNodes.VIRTUAL));
+                        node,
+                        () -> service.gaps(folder).isEmpty()
+                                ? service.restore(folder, Set.of(), BackupNodes.VIRTUAL)
+                                : service.restoreIncomplete(
+                                        folder, folder.getFileName().toString(), Set.of(), BackupNodes.VIRTUAL));
             };
             CompletableFuture<BackupFolder> restored = restore.apply(first);
             if (!first.node().isRunning()) {

@@ -6,19 +6,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
+import java.util.function.Predicate;
 
 /** One iteration or export. Its result is judged as a quorum read of every key that began with its first page. */
 final class Scan {
 
-    private final Call first;
     private final String how;
-    private final Consumer<Map<Key, List<byte[]>>> registers;
+    private final BiConsumer<Map<Key, List<byte[]>>, Predicate<Key>> registers;
     private final Map<Key, List<byte[]>> found = new HashMap<>();
+    private Call first;
+    private Predicate<Key> vouched = key -> true;
     private boolean isCurrent = true;
     private boolean isAtHome = true;
     private boolean isRepaired = true;
     private boolean hasSloppyWrites;
+    private boolean isJudged;
 
     Scan(Call first, String how, Registers registers) {
         this.first = first;
@@ -40,6 +43,19 @@ final class Scan {
         hasSloppyWrites = true;
     }
 
+    /** It owes nothing for these keys. */
+    void exempt(Predicate<Key> keys) {
+        vouched = vouched.and(keys.negate());
+    }
+
+    /** Another node, or another incarnation, ends the scan and adds its whole result. */
+    void continueAt(Call call) {
+        found.clear();
+        vouched = key -> true;
+        hasSloppyWrites = false;
+        first = call.since(first.start(), first.generation(), first.era());
+    }
+
     void page(Call call) {
         isCurrent &= call.isCurrent() && call.era() == first.era() && call.generation() == first.generation();
         isAtHome &= call.mayWrite();
@@ -59,7 +75,10 @@ final class Scan {
 
     /** Whether it had to return what quorum reads must see. */
     boolean overlaps(Key key) {
-        return isCurrent() && isAtHome && unrepairedLoss(key).isEmpty();
+        return isCurrent()
+                && isAtHome
+                && vouched.test(key)
+                && unrepairedLoss(key).isEmpty();
     }
 
     private Optional<Excuse> unrepairedLoss(Key key) {
@@ -71,7 +90,7 @@ final class Scan {
     }
 
     private boolean owes(Fact fact) {
-        if (!isAtHome || !fact.overlaps() && !owesSloppy(fact)) {
+        if (!isAtHome || !vouched.test(fact.write().key) || !fact.overlaps() && !owesSloppy(fact)) {
             return false;
         }
         Optional<Excuse> excuse = unrepairedLoss(fact.write().key)
@@ -90,7 +109,10 @@ final class Scan {
         if (!isCurrent()) {
             return;
         }
-        registers.accept(found);
+        if (!isJudged) {
+            registers.accept(found, vouched);
+        }
+        isJudged = true;
         Ledger ledger = first.stage().ledger;
         ledger.keys().stream()
                 .filter(key -> key.space() == first.space() && key.isPlain())

@@ -1,43 +1,57 @@
 package io.annulus.itests.general;
 
-import io.annulus.api.bulk.StoredValue;
+import io.annulus.api.backup.BackupFolder;
+import io.annulus.api.backup.BackupGap;
+import io.annulus.api.backup.Backups;
+import io.annulus.repair.backup.BackupConfig;
 import io.annulus.repair.backup.BackupJob;
-import io.annulus.repair.backup.Claim;
 import io.annulus.simulator.SimulatedRandom;
-import io.annulus.spi.ring.Generation;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * Backups that the nodes take by themselves through all faults and steps of the operator, into one directory for all regions or one for each node.
- * Each finished backup is judged as an export, and the last is restored in the end.
+ * Each finished backup is judged as an export, and one is restored into a new cluster in the end.
  */
 final class ScheduledBackups implements AutoCloseable {
-    private record Taken(Claim claim, Path folder) {}
+    private static final Duration LOOK = Duration.ofMillis(250);
+
+    final BackupNodes nodes;
+    final Lineages lineages;
+
+    /** Runs on the thread of a restore, before it writes a batch. */
+    Consumer<Region> beforeRestoredBatch = region -> {};
 
     private final Stage stage;
-    private final BackupNodes nodes;
     private final SimulatedRandom random;
-    private final int keep;
-    private final List<Taken> taken = new ArrayList<>();
+    private final Troubles troubles;
+    private final Map<SimulatedAnnulus, Path> directories = new HashMap<>();
+    private final List<BackupScans> unfinished = new ArrayList<>();
+    private final Map<Lineages.Taken, List<Write>> crdtChanges = new HashMap<>();
     private Optional<Path> root = Optional.empty();
     private boolean disksFail = true;
+    private long calmTick;
 
     ScheduledBackups(Stage stage, BackupNodes nodes) {
         this.stage = stage;
         this.nodes = nodes;
+        lineages = new Lineages(stage);
+        troubles = new Troubles(stage);
         random = new SimulatedRandom(stage.plan.seed()).fork("backups");
-        keep = 1 + random.nextInt(2);
     }
 
     void begin(Registers registers) throws IOException {
@@ -45,39 +59,85 @@ final class ScheduledBackups implements AutoCloseable {
             return;
         }
         root = Optional.of(Files.createTempDirectory("annulus-backups"));
+        int keep = 1 + random.nextInt(2);
         boolean isShared = random.nextInt(3) > 0;
         long everyMillis = random.between(10_000, 20_000);
-        for (Region region : stage.regions) {
-            for (SimulatedAnnulus node : region.nodes) {
-                Path directory = Files.createDirectories(
-                        root.get().resolve(isShared ? "all" : Region.idOf(node).name()));
-                nodes.add(
-                        node,
-                        BackupNodes.config(Optional.of(directory), everyMillis, keep),
-                        new Runner(region, node, directory, registers));
+        look((region, node) -> {
+            Path directory =
+                    root.get().resolve(isShared ? "all" : Region.idOf(node).name());
+            try {
+                directories.put(node, Files.createDirectories(directory));
+            } catch (IOException e) {
+                throw new UncheckedIOException(e);
             }
-        }
+            BackupConfig config = BackupNodes.config(Optional.of(directory), everyMillis, keep);
+            nodes.add(node, config, new Runner(region, node, config, registers));
+        });
+    }
+
+    Path directoryOf(SimulatedAnnulus node) {
+        return directories.get(node);
+    }
+
+    List<Write> crdtChangesIn(Lineages.Taken backup) {
+        return crdtChanges.getOrDefault(backup, List.of());
     }
 
     void endFaults() {
         disksFail = false;
     }
 
-    /** The nodes that know of no good backup yet. */
+    /** Each region owes a complete backup that begins from now on. */
+    void expectComplete() {
+        calmTick = stage.tick();
+    }
+
+    /** The nodes that know of no good backup since {@link #expectComplete}. */
     List<String> missing() {
         return stage.regions.stream()
                 .flatMap(Region::serving)
                 .filter(node -> nodes.of(node)
-                        .filter(service -> service.status().lastGood().isEmpty())
+                        .filter(service -> service.status()
+                                .lastGood()
+                                .flatMap(good -> lineages.named(good.name()))
+                                .filter(good -> good.origin().tick() > calmTick)
+                                .isEmpty())
                         .isPresent())
-                .map(node -> node.node() + " knows of no good backup")
+                .map(node -> node.node() + " knows of no good backup since the faults have ended")
                 .toList();
     }
 
+    /** Verifies the directory of a node, which makes the same choice as a restore. */
+    void checkChoice(Region region) {
+        List<SimulatedAnnulus> able =
+                region.present().filter(node -> nodes.of(node).isPresent()).toList();
+        if (!able.isEmpty()) {
+            SimulatedAnnulus node = able.get(random.nextInt(able.size()));
+            Backups service = nodes.of(node).orElseThrow();
+            Consumer<String> choice = lineages.expectChoice(service);
+            CompletableFuture<BackupFolder> result = new CompletableFuture<>();
+            Coroutine thread = nodes.begin(node, () -> service.verify(directoryOf(node), BackupNodes.VIRTUAL), result);
+            stage.world.runUntil(thread::hasEnded, Duration.ofSeconds(5));
+            if (result.isDone() && !result.isCompletedExceptionally()) {
+                choice.accept(result.join().path().getFileName().toString());
+            }
+        }
+    }
+
     void finish() {
-        checkFolders();
-        for (Taken last : taken.subList(Math.max(0, taken.size() - 1), taken.size())) {
-            RestoreTrial.run(random, last.folder(), stage.expiries.mostElapsed())
+        if (root.isEmpty()) {
+            return;
+        }
+        stage.regions.forEach(this::checkChoice);
+        lineages.checkRetention();
+        checkReports();
+        List<Lineages.Taken> left =
+                lineages.all().filter(Lineages.Taken::exists).toList();
+        if (!left.isEmpty()) {
+            RestoreTrial.run(
+                            random,
+                            left.get(random.nextInt(left.size())).folder(),
+                            stage.expiries.mostElapsed().plus(Clones.LIFE))
                     .ifPresent(fault -> stage.violation("backup", fault));
         }
     }
@@ -94,65 +154,66 @@ final class ScheduledBackups implements AutoCloseable {
         }
     }
 
-    private void checkFolders() {
-        for (Taken one : taken) {
-            long later = taken.stream()
-                    .filter(other -> other != one
-                            && other.folder().getParent().equals(one.folder().getParent())
-                            && other.claim().series().equals(one.claim().series())
-                            && other.claim().number() >= one.claim().number())
-                    .count();
-            if (later < keep && !Files.exists(one.folder())) {
-                stage.violation("backup", one.claim().name() + " was deleted after only " + later + " later ones");
-            }
+    /** @param equip gives a new node the service */
+    private void look(BiConsumer<Region, SimulatedAnnulus> equip) {
+        stage.world.after(LOOK, () -> look(equip));
+        troubles.look();
+        for (Region region : stage.regions) {
+            region.nodes.stream()
+                    .filter(node -> !directories.containsKey(node))
+                    .forEach(node -> equip.accept(region, node));
         }
+    }
+
+    private void checkReports() {
         stage.regions.stream()
                 .flatMap(Region::serving)
                 .flatMap(node -> nodes.of(node).stream())
-                .flatMap(service -> service.status().lastGood().stream())
-                .filter(good ->
-                        taken.stream().noneMatch(one -> one.claim().name().equals(good.name())))
-                .forEach(good -> stage.violation("backup", good + " is reported as good, but never finished"));
+                .forEach(lineages::checkReports);
     }
 
     private final class Runner implements BackupNodes.Observer {
         private final Region region;
         private final SimulatedAnnulus node;
-        private final Path directory;
+        private final BackupConfig config;
         private final Registers registers;
-        private final Map<String, Scan> scans = new TreeMap<>();
 
-        Runner(Region region, SimulatedAnnulus node, Path directory, Registers registers) {
+        Runner(Region region, SimulatedAnnulus node, BackupConfig config, Registers registers) {
             this.region = region;
             this.node = node;
-            this.directory = directory;
+            this.config = config;
             this.registers = registers;
         }
 
         @Override
         public void run(BackupJob job, Runnable backup) {
-            String name = job.claim().name();
-            stage.note(node.node() + " begins backup " + name);
-            scans.clear();
-            stage.spaces.stream()
-                    .filter(space -> !Generation.of(Region.ringOf(node).agreed(), space.keyspace)
-                            .isDropped())
-                    .flatMap(space -> Call.at(stage, region, node, space).stream())
-                    .forEach(call -> scans.put(call.space().keyspace, new Scan(call, "backup " + name, registers)));
+            Backups service = nodes.of(node).orElseThrow();
+            Lineages.Origin origin =
+                    new Lineages.Origin(job.claim(), Lineages.Lineage.of(region), stage.tick(), config);
+            stage.note(node.node() + " begins backup " + job.claim().name());
+            BackupScans scans = unfinished.stream()
+                    .filter(earlier -> earlier.isContinuedBy(origin))
+                    .findFirst()
+                    .orElseGet(() -> {
+                        unfinished.add(new BackupScans(stage, region, node, origin, registers));
+                        return unfinished.get(unfinished.size() - 1);
+                    });
             backup.run();
-            Path folder = directory.resolve(name);
-            stage.note("backup " + name + (Files.exists(folder) ? " has finished" : " has failed"));
-            if (Files.exists(folder)) {
-                taken.add(new Taken(job.claim(), folder));
-                scans.forEach((keyspace, scan) -> judge(folder, keyspace, scan));
+            Optional<Lineages.Taken> taken = lineages.ended(origin, service);
+            checkReports();
+            if (taken.isPresent()) {
                 stage.met.add(Ingredient.BACKUPS);
+                judge(taken.get(), scans, service);
             }
-            checkFolders();
         }
 
         @Override
         public void called(String keyspace, String method) {
-            Optional.ofNullable(scans.get(keyspace)).ifPresent(scan -> scan.page(scan.first()));
+            if (method.equals("refusalOfJoin")) {
+                beforeRestoredBatch.accept(region);
+            } else if (method.equals("read") || method.equals("hash")) {
+                unfinished.forEach(scans -> scans.page(region, node, keyspace));
+            }
         }
 
         @Override
@@ -165,13 +226,22 @@ final class ScheduledBackups implements AutoCloseable {
             }
         }
 
-        private void judge(Path folder, String keyspace, Scan scan) {
-            RestoreTrial.recordsIn(folder, keyspace, scan.first().keyspace().records())
-                    .forEach(record -> scan.add(
-                            record.key(),
-                            record.values().stream().map(StoredValue::bytes).toList()));
-            scan.requireSloppyWrites();
-            scan.judge();
+        private void judge(Lineages.Taken taken, BackupScans scans, Backups service) {
+            scans.read(node, taken.folder());
+            try {
+                List<BackupGap> gaps = taken.isComplete() ? List.of() : service.gaps(taken.folder());
+                if (!taken.isComplete()) {
+                    stage.note("backup " + taken + " has the gaps " + gaps);
+                    if (gaps.isEmpty() || troubles.wasCalm(region, scans.startNanos)) {
+                        stage.violation("backup", taken + " is incomplete without a cause: " + gaps);
+                    }
+                }
+                crdtChanges.put(taken, scans.judge(gaps));
+            } catch (IOException e) {
+                if (taken.exists()) {
+                    throw new UncheckedIOException(e);
+                }
+            }
         }
     }
 }

@@ -14,12 +14,15 @@ final class SickDisk {
 
     private static final Duration REPORTED = Duration.ofSeconds(15);
 
+    private final Stage stage;
     private final SimulatedAnnulus node;
     private boolean isDisturbed;
     private boolean hasEnded;
 
     SickDisk(Stage stage, SimulatedAnnulus node) {
+        this.stage = stage;
         this.node = node;
+        stage.runningFaults++;
         long syncNanos = TimeUnit.MILLISECONDS.toNanos(stage.oneIn(3) ? 8_000 : 500);
         stage.note("FAULT each sync of " + node.node() + " takes " + syncNanos / 1_000_000 + " ms");
         node.node()
@@ -46,6 +49,7 @@ final class SickDisk {
     void end() {
         if (!hasEnded) {
             hasEnded = true;
+            stage.runningFaults--;
             node.node().store().set(DiskSettings.FAST);
         }
     }

@@ -53,6 +53,9 @@ final class Stage {
     /** The kinds of fault that have struck. */
     final Set<Fault> struck = EnumSet.noneOf(Fault.class);
 
+    /** The number of storms and sick disks that have not ended. */
+    int runningFaults;
+
     private final Set<String> violations = new LinkedHashSet<>();
     private final Consumer<String> log;
     private long ticks;

@@ -110,6 +110,7 @@ final class Weather {
 
     private void endStorm() {
         storm.ifPresent(RandomFaults::end);
+        stage.runningFaults -= storm.isPresent() ? 1 : 0;
         storm = Optional.empty();
         takesNodesDown = false;
     }
@@ -138,6 +139,7 @@ final class Weather {
         FaultPlan plan = new FaultPlan(faults, 2, 1, Duration.ofMillis(stage.random.between(300, 1_500)));
         List<SimulatedNode> nodes =
                 region.machines().stream().filter(SimulatedNode::isRunning).toList();
+        stage.runningFaults++;
         storm = Optional.of(new RandomFaults(
                 stage.world,
                 nodes,

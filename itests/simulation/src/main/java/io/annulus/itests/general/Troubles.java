@@ -1,0 +1,66 @@
+package io.annulus.itests.general;
+
+import io.annulus.api.NodeStatus;
+import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
+import io.annulus.api.ring.RingState;
+import io.annulus.api.storage.Integrity;
+import io.annulus.spi.consensus.LostArcs;
+import io.annulus.spi.ring.Leavers;
+import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** Notes when each region last had a cause for a gap in a backup: a fault, a lost message, or a member that was down, amnesiac or in doubt. */
+final class Troubles {
+    /** The failure detector and the wait for hints lag behind a fault. */
+    private static final long AFTERMATH_NANOS = 5_000_000_000L;
+
+    private final Stage stage;
+    private final Map<Region, Long> lastNanos = new HashMap<>();
+    private long lostMessages;
+
+    Troubles(Stage stage) {
+        this.stage = stage;
+    }
+
+    void look() {
+        boolean isFaulty = stage.runningFaults > 0 || stage.world.network().lost() > lostMessages;
+        lostMessages = stage.world.network().lost();
+        for (Region region : stage.regions) {
+            if (isFaulty || region.ring().filter(ring -> isWhole(region, ring)).isEmpty()) {
+                lastNanos.put(region, stage.world.nanos());
+            }
+        }
+    }
+
+    boolean wasCalm(Region region, long sinceNanos) {
+        look();
+        return lastNanos.getOrDefault(region, Long.MIN_VALUE) < sinceNanos - AFTERMATH_NANOS;
+    }
+
+    private boolean isWhole(Region region, Ring ring) {
+        return new LostArcs(ring.agreed()).all().isEmpty()
+                && Stream.concat(
+                                ring.members().stream().map(RingMember::node),
+                                new Leavers(ring.agreed()).jobs().keySet().stream())
+                        .map(region::node)
+                        .allMatch(this::isWell);
+    }
+
+    private boolean isWell(SimulatedAnnulus node) {
+        if (!node.serves() || node.node().loop().isPaused()) {
+            return false;
+        }
+        NodeStatus status = node.annulus().orElseThrow().status();
+        Integrity integrity = node.node().storage().integrity();
+        return status.serving()
+                && status.hints().records() == 0
+                && status.ring().standing() != RingState.Standing.AMNESIAC
+                && integrity.quarantined().isEmpty()
+                && integrity.doubts().all().isEmpty()
+                && stage.spaces.stream()
+                        .allMatch(space -> node.keyspace(space.keyspace).isPresent());
+    }
+}
