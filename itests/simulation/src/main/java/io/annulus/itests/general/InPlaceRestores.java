@@ -146,7 +146,7 @@ final class InPlaceRestores {
             linking.linkAgain(region);
         }
         desk(region).ifPresent(node -> restore.begin(node, Optional.empty()));
-        if (restore.hasFailedToBegin()) {
+        if (restore.hasFailedToBegin() && region.present().noneMatch(InPlaceRestores::knowsOfRestore)) {
             lastOf(region).ifPresent(last -> desk(region).ifPresent(node -> restore.begin(node, Optional.of(last))));
         }
         return Optional.of(restore).filter(any -> !restore.hasFailedToBegin());
