@@ -231,6 +231,9 @@ public final class NodeBackups implements Backups {
     /** With local directories, another node may have a later backup, also of a series that a restore has begun since. */
     private Path choose(Path path) throws IOException {
         Path folder = new BackupDirectory(path).choose(node.nowMillis());
+        if (folder.equals(path)) {
+            return folder;
+        }
         Claim found = Manifest.read(folder).claim();
         Optional<Path> own = node.parts().config().directory().filter(Files::isDirectory);
         boolean isOwn = own.isPresent() && Files.isSameFile(own.get(), path);
@@ -238,7 +241,7 @@ public final class NodeBackups implements Backups {
                 .filter(last -> last.series().equals(found.series())
                         ? last.number() > found.number()
                         : isOwn && !Files.exists(path.resolve(last.name())));
-        if (later.isPresent() && !folder.equals(path)) {
+        if (later.isPresent()) {
             throw new IllegalStateException(
                     path + " lacks the last backup, " + later.get().name() + ". Run the command on "
                             + later.get().node().name() + ", or name the older " + folder + ".");
