@@ -296,7 +296,10 @@ final class NodeWork {
     private static boolean isSoleCopy(SimulatedAnnulus node) {
         return node.annulus().stream()
                 .flatMap(annulus -> annulus.diagnose().stream())
-                .anyMatch(problem -> problem.message().contains("is the only member and runs on a copied"));
+                .anyMatch(problem -> problem.message().contains("is the only member and runs on a copied")
+                        || problem.kind().equals(Problem.BACKUP)
+                                && problem.message().contains("Declare that directory the latest")
+                                && Region.ringOf(node).members().size() == 1);
     }
 
     /** No member looks for a node outside the ring. If all of them have moved, it needs the new seeds, which it reads at its start. */
