@@ -1,6 +1,5 @@
 package io.annulus.itests.backup;
 
-import io.annulus.api.backup.BackupFolder;
 import io.annulus.api.backup.BackupStatus;
 import io.annulus.api.backup.Backups;
 import io.annulus.api.transfer.Progress;
@@ -24,8 +23,9 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 
-/** Three embedded nodes take backups, and two Karaf nodes restore them. The script provides the working directory, and ends all processes. */
+/** Three embedded nodes share backups, and two Karaf nodes restore them. The script provides the working directory, and ends all processes. */
 public final class BackupProof {
     private static final Path BACKUPS = Path.of("backups").toAbsolutePath();
 
@@ -76,7 +76,7 @@ public final class BackupProof {
             Backups backups = client.backups();
             awaitGood(backups);
             fillDisk(backups);
-            killRunner(backups, nodes);
+            killLeader(backups, nodes);
             BackupStatus.Attempt last = awaitGood(backups);
             require(!writing.isDone(), "the writer has stopped");
             writer.shutdown();
@@ -105,27 +105,28 @@ public final class BackupProof {
         awaitGood(backups);
     }
 
-    private void killRunner(Backups backups, List<LocalNode> nodes) throws Exception {
-        AtomicReference<String> name = new AtomicReference<>();
-        Await.until("a backup has its first slice", () -> {
-            backups.list(BACKUPS).stream()
-                    .map(BackupFolder::path)
-                    .filter(folder ->
-                            folder.toString().endsWith(".partial") && Files.exists(folder.resolve("causal.0.annulus")))
-                    .forEach(folder -> name.set(folder.getFileName().toString().replace(".partial", "")));
-            return name.get() != null;
+    /** Another node continues the backup under a new number, with the same start. */
+    private void killLeader(Backups backups, List<LocalNode> nodes) throws Exception {
+        AtomicReference<BackupStatus.Attempt> running = new AtomicReference<>();
+        Await.until("a slice is being written", () -> {
+            running.set(backups.status().running().orElse(null));
+            return running.get() != null && isWriting(running.get());
         });
-        for (LocalNode node : nodes) {
-            if (node.process().output().contains(name.get() + " has begun")) {
-                node.kill();
-                say("Killed " + node.name() + " during " + name.get() + ".");
-            }
-        }
-        Await.until(
-                "the failure is reported",
-                () -> status(backups).failure().orElse("").contains(name.get()));
-        say(status(backups).failure().orElseThrow());
-        require(!Files.exists(BACKUPS.resolve(name.get())), "the killed backup has finished");
+        BackupStatus.Attempt killed = running.get();
+        nodes.stream().filter(node -> node.name().equals(killed.node())).forEach(LocalNode::kill);
+        say("Killed " + killed.node() + " during " + killed.name() + ".");
+        Await.until("another node has finished the backup", () -> status(backups)
+                .lastGood()
+                .filter(good -> good.startMillis() == killed.startMillis())
+                .isPresent());
+        require(!Files.exists(BACKUPS.resolve(killed.name())), "the killed node has finished its backup");
+    }
+
+    /** A slice has a temporary name until the leader has its result. Later keyspaces are then still to come. */
+    private static boolean isWriting(BackupStatus.Attempt attempt) {
+        String[] files = BACKUPS.resolve(attempt.name() + ".partial").toFile().list();
+        return files != null
+                && Stream.of(files).anyMatch(file -> file.startsWith("causal.") && file.endsWith(".partial"));
     }
 
     private BackupStatus.Attempt awaitGood(Backups backups) throws Exception {
@@ -135,7 +136,7 @@ public final class BackupProof {
                 .filter(good -> good.startMillis() > now)
                 .isPresent());
         BackupStatus.Attempt good = status(backups).lastGood().orElseThrow();
-        say(good.node() + " took " + good.name() + ".");
+        say(good.node() + " led " + good.name() + ".");
         return good;
     }
 
