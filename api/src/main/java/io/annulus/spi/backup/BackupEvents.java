@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.Stream;
 
 /** Derives the events of backups and restores from the successive rings of a node. Not thread-safe. */
 public final class BackupEvents {
@@ -18,8 +19,12 @@ public final class BackupEvents {
     public List<NodeEvent> next(RingState state, long wallMillis) {
         Optional<BackupState> before = last;
         last = state.ring().map(ring -> BackupState.of(ring.agreed())).or(() -> before);
-        return before.map(known -> new Change(known, last.orElseThrow(), wallMillis).events())
+        return before.map(known -> between(known, last.orElseThrow(), wallMillis))
                 .orElse(List.of());
+    }
+
+    public static List<NodeEvent> between(BackupState before, BackupState now, long wallMillis) {
+        return new Change(before, now, wallMillis).events();
     }
 
     private record Change(BackupState before, BackupState now, long wallMillis) {
@@ -32,6 +37,12 @@ public final class BackupEvents {
                     .filter(any -> !before.series().equals(now.series()))
                     .ifPresent(backup -> events.add(
                             backup("failed", backup, "failed", "A restore, a clone or an operator ended its series.")));
+            before.running()
+                    .filter(backup -> before.series().equals(now.series())
+                            && now.running().isPresent())
+                    .filter(backup -> Stream.of(now.running(), now.lastGood(), now.lastIncomplete())
+                            .noneMatch(Optional.of(backup)::equals))
+                    .ifPresent(backup -> events.add(backup("failed", backup, "failed", causeOf(backup))));
             added(BackupState::lastGood).ifPresent(backup -> events.add(backup("finished", backup, "finished", "")));
             added(BackupState::lastIncomplete)
                     .ifPresent(backup -> events.add(backup("incomplete", backup, "is incomplete", causeOf(backup))));

@@ -3,9 +3,12 @@ package io.annulus.repair;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.annulus.api.backup.BackupStatus.Attempt;
+import io.annulus.api.watch.NodeEvent;
 import io.annulus.repair.backup.Claim;
+import io.annulus.spi.backup.BackupEvents;
 import io.annulus.spi.backup.BackupState;
 import io.annulus.spi.ring.AgreedValues;
+import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -26,5 +29,19 @@ class BackupStateTest {
     @Test
     void aSeriesFromAnotherRestoreOfSnapshotsIsIgnored() {
         assertEquals(BackupState.of(AgreedValues.NONE), BackupState.of(AgreedValues.NONE.with("backup", "5" + SERIES)));
+    }
+
+    @Test
+    void aBackupThatAnotherNodeTakesOverHasFailed() {
+        BackupState first =
+                BackupState.of(AgreedValues.NONE.with("backup", "0\n00000000000000ff 2 3000 a\ntrue\n\n1000\n0\n"));
+        BackupState second =
+                BackupState.of(AgreedValues.NONE.with("backup", "0\n00000000000000ff 3 3000 b\ntrue\n\n1000\n1\n"));
+
+        assertEquals(
+                List.of("backup/failed", "backup/started"),
+                BackupEvents.between(first, second, 0).stream()
+                        .map(NodeEvent::topic)
+                        .toList());
     }
 }

@@ -6,6 +6,8 @@ import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -13,26 +15,25 @@ import java.util.stream.Stream;
  *
  * @param incomplete the last backup, if it is incomplete
  * @param obstacle why this node cannot begin one
+ * @param unfinished describes a restore that has not finished
  * @param unknownExcluded the names in {@code exclude} that are not those of keyspaces
  */
 public record BackupHealth(
         BackupStatus status,
         Optional<BackupStatus.Attempt> incomplete,
         Optional<String> obstacle,
+        Optional<String> unfinished,
         Optional<String> warning,
         List<String> unknownExcluded) {
 
-    static String unfinished(String backup) {
-        return "The restore of backup " + backup
-                + " has not finished, so its keyspaces refuse most operations and no backups are taken."
-                + " If it was interrupted, run kv:backup restore again, or kv:backup abandon.";
+    /** The start of a command that restores some keyspaces, or all if none is given. */
+    public static String command(Set<String> keyspaces) {
+        return keyspaces.stream().sorted().map(name -> " -k " + name).collect(Collectors.joining("", "kv:backup", ""));
     }
 
     public List<Problem> problems() {
-        Optional<String> state = status.restoring()
-                .map(BackupHealth::unfinished)
-                .or(() -> (status.directory().isPresent() ? fault() : unwatched())
-                        .map(fault -> fault + " " + lastGood()));
+        Optional<String> state = unfinished.or(
+                () -> (status.directory().isPresent() ? fault() : unwatched()).map(fault -> fault + " " + lastGood()));
         return Stream.concat(state.stream(), mistake().stream())
                 .map(message -> Problem.degraded(Problem.BACKUP, message))
                 .toList();

@@ -160,7 +160,8 @@ public final class BackupScheduler {
     private Optional<String> obstacle(Optional<Series> series) {
         Optional<Ring> ring = node.rings().state().ring();
         if (node.config().directory().isEmpty()) {
-            return Optional.of("This node takes no backups. Set path in annulus.backup.cfg.");
+            return Optional.of(
+                    "This node takes no backups. Set path in annulus.backup.cfg, or correct the setting that kv:backup status names.");
         }
         if (ring.isEmpty() || isClosed) {
             return Optional.of("This node is starting or stopping. Retry when it serves.");
@@ -175,7 +176,7 @@ public final class BackupScheduler {
                 || !node.runtime().clock().confirmed().isConfirmed()) {
             return Optional.of("The other nodes have not confirmed this node's clock. Correct it, or retry.");
         }
-        return NodeView.restoring(view.agreed()).map(BackupHealth::unfinished).or(() -> series.flatMap(Series::running)
+        return NodeView.unfinished(view.agreed()).or(() -> series.flatMap(Series::running)
                 .or(() -> job.filter(BackupJob::hasThreads).map(BackupJob::claim))
                 .map(claim -> "Backup " + claim.name() + " is still running on "
                         + claim.node().name() + ". Wait for it."));

@@ -32,6 +32,7 @@ final class HealthWatch {
                 status(series),
                 series.flatMap(Series::incomplete).map(Claim::attempt),
                 obstacle,
+                NodeView.unfinished(view.agreed()),
                 series.map(Series::failure).filter(text -> !text.isEmpty()),
                 unknownExcluded());
     }

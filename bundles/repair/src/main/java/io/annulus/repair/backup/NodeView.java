@@ -65,4 +65,13 @@ record NodeView(BackupEnvironment node) {
                 .map(RestoreMark::backup)
                 .findFirst();
     }
+
+    /** Describes a restore that has not finished, with the command that continues it. */
+    static Optional<String> unfinished(AgreedValues agreed) {
+        return restoring(agreed)
+                .map(backup -> "The restore of backup " + backup
+                        + " has not finished, so its keyspaces refuse most operations and no backups are taken. If it was interrupted, run "
+                        + BackupHealth.command(RestoreMark.allOf(agreed).keySet())
+                        + " restore with the same path, or kv:backup abandon.");
+    }
 }

@@ -15,11 +15,13 @@ import io.annulus.support.path.UserPaths;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import org.apache.karaf.shell.api.action.Argument;
@@ -85,8 +87,8 @@ public final class BackupCommand extends ListAction {
             case "list" -> list(backups.list(place(backups)), out);
             case "status" -> status(backups, node.await(Annulus.class), out);
             case "create" -> follow(node, out, "Created", backups::create);
-            case "verify" -> follow(node, out, "Verified", progress -> backups.verify(place(backups), progress));
-            case "gaps" -> gaps(backups.gaps(place(backups)), out);
+            case "verify" -> follow(node, out, "Verified", progress -> backups.verify(lastOrPlace(backups), progress));
+            case "gaps" -> gaps(backups.gaps(lastOrPlace(backups)), out);
             case "restore" ->
                 follow(
                         node,
@@ -100,14 +102,15 @@ public final class BackupCommand extends ListAction {
                 out.println(
                         json
                                 ? Json.of(Map.of("ended", true))
-                                : "Ended the series. Its backups stay until you delete them.");
+                                : "Ended the series. Its backups stay until you delete them. If any node has a path, it begins a new series.");
             }
             case "abandon" -> {
                 backups.abandonRestore();
                 out.println(
                         json
                                 ? Json.of(Map.of("abandoned", true))
-                                : "Abandoned the restore. The keys that it has written stay.");
+                                : "Abandoned the restore. The keys that it has written stay, and the others now read as absent."
+                                        + " Backups resume in a new series, with these partial contents.");
             }
             default ->
                 throw new CommandException("Unknown action '" + action
@@ -115,13 +118,28 @@ public final class BackupCommand extends ListAction {
         }
     }
 
+    /** A name that is not a path of its own is looked for in the node's directory. */
     private Path place(Backups backups) {
-        return path != null
-                ? UserPaths.of(path).toAbsolutePath()
-                : backups.status()
-                        .directory()
-                        .orElseThrow(() -> new IllegalStateException(
-                                "This node has no backup directory. Name one, or set path in annulus.backup.cfg."));
+        Optional<Path> directory = backups.status().directory();
+        if (path == null) {
+            return directory.orElseThrow(() -> new IllegalStateException(
+                    "This node has no backup directory. Name one, or set path in annulus.backup.cfg."));
+        }
+        Path named = UserPaths.of(path).toAbsolutePath();
+        return directory
+                .map(own -> own.resolve(path))
+                .filter(folder -> !Files.exists(named) && Files.isDirectory(folder))
+                .orElse(named);
+    }
+
+    /** Without a path, the cluster's last backup is meant, whatever else the directory holds. */
+    private Path lastOrPlace(Backups backups) {
+        Path place = place(backups);
+        return backups.lastIncomplete()
+                .or(backups.status()::lastGood)
+                .map(last -> place.resolve(last.name()))
+                .filter(folder -> path == null && Files.isDirectory(folder))
+                .orElse(place);
     }
 
     private void follow(Node node, PrintStream out, String verb, KeyspaceAction.Work<BackupFolder> work)
@@ -188,9 +206,12 @@ public final class BackupCommand extends ListAction {
                 .filter(message -> status.failure().filter(message::startsWith).isEmpty())
                 .toList();
         if (!others.isEmpty()) {
-            fields.put("problems", others);
+            fields.put("problem", String.join(" ", others));
         }
         printMap(out, fields, "Backups");
+        if (!json && status.directory().isEmpty()) {
+            out.println("This node takes no backups. See path in annulus.backup.cfg.");
+        }
         if (!others.isEmpty()
                 || status.isOverdue()
                 || status.failure().isPresent()

@@ -75,7 +75,8 @@ public final class RestoreCommand extends NodeAction {
                 .findFirst()
                 .orElseThrow(() -> new CommandException(
                         (name == null ? "Specify a snapshot" : "There is no snapshot '" + name + "'") + ". Snapshots: "
-                                + snapshots.list().stream().map(Snapshot::name).toList()));
+                                + snapshots.list().stream().map(Snapshot::name).toList()
+                                + ". For a backup, use kv:backup restore."));
 
         String what = "Snapshot " + name + " (" + snapshot.files() + " files, " + Spans.size(snapshot.bytes()) + ") "
                 + (dryRun ? "would" : "will") + " replace all of this node's data at the next start.";

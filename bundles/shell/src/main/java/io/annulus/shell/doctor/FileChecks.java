@@ -47,7 +47,7 @@ final class FileChecks {
                 .flatMap(doubt -> patient.annulus().isPresent()
                         ? Fault.warning(
                                 fragment(doubt),
-                                "the value that you meant to set is not applied, and no keyspace or cluster is created from this file",
+                                "the value that you meant to set is not applied, and no keyspace, cluster or backup is created from this file",
                                 "correct the line, or delete it")
                         : Fault.error(
                                 fragment(doubt),

@@ -225,6 +225,27 @@ class RestoreScenariosTest {
     }
 
     @Test
+    void theAdvisedCommandContinuesARestoreAmongSeveralSeries() {
+        start(1, 3_600);
+        backups.fill("default", KEYS);
+        Path first = backups.create(1).path();
+        backups.run(1, () -> {
+            backups.service(1).endSeries();
+            return true;
+        });
+        backups.create(1);
+        cluster.await(cluster.annulus(1).truncate("default"));
+        backups.after.put("default join", () -> cluster.node(1).crash());
+        backups.restore(1, first);
+        cluster.node(1).restart();
+        cluster.seconds(6);
+
+        assertHas(backups.problem(1), "kv:backup -k default restore");
+        assertEquals(first, backups.restore(1, directory).path());
+        assertEquals(KEYS, backups.filled("default", KEYS));
+    }
+
+    @Test
     void aRestoreSaysHowOldItsBackupIs() {
         start(1, 3_600);
         cluster.await(backups.keyspace("default").put(bytes("k"), bytes("v")));

@@ -200,6 +200,19 @@ class SharedBackupsTest {
                         .toList());
     }
 
+    @Test
+    void aLastGoodBackupThatFailsItsVerificationIsAProblemUntilTheNextOne() throws IOException {
+        filled(1, node -> hourly(directory, SLICES));
+        Path backup = backups.create(1).path();
+        Files.write(backup.resolve("default.0.annulus"), new byte[] {1}, StandardOpenOption.WRITE);
+
+        backups.refusal(1, () -> backups.service(1).verify(directory, BackupNodes.VIRTUAL));
+
+        assertHas(backups.problem(1), "has failed its verification");
+        backups.create(1);
+        assertEquals("", backups.problem(1));
+    }
+
     /** Another node's copy of the folder is sound. */
     @Test
     void aVerificationReadsOnlyTheFolderThatWasNamed() throws IOException {

@@ -46,8 +46,9 @@ record BackupDirectory(Path path) {
      * This folder if it is a backup, or else the one that {@link Choice} finds in it.
      *
      * @param nowMillis for the ages in a refusal
+     * @param keyspaces those that are wanted; none for all
      */
-    Path choose(long nowMillis) throws IOException {
+    Path choose(long nowMillis, Set<String> keyspaces) throws IOException {
         if (isBackup(path)) {
             requireFinished(path);
             return path;
@@ -61,7 +62,7 @@ record BackupDirectory(Path path) {
                         "The last backup in " + path + " is not known, so name the folder of one. " + reason(e), e);
             }
         }
-        return new Choice(path, nowMillis).among(finished);
+        return new Choice(path, nowMillis).among(finished, keyspaces);
     }
 
     /** The folder of the backup with a name, which is this one or lies in it. */
@@ -72,8 +73,8 @@ record BackupDirectory(Path path) {
                         .filter(found -> found.getFileName().toString().equals(name))
                         .findAny();
         if (folder.isEmpty() || !Manifest.read(folder.get()).claim().name().equals(name)) {
-            throw new IOException("There is no backup '" + name + "' at " + path
-                    + ". Nothing was changed. kv:backup list shows the names.");
+            throw new IOException("There is no backup with the name '" + name + "' at " + path
+                    + ". Nothing was changed. Give the name as kv:backup list shows it, without a directory.");
         }
         requireFinished(folder.get());
         return folder.get();
@@ -305,6 +306,9 @@ record BackupDirectory(Path path) {
     }
 
     private static List<Path> entries(Path folder) throws IOException {
+        if (Files.isRegularFile(folder)) {
+            throw new IOException(folder + " is a file. Name the folder of a backup, or a directory of backups.");
+        }
         if (!Files.isDirectory(folder)) {
             throw new IOException(
                     "The directory " + folder + " does not exist. Create or mount it, or correct the path.");

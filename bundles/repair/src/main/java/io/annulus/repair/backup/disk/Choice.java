@@ -9,8 +9,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * Finds the last backup of a directory, or refuses and lists the candidates. An empty cluster may already have added backups of its own, so only
@@ -19,9 +21,22 @@ import java.util.stream.Collectors;
 record Choice(Path directory, long nowMillis) {
 
     /** @param previous as in its manifest */
-    record Candidate(Path folder, Backup backup, OptionalLong previous) {
+    record Candidate(Path folder, Backup backup, OptionalLong previous, boolean isComplete) {
         static Candidate of(Path folder, Manifest manifest) {
-            return new Candidate(folder, manifest.summary(), manifest.previous());
+            return new Candidate(
+                    folder,
+                    manifest.summary(),
+                    manifest.previous(),
+                    manifest.gaps().isEmpty());
+        }
+
+        /** @param keyspaces none for all */
+        private long keysOf(Set<String> keyspaces) {
+            return keyspaces.isEmpty()
+                    ? backup.totalKeys()
+                    : keyspaces.stream()
+                            .mapToLong(name -> backup.keys().getOrDefault(name, 0L))
+                            .sum();
         }
 
         private long number() {
@@ -29,14 +44,20 @@ record Choice(Path directory, long nowMillis) {
         }
     }
 
-    Path among(List<Candidate> finished) throws IOException {
+    /** @param keyspaces those that are wanted; none for all */
+    Path among(List<Candidate> finished, Set<String> keyspaces) throws IOException {
         Map<String, List<Candidate>> bySeries = finished.stream()
                 .sorted(Comparator.comparingLong(Candidate::number).reversed())
                 .collect(Collectors.groupingBy(found -> found.backup().series(), TreeMap::new, Collectors.toList()));
         List<Candidate> candidates = bySeries.values().stream()
                 .filter(series ->
                         series.stream().anyMatch(found -> found.backup().totalKeys() > 0))
-                .flatMap(series -> lastOf(series).stream())
+                .flatMap(series -> Stream.concat(
+                        lastOf(series).stream(),
+                        series.stream()
+                                .filter(found -> found.keysOf(keyspaces) > 0)
+                                .limit(1)))
+                .distinct()
                 .sorted(Comparator.comparingLong(found -> -found.backup().startMillis()))
                 .toList();
         if (candidates.isEmpty()) {
@@ -45,9 +66,15 @@ record Choice(Path directory, long nowMillis) {
                             + " has no finished backup with keys. Check the path on this node, or name the folder of a backup.");
         }
         if (candidates.size() > 1) {
+            boolean isEmptied = candidates.stream().anyMatch(found -> found.keysOf(keyspaces) == 0);
             throw new IOException(directory
-                    + " has backups of several clusters, or from before and after a restore, clone or rollback. Name one of these folders:"
-                    + candidates.stream().map(found -> "\n  " + describe(found)).collect(Collectors.joining()));
+                    + (isEmptied
+                            ? " has a backup without keys, as after a truncation, and one with keys."
+                            : " has backups of several clusters, or from before and after a restore, clone or rollback.")
+                    + " Nothing was changed. kv:backup list shows all of them. Name one of these folders: "
+                    + candidates.stream()
+                            .map(found -> describe(found, keyspaces))
+                            .collect(Collectors.joining("; ")));
         }
         return candidates.get(0).folder();
     }
@@ -64,9 +91,9 @@ record Choice(Path directory, long nowMillis) {
                 : age.toHours() > 0 ? age.toHours() + " h " + minutes : minutes;
     }
 
-    private String describe(Candidate found) {
-        return found.folder() + " (" + found.backup().totalKeys() + " keys, taken by "
-                + found.backup().node() + ", " + age(found.backup()) + ")";
+    private String describe(Candidate found, Set<String> keyspaces) {
+        return found.folder() + " (" + found.keysOf(keyspaces) + " keys, " + (found.isComplete() ? "" : "incomplete, ")
+                + "taken by " + found.backup().node() + ", " + age(found.backup()) + ")";
     }
 
     /**

@@ -5,6 +5,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.backup.BackupConfig;
 import io.annulus.repair.backup.Claim;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -24,6 +25,9 @@ final class LastGoodCheck {
 
     private volatile Optional<Claim> seen = Optional.empty();
     private volatile Optional<Missing> missing = Optional.empty();
+
+    /** Written by the threads of verifications. */
+    private volatile Optional<Missing> corrupt = Optional.empty();
 
     private record Missing(Claim backup, String why) {}
 
@@ -47,15 +51,35 @@ final class LastGoodCheck {
         timer.cancel();
     }
 
+    /** Remembers the result of a verification if the folder is the last good backup in this node's directory. Any thread. */
+    void noteVerified(Path folder, Claim backup, Optional<String> fault) {
+        boolean isOwn = node.parts()
+                .config()
+                .directory()
+                .filter(own -> own.resolve(backup.name())
+                        .normalize()
+                        .equals(folder.toAbsolutePath().normalize()))
+                .isPresent();
+        if (isOwn && isLastGood(backup)) {
+            corrupt = fault.map(why -> new Missing(backup, why));
+        }
+    }
+
     List<Problem> problems() {
         return missing
-                .filter(gone -> Claim.lastGood(node.agreed()).equals(Optional.of(gone.backup())))
-                .map(gone -> Problem.degraded(
-                        Problem.BACKUP,
-                        "The last good backup has vanished: " + gone.why()
-                                + " Put it back, check the mount, or run kv:backup create."))
+                .filter(gone -> isLastGood(gone.backup()))
+                .map(gone -> "The last good backup has vanished: " + gone.why()
+                        + " Put it back, check the mount, or run kv:backup create.")
+                .or(() -> corrupt.filter(bad -> isLastGood(bad.backup()))
+                        .map(bad -> "The last good backup has failed its verification: " + bad.why()
+                                + " Run kv:backup create."))
+                .map(message -> Problem.degraded(Problem.BACKUP, message))
                 .stream()
                 .toList();
+    }
+
+    private boolean isLastGood(Claim backup) {
+        return Claim.lastGood(node.agreed()).equals(Optional.of(backup));
     }
 
     private void look(BackupDirectory directory, Claim good) {

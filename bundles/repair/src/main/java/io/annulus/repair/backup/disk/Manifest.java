@@ -148,8 +148,11 @@ record Manifest(Claim claim, OptionalLong previous, List<Part> parts) {
     Manifest only(Set<String> keyspaces) {
         Set<String> known = summary().keys().keySet();
         if (!known.containsAll(keyspaces)) {
-            throw new IllegalStateException("Backup " + claim.name() + " does not have all of the keyspaces "
-                    + keyspaces + ". Nothing was changed. Choose from " + known + ".");
+            throw new IllegalStateException("Backup " + claim.name() + " has no keyspace "
+                    + keyspaces.stream()
+                            .filter(name -> !known.contains(name))
+                            .sorted()
+                            .toList() + ". Nothing was changed. Choose from " + known + ".");
         }
         return new Manifest(
                 claim,

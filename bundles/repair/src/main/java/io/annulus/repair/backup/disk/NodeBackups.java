@@ -10,6 +10,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Messenger;
 import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.BackupEnvironment;
+import io.annulus.repair.backup.BackupHealth;
 import io.annulus.repair.backup.BackupJob;
 import io.annulus.repair.backup.BackupScheduler;
 import io.annulus.repair.backup.Claim;
@@ -145,24 +146,30 @@ public final class NodeBackups implements Backups {
 
     @Override
     public List<BackupGap> gaps(Path path) throws IOException {
-        return Manifest.read(choose(path)).gaps();
+        return Manifest.read(choose(path, Set.of())).gaps();
     }
 
     @Override
     public BackupFolder verify(Path path, Progress progress) throws IOException, InterruptedException {
-        Path folder = choose(path);
+        Path folder = choose(path, Set.of());
         Manifest manifest = Manifest.read(folder);
         verify(folder, manifest, progress);
+        lastGood.noteVerified(folder, manifest.claim(), Optional.empty());
         return manifest.in(folder);
     }
 
     @Override
     public BackupFolder restore(Path path, Set<String> keyspaces, Progress progress)
             throws IOException, InterruptedException {
-        Path folder = choose(path);
+        Optional<Path> unfinished = RestoreMark.allOf(node.agreed()).keySet().stream()
+                .flatMap(keyspace -> RestoreMark.of(node.agreed(), keyspace).stream())
+                .map(mark -> path.resolve(mark.backup()))
+                .filter(Files::isDirectory)
+                .findFirst();
+        Path folder = choose(unfinished.orElse(path), keyspaces);
         Manifest manifest = Manifest.read(folder).only(keyspaces);
         if (!manifest.gaps().isEmpty()) {
-            throw incomplete(folder, manifest);
+            throw incomplete(folder, manifest, keyspaces);
         }
         return restore(folder, manifest, progress);
     }
@@ -186,7 +193,7 @@ public final class NodeBackups implements Backups {
         return manifest.in(folder);
     }
 
-    private IllegalStateException incomplete(Path folder, Manifest manifest) throws IOException {
+    private IllegalStateException incomplete(Path folder, Manifest manifest, Set<String> keyspaces) throws IOException {
         Choice choice = new Choice(folder, node.nowMillis());
         String complete = list(folder.toAbsolutePath().getParent()).stream()
                 .filter(other -> other.fault().isEmpty()
@@ -201,7 +208,7 @@ public final class NodeBackups implements Backups {
                 .orElse("");
         return new IllegalStateException("Backup " + folder + " (" + choice.age(manifest.summary())
                 + ") is incomplete. " + Gaps.describe(manifest.gaps())
-                + " Nothing was changed. Accept that with kv:backup --accept-incomplete "
+                + " Nothing was changed. Accept that with " + BackupHealth.command(keyspaces) + " --accept-incomplete "
                 + manifest.claim().name() + " restore " + folder + complete + ".");
     }
 
@@ -229,8 +236,8 @@ public final class NodeBackups implements Backups {
     }
 
     /** With local directories, another node may have a later backup, also of a series that a restore has begun since. */
-    private Path choose(Path path) throws IOException {
-        Path folder = new BackupDirectory(path).choose(node.nowMillis());
+    private Path choose(Path path, Set<String> keyspaces) throws IOException {
+        Path folder = new BackupDirectory(path).choose(node.nowMillis(), keyspaces);
         if (folder.equals(path)) {
             return folder;
         }
@@ -242,19 +249,24 @@ public final class NodeBackups implements Backups {
                         ? last.number() > found.number()
                         : isOwn && !Files.exists(path.resolve(last.name())));
         if (later.isPresent()) {
-            throw new IllegalStateException(
-                    path + " lacks the last backup, " + later.get().name() + ". Run the command on "
-                            + later.get().node().name() + ", or name the older " + folder + ".");
+            throw new IllegalStateException(path + " lacks the last backup, "
+                    + later.get().name() + ", which " + later.get().node().name()
+                    + " has taken. Run the command where that folder is, or name the older " + folder + ".");
         }
         return folder;
     }
 
     private void verify(Path folder, Manifest manifest, Progress progress) throws IOException, InterruptedException {
-        new SharedRun(node, progress, SharedRun.Watch.of(this::checkOpen))
-                .run(
-                        NodeTasks.VERIFY + node.random(),
-                        ReadTask.of(manifest, folder, Map.of()),
-                        (task, outcome) -> ReadTask.parse(task).slice().keys());
+        try {
+            new SharedRun(node, progress, SharedRun.Watch.of(this::checkOpen))
+                    .run(
+                            NodeTasks.VERIFY + node.random(),
+                            ReadTask.of(manifest, folder, Map.of()),
+                            (task, outcome) -> ReadTask.parse(task).slice().keys());
+        } catch (IOException e) {
+            lastGood.noteVerified(folder, manifest.claim(), Optional.of(BackupDirectory.reason(e)));
+            throw e;
+        }
     }
 
     private void refresh() {

@@ -44,7 +44,8 @@ record RestoreTarget(Manifest.Part part, Keyspace keyspace, RecordFormat version
         if (Import.anyMatch(keyspace, Cursor.start(), this::wasWritten, progress)) {
             throw refusal(
                     "already has keys or tombstones",
-                    "Choose other keyspaces with -k, or take it off any link and empty it with kv:truncate");
+                    "To merge, use kv:import on the backup's files. Otherwise choose other keyspaces with -k, or stop its writers until the"
+                            + " restore has begun, empty it with kv:truncate (without --key-by-key)");
         }
     }
 

@@ -119,6 +119,7 @@ record Slice(String file, long keys, long bytes, String sha256, OptionalLong has
     }
 
     private static IOException damaged(Path path, String how) {
-        return new IOException(path + " " + how + ". Copy it again, or name the folder of another backup.");
+        return new IOException(
+                path + " " + how + ". If it is a copy, copy it again. Otherwise name the folder of another backup.");
     }
 }

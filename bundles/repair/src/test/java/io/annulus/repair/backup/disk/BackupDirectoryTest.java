@@ -60,17 +60,29 @@ class BackupDirectoryTest {
         Path last = write(OURS, 2, 5);
         write(THEIRS, 9, 0);
         Path partial = directory().begin(claim(OURS, 3));
-        assertEquals(last, directory().choose(NOW));
-        assertThrows(IOException.class, () -> new BackupDirectory(partial).choose(NOW));
+        assertEquals(last, directory().choose(NOW, Set.of()));
+        assertThrows(IOException.class, () -> new BackupDirectory(partial).choose(NOW, Set.of()));
 
         write(THEIRS, 10, 1);
-        assertTrue(assertThrows(IOException.class, () -> directory().choose(NOW))
+        assertTrue(assertThrows(IOException.class, () -> directory().choose(NOW, Set.of()))
                 .getMessage()
                 .contains("several clusters"));
         Files.delete(last.resolve(Manifest.FILE));
-        assertTrue(assertThrows(IOException.class, () -> directory().choose(NOW))
+        assertTrue(assertThrows(IOException.class, () -> directory().choose(NOW, Set.of()))
                 .getMessage()
                 .contains("not known"));
+    }
+
+    @Test
+    void aLastBackupWithoutKeysDoesNotHideTheOneBeforeIt() throws IOException {
+        write(OURS, 1, 4);
+        Path full = write(OURS, 2, 5);
+        Path empty = write(OURS, 3, 0);
+
+        String message = assertThrows(IOException.class, () -> directory().choose(NOW, Set.of("k")))
+                .getMessage();
+
+        assertTrue(message.contains(full + " (5 keys") && message.contains(empty + " (0 keys"), message);
     }
 
     /** Like the mount of an object store, a zip file cannot sync its folders. */
@@ -91,8 +103,8 @@ class BackupDirectoryTest {
         Path ours = write(OURS, 1, 5);
         Path theirs = write(THEIRS, 1, 7);
 
-        String message =
-                assertThrows(IOException.class, () -> directory().choose(NOW)).getMessage();
+        String message = assertThrows(IOException.class, () -> directory().choose(NOW, Set.of()))
+                .getMessage();
 
         assertTrue(
                 message.contains(ours + " (5 keys, taken by n, 3 h 0 min old)")
@@ -106,12 +118,12 @@ class BackupDirectoryTest {
         Path highest = write(claim(OURS, 7), 6, 1, List.of());
         Path rolledBack = write(claim(OURS, 5), 4, 1, List.of());
 
-        String message =
-                assertThrows(IOException.class, () -> directory().choose(NOW)).getMessage();
+        String message = assertThrows(IOException.class, () -> directory().choose(NOW, Set.of()))
+                .getMessage();
         assertTrue(message.contains(highest.toString()) && message.contains(rolledBack.toString()), message);
 
         write(claim(OURS, 6), 5, 1, List.of());
-        assertEquals(highest, directory().choose(NOW));
+        assertEquals(highest, directory().choose(NOW, Set.of()));
     }
 
     @Test
