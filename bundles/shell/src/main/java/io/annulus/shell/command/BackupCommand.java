@@ -12,10 +12,10 @@ import io.annulus.shell.Node;
 import io.annulus.shell.Spans;
 import io.annulus.support.json.Json;
 import io.annulus.support.path.UserPaths;
+import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.LinkedHashMap;
@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import org.apache.karaf.shell.api.action.Argument;
 import org.apache.karaf.shell.api.action.Command;
 import org.apache.karaf.shell.api.action.Completion;
@@ -39,6 +40,7 @@ import org.apache.karaf.shell.support.completers.StringsCompleter;
         description =
                 "Takes, lists, verifies and restores backups of the whole cluster. annulus.backup.cfg schedules them.")
 public final class BackupCommand extends ListAction {
+    private static final Pattern BACKUP_NAME = Pattern.compile("\\d{8}T\\d{6}Z-\\p{XDigit}{16}-\\d+");
 
     @Argument(
             index = 0,
@@ -118,28 +120,34 @@ public final class BackupCommand extends ListAction {
         }
     }
 
-    /** A name that is not a path of its own is looked for in the node's directory. */
-    private Path place(Backups backups) {
-        Optional<Path> directory = backups.status().directory();
+    /** The bare name of a backup is looked for in the node's directory first. */
+    private Path place(Backups backups) throws IOException {
         if (path == null) {
-            return directory.orElseThrow(() -> new IllegalStateException(
-                    "This node has no backup directory. Name one, or set path in annulus.backup.cfg."));
+            return backups.status()
+                    .directory()
+                    .orElseThrow(() -> new IllegalStateException(
+                            "This node has no backup directory. Name one, or set path in annulus.backup.cfg."));
         }
-        Path named = UserPaths.of(path).toAbsolutePath();
-        return directory
-                .map(own -> own.resolve(path))
-                .filter(folder -> !Files.exists(named) && Files.isDirectory(folder))
-                .orElse(named);
+        Optional<Path> own = BACKUP_NAME.matcher(path).matches() ? folderOf(backups, path) : Optional.empty();
+        return own.orElseGet(() -> UserPaths.of(path).toAbsolutePath());
     }
 
     /** Without a path, the cluster's last backup is meant, whatever else the directory holds. */
-    private Path lastOrPlace(Backups backups) {
-        Path place = place(backups);
-        return backups.lastIncomplete()
-                .or(backups.status()::lastGood)
-                .map(last -> place.resolve(last.name()))
-                .filter(folder -> path == null && Files.isDirectory(folder))
-                .orElse(place);
+    private Path lastOrPlace(Backups backups) throws IOException {
+        Optional<BackupStatus.Attempt> last = backups.lastIncomplete().or(backups.status()::lastGood);
+        Optional<Path> own =
+                path == null && last.isPresent() ? folderOf(backups, last.get().name()) : Optional.empty();
+        return own.isPresent() ? own.get() : place(backups);
+    }
+
+    private static Optional<Path> folderOf(Backups backups, String name) throws IOException {
+        Optional<Path> directory = backups.status().directory();
+        return directory.isEmpty()
+                ? Optional.empty()
+                : backups.list(directory.get()).stream()
+                        .map(BackupFolder::path)
+                        .filter(folder -> folder.endsWith(name))
+                        .findAny();
     }
 
     private void follow(Node node, PrintStream out, String verb, KeyspaceAction.Work<BackupFolder> work)
