@@ -64,18 +64,27 @@ class BackupCheckersTest {
     private static Seams votes(BinaryOperator<AgreedValues> bug) {
         return new Seams() {
             @Override
-            @SuppressWarnings("unchecked")
             public RingService rings(SimulatedNode node, RingService real) {
                 return planted(RingService.class, real, "agree", (arguments, agree) -> {
                     if (arguments.length == 2) {
-                        Function<Ring, AgreedValues> change = (Function<Ring, AgreedValues>) arguments[0];
-                        arguments[0] =
-                                (Function<Ring, AgreedValues>) ring -> bug.apply(ring.agreed(), change.apply(ring));
+                        Object change = arguments[0];
+                        Function<Ring, AgreedValues> faulty =
+                                ring -> bug.apply(ring.agreed(), proposalOf(change, ring));
+                        arguments[0] = faulty;
                     }
                     return agree.apply(arguments);
                 });
             }
         };
+    }
+
+    /** @param change a function from a ring to agreed values, whose type a proxy has lost */
+    private static AgreedValues proposalOf(Object change, Ring ring) {
+        try {
+            return (AgreedValues) invoke(change, Function.class.getMethod("apply", Object.class), new Object[] {ring});
+        } catch (NoSuchMethodException e) {
+            throw new AssertionError(e);
+        }
     }
 
     private static <T> T planted(Class<T> type, T real, String name, Bug bug) {
