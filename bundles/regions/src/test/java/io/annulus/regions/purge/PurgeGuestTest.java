@@ -104,7 +104,7 @@ class PurgeGuestTest {
         assertRefused("clocks of the regions are too far apart");
         east.rings.change(ring -> ring.agreeing(ring.agreed().with("separated/west/carts", "0")));
         confirm(OptionalLong.of(oldMillis));
-        assertRefused("since its link was added again");
+        assertRefused("its link was added again");
         east.rings.change(ring -> ring.atLevel(FeatureLevel.SECOND));
         confirm(OptionalLong.of(oldMillis));
         assertRefused("region east is below feature level 3");
