@@ -19,6 +19,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SplittableRandom;
@@ -110,6 +111,7 @@ class LargeRingBackupsTest {
                 .orElseThrow();
         List<BackupGap> gaps = backups.run(1, () -> backups.service(1).gaps(folder));
         System.out.printf(
+                Locale.ROOT,
                 "Backup %d of %d nodes ended after %d s, with %d keys and %d gaps in %d arcs. %d nodes have written slices.%n",
                 backup.number(),
                 SIZE,
