@@ -36,6 +36,12 @@ record Owners(List<Ring> rings, List<KeyspaceSettings> keyspaces) {
                 < set.majority());
     }
 
+    /** The keys that have no owner beside some nodes. */
+    Predicate<Key> keysOnlyOf(Set<String> nodes) {
+        return keysWith(
+                set -> nodes.stream().map(NodeId::new).filter(set::isOwner).count() == set.copies());
+    }
+
     /** Whether a node is an owner of a key and stays one. */
     boolean keeps(String node, Key key) {
         return !keysWith(set -> !set.isOwner(new NodeId(node))).test(key);

@@ -14,6 +14,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Loses most voters and recovers the ring. Some of them start on their old directories and must be refused. Then all join on empty ones. */
@@ -78,6 +80,12 @@ record Recoveries(Stage stage, Clients clients, NodeWork nodes, RingWork rings, 
         lost.forEach(node -> region.lose(node.node().toString()));
         stage.ledger.release(
                 region, fact -> fact.write().key.space() != Space.DECIDED && mayHaveMovedToLost(fact, region, ring));
+        // Bounded writes are not in the ledger. Those that acknowledged one may have handed it over to the lost nodes.
+        Set<String> names = lost.stream().map(node -> Region.idOf(node).name()).collect(Collectors.toSet());
+        stage.upsets.add(
+                Excuse.LOST_MAJORITY,
+                region,
+                Owners.in(region).keysOnlyOf(names).and(key -> key.space() == Space.BOUNDED));
     }
 
     /** Its holders may have handed it over since. It is safe if one of them survives as an owner, or if most owners survive. */
