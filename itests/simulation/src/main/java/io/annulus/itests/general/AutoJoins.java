@@ -122,7 +122,7 @@ final class AutoJoins {
         private final Map<Long, Integer> counts = new HashMap<>();
         private List<Long> present = List.of();
         private long epoch;
-        private int era;
+        private int rewinds;
 
         Entries(Region region) {
             this.region = region;
@@ -130,8 +130,10 @@ final class AutoJoins {
 
         void look() {
             stage.world.after(LOOK, this::look);
-            if (era != region.era) {
-                era = region.era;
+            // The ring can still change while the nodes stop for a restore. The lineage begins when their disks go
+            // back.
+            if (rewinds != region.era + region.lineage) {
+                rewinds = region.era + region.lineage;
                 epoch = 0;
                 counts.clear();
                 present = List.of();
