@@ -9,6 +9,7 @@ import io.annulus.api.bulk.Item;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.cas.Consensus;
 import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.TimeWait;
 import io.annulus.replication.operation.Caller;
@@ -60,16 +61,25 @@ public record Pages(NodeContext node, Reads reads, Consensus consensus, RecordFo
                             page.items().stream().anyMatch(this::expires),
                             left - node.millisSince(beganNanos),
                             done,
-                            () -> done.onResult(new Page(
-                                    page.items(),
-                                    page.next(),
-                                    node.time().millis(),
-                                    keyspace.generation().epoch()))),
+                            () -> deliver(caller, keyspace, page, done)),
                     done::onFailure);
             DecidedScan decided = new DecidedScan(node, consensus, versioning, keyspace, cursor, left, timed);
             start.accept(
                     new PageScan(node, reads, versioning, keyspace, options.withTimeoutMillis(left), decided), cursor);
         });
+    }
+
+    /** The owners may have told this node of a restore meanwhile. */
+    private void deliver(Caller caller, KeyspaceState keyspace, Chunk<PageScan.Scanned> page, Completion<Page> done) {
+        if (caller.awaitsRestore()) {
+            done.onFailure(caller.restoreRefusal());
+        } else {
+            done.onResult(new Page(
+                    page.items(),
+                    page.next(),
+                    node.time().millis(),
+                    keyspace.generation().epoch()));
+        }
     }
 
     private boolean expires(PageScan.Scanned scanned) {

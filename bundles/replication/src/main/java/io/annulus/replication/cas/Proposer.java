@@ -130,6 +130,7 @@ final class Proposer extends Underway {
             command.timeOut(isBusy(command.deadline), receipt());
             resume();
         });
+        command.knewOfRestore = node.ring().isRestoring(keyspace.name());
         waiting.add(command);
         resume();
     }
@@ -163,6 +164,9 @@ final class Proposer extends Underway {
         if (new LostArcs(node.ring().agreed()).overlaps(keyspace.name(), token, token)) {
             List.copyOf(waiting)
                     .forEach(pending -> pending.giveUp(LostArcs.explanation(keyspace.name()), Receipt.none(0)));
+        }
+        if (node.ring().isRestoring(keyspace.name())) {
+            refuseWritesFromBeforeRestore();
         }
         if (!hasMajority) {
             refuseUnproposed(
@@ -198,6 +202,14 @@ final class Proposer extends Underway {
                 ask(ONLY_READ, this::onStates);
             }
         }
+    }
+
+    /** They would take a key for absent, and hide its restored value. */
+    private void refuseWritesFromBeforeRestore() {
+        List.copyOf(waiting).stream()
+                .filter(pending -> pending.command.writes() && !pending.command.isOfLease() && !pending.knewOfRestore)
+                .forEach(pending -> pending.giveUp(
+                        "Keyspace '" + keyspace.name() + "' is being restored from a backup.", Receipt.none(0)));
     }
 
     private void refuseReads(AnnulusException refusal) {

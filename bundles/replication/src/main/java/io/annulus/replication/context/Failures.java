@@ -146,4 +146,13 @@ public final class Failures {
                     Receipt.none(0));
         }
     }
+
+    /** The refusal of an operation that could take a key for absent which a restore has yet to bring. */
+    public static UnavailableException restoring(String keyspace) {
+        return new UnavailableException(
+                "Keyspace '" + keyspace
+                        + "' is being restored from a backup, and the operation depends on keys that may not have arrived."
+                        + " It was not applied. Retry when the restore has ended; see kv:backup status.",
+                Receipt.none(0));
+    }
 }

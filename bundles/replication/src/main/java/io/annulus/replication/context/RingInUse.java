@@ -13,6 +13,7 @@ import io.annulus.api.ring.RingState;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.ring.Token;
 import io.annulus.spi.backup.RestoreMark;
+import io.annulus.spi.backup.RestoredData;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.peer.Majority;
@@ -176,15 +177,23 @@ public final class RingInUse {
         }
     }
 
-    /** Whether this node answers the reads of a coordinator. It rejects one that has missed a change of the token's owners. */
+    /** Whether this node answers the reads of a coordinator. It rejects one that has missed a change of the token's owners, or the start of a restore. */
     public boolean answers(Endpoint coordinator, KeyspaceState keyspace, Token token, long ringEpoch) {
         long epoch = epoch();
         learnFrom(coordinator, ringEpoch);
         return epoch != 0
                 && (ringEpoch >= epoch
-                        || placeAgain(keyspace, token)
-                                .filter(placement ->
-                                        ringEpoch >= placement.replicas().readsSince())
-                                .isPresent());
+                        || !hasMissedRestore(keyspace.name(), ringEpoch)
+                                && placeAgain(keyspace, token)
+                                        .filter(placement -> ringEpoch
+                                                >= placement.replicas().readsSince())
+                                        .isPresent());
+    }
+
+    private boolean hasMissedRestore(String keyspace, long ringEpoch) {
+        return isRestoring(keyspace)
+                && RestoredData.of(agreed(), keyspace)
+                        .filter(data -> ringEpoch >= data.epoch())
+                        .isEmpty();
     }
 }

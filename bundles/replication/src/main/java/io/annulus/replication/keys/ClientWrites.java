@@ -105,6 +105,7 @@ public final class ClientWrites {
         private final Optional<SessionKey> session;
         private final long deadlineNanos;
         private final Lifetime lifetime;
+        private final boolean knewOfRestore;
         private long expiryMillis;
         private PutRequest request;
         private WriteOptions level;
@@ -127,6 +128,7 @@ public final class ClientWrites {
             this.session = SessionKey.of(level.session(), node, keyspace, request.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
             this.lifetime = lifetime;
+            this.knewOfRestore = node.ring().isRestoring(keyspace.name());
             this.floor = session.isPresent() ? session.get().floor() : Floor.NONE;
         }
 
@@ -225,7 +227,10 @@ public final class ClientWrites {
         }
 
         private void followSession() {
-            if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
+            if (!knewOfRestore && node.ring().isRestoring(keyspace.name())) {
+                // What the write has read may lack a value that arrives later.
+                completion.onFailure(Failures.restoring(keyspace.name()));
+            } else if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
                 readAtomically(
                         outcome -> {
                             floor = outcome.record().map(versioning::floor).orElse(Floor.NONE);

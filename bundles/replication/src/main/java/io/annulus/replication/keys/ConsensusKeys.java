@@ -203,7 +203,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
         Deadline deadline = new Deadline(node.now(), caller.orDefault(timeoutMillis));
         long bytes = command.writes() ? command.bytes() : caller.withAnswer(command.bytes());
         return caller.submit(operation, command.writeId(), bytes, timeoutMillis, stage, (state, leftMillis, done) -> {
-            boolean needsValue = caller.awaitsRestore() && operation != Operation.OUTCOME;
+            boolean needsValue = caller.awaitsRestore();
             if (needsValue && command.writes()) {
                 throw caller.restoreRefusal();
             }
@@ -211,7 +211,9 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
                 caller.checkRestore(any -> true);
             }
             Completion<KeyOutcome> decided = Completions.then(done, outcome -> {
-                if (needsValue && outcome.seen().value().isEmpty()) {
+                if ((needsValue || caller.awaitsRestore())
+                        && operation == Operation.GET
+                        && outcome.seen().value().isEmpty()) {
                     done.onFailure(caller.restoreRefusal());
                 } else {
                     done.onResult(result.apply(outcome));

@@ -109,7 +109,7 @@ public record QuorumKeys(
             localReads.renew(state, command.options());
             boolean needsValue = caller.awaitsRestore();
             Completion<TimedRead> found = Completions.then(done, timed -> {
-                if (needsValue && !(timed.result() instanceof ReadResult.Found)) {
+                if ((needsValue || caller.awaitsRestore()) && !(timed.result() instanceof ReadResult.Found)) {
                     done.onFailure(caller.restoreRefusal());
                 } else {
                     done.onResult(form.apply(timed));
@@ -139,7 +139,7 @@ public record QuorumKeys(
                 kind, options.writeId(), request.bytes(), options.timeoutMillis(), caller.newStage(), body);
     }
 
-    /** An overwrite would miss a value that arrives later, and a blind put could hide one of the same origin. */
+    /** An overwrite would miss a value that arrives later, and a blind put would get it as a sibling. */
     private static boolean dependsOnStored(KeyspaceState keyspace, WriteOptions options) {
         return keyspace.settings().mode() == KeyspaceMode.CAUSAL
                 && (options.isOverwriting() || options.context().isNone());

@@ -12,6 +12,7 @@ import io.annulus.api.WriteId;
 import io.annulus.api.WriteOptions;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.StoreStage;
+import io.annulus.replication.context.Failures;
 import io.annulus.replication.context.KeyspaceRules;
 import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
@@ -120,11 +121,7 @@ public record Caller(
     }
 
     public UnavailableException restoreRefusal() {
-        return new UnavailableException(
-                "Keyspace '" + settings().name()
-                        + "' is being restored from a backup, and the operation depends on keys that may not have arrived."
-                        + " It was not applied. Retry when the restore has ended; see kv:backup status.",
-                Receipt.none(0));
+        return Failures.restoring(settings().name());
     }
 
     public <T> CompletionStage<T> refused(byte[] tooLarge, WriteOptions options) {

@@ -5,7 +5,10 @@ import io.annulus.api.Keyspace;
 import io.annulus.api.LimitExceededException;
 import io.annulus.api.StoreClosedException;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.cluster.Member;
 import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.transfer.Progress;
@@ -15,12 +18,14 @@ import io.annulus.spi.health.Blocking;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import java.time.Duration;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** The node as a thread that may block uses it. */
 final class BlockingNode {
@@ -132,11 +137,33 @@ final class BlockingNode {
         }
     }
 
+    /** The running nodes that do not show this node's release within 10 s. */
+    List<NodeId> earlierReleases(Progress progress) throws InterruptedException {
+        long sinceNanos = parts.runtime().time().nanos();
+        Supplier<List<NodeId>> earlier = () -> {
+            int own = parts.rings().supportedLevel(parts.settings().node(), sinceNanos);
+            return parts.rings().state().ring().orElseThrow().featureLevel() >= own
+                    ? List.of()
+                    : othersUp()
+                            .map(Member::node)
+                            .filter(other -> parts.rings().supportedLevel(other, sinceNanos) < own)
+                            .toList();
+        };
+        for (int looks = 0; looks < SPREAD_LOOKS && !call(earlier).isEmpty(); looks++) {
+            progress.pause(LOOK);
+        }
+        return call(earlier);
+    }
+
     private boolean isAnyBehind(long epoch) {
+        return othersUp().anyMatch(member -> member.ringEpoch() < epoch);
+    }
+
+    private Stream<Member> othersUp() {
         return parts.annulus().members().stream()
-                .filter(view -> view.status() == MemberStatus.UP
-                        && !view.member().node().equals(parts.settings().node()))
-                .anyMatch(view -> view.member().ringEpoch() < epoch);
+                .filter(view -> view.status() == MemberStatus.UP)
+                .map(MemberView::member)
+                .filter(member -> !member.node().equals(parts.settings().node()));
     }
 
     Generation generation(String keyspace) {
