@@ -22,6 +22,9 @@ final class LeaseClients implements Workload {
     /** Clients also write the key {@code lease/} with this name. */
     static final String SHARED_NAME = "hot";
 
+    /** A token from the clock is this plus a timestamp. */
+    private static final long CLOCK_TOKENS = 1L << 62;
+
     private static final int FIRST_TRIES = 4;
     private static final Duration LAST_DURATION = Duration.ofMillis(400);
     private static final List<Duration> DURATIONS =
@@ -34,10 +37,12 @@ final class LeaseClients implements Workload {
         }
     }
 
+    private record Origin(Region region, int lineage) {}
+
     private final Stage stage;
     private final List<Grant> grants = new ArrayList<>();
     private final Map<Region, Long> greatestTokens = new HashMap<>();
-    private final Map<Long, Call> callsByToken = new HashMap<>();
+    private final Map<Long, Origin> origins = new HashMap<>();
     private final String name;
     private long nextNanos;
     private int lastGrants;
@@ -93,12 +98,13 @@ final class LeaseClients implements Workload {
                 .toList();
     }
 
-    /** Where the key has lost its record, tokens rise by the clocks. Within a region they may differ by a second. */
+    /** After a restore or in another region, nothing may remain of a token, and tokens rise by the clocks. Within a region those may differ by a second. */
     private boolean mayFallBelow(long token, Grant grant) {
         Call call = grant.call();
-        Call before = callsByToken.getOrDefault(token, call);
+        Origin here = new Origin(call.region(), call.region().lineage);
+        Origin before = origins.getOrDefault(token, here);
         boolean isLocal = before.region() == call.region();
-        if (isLocal && before.era() == call.era() && before.generation() == call.generation()) {
+        if (before.equals(here) || token < CLOCK_TOKENS) {
             return false;
         }
         long behindNanos =
@@ -106,7 +112,8 @@ final class LeaseClients implements Workload {
         long aheadNanos =
                 stage.clocks.of(stage.world.nodes(), 0, grant.askedNanos()).aheadNanos();
         return aheadNanos + behindNanos > (isLocal ? 1_000_000_000L : 0)
-                && ClockErrors.nanosAt(HybridClock.millisOf(token) + 1) > grant.askedNanos() - behindNanos;
+                && ClockErrors.nanosAt(HybridClock.millisOf(token - CLOCK_TOKENS) + 1)
+                        > grant.askedNanos() - behindNanos;
     }
 
     /** Leases assume that no monotonic clock runs an eighth faster than the holder's. */
@@ -131,7 +138,7 @@ final class LeaseClients implements Workload {
             stage.violation("tokens", call + " got token " + lease.token() + " after token " + earlier);
         }
         inherit(call.region(), lease.token());
-        callsByToken.put(lease.token(), call);
+        origins.put(lease.token(), new Origin(call.region(), call.region().lineage));
         grants.removeIf(other -> !other.isValid());
         if (grant.isValid()) {
             grants.stream()
