@@ -85,6 +85,8 @@ final class FullSync {
     private final List<Task> later = new ArrayList<>();
     private Optional<String> problem = Optional.empty();
     private long failedNanos;
+    private long workedMillis;
+    private long workedUntilNanos;
     private int running;
     private int comparing;
 
@@ -104,6 +106,7 @@ final class FullSync {
         this.local = local;
         this.outlet = outlet;
         this.sums = sums;
+        this.workedUntilNanos = local.now();
         this.keyspaces =
                 due.stream().map(keyspace -> keyspace.settings().name()).collect(Collectors.toCollection(TreeSet::new));
         Ring ring = local.ring().orElseThrow();
@@ -130,6 +133,11 @@ final class FullSync {
 
     Optional<String> problem() {
         return problem;
+    }
+
+    /** The time in which successful steps ran. A slow one counts only in part, because it may have waited out a fault. */
+    long workedMillis() {
+        return workedMillis;
     }
 
     boolean isSyncingFirst() {
@@ -252,6 +260,11 @@ final class FullSync {
             running--;
             comparing -= queue == compares ? 1 : 0;
             retryWidth = why.isPresent() ? 1 : Math.min(MOST_SPANS, queue == retries ? 2 * retryWidth : retryWidth);
+            if (why.isEmpty()) {
+                workedMillis += Math.min(
+                        SLOW_MILLIS, Math.min(local.millisSince(beganNanos), local.millisSince(workedUntilNanos)));
+                workedUntilNanos = local.now();
+            }
             if (why.isPresent()) {
                 failedNanos = local.now();
                 retries.addAll(open);

@@ -15,13 +15,13 @@ import java.util.Set;
 final class HeldBack {
     private static final long LEAST_REST_MILLIS = 20_000;
 
-    /** The rest is at least so many times as long as the last full sync. */
+    /** The rest is at least so many times as long as the last full sync has worked. */
     private static final int RESTS = 20;
 
     private final Peers peers;
     private final Map<String, String> causes = new HashMap<>();
     private final Set<String> resting = new HashSet<>();
-    private long beganNanos;
+
     private long endedNanos;
     private long restMillis = LEAST_REST_MILLIS;
     private boolean isWoken;
@@ -50,17 +50,17 @@ final class HeldBack {
     }
 
     void syncBegan() {
-        beganNanos = peers.now();
+
         isWoken = false;
     }
 
-    void syncEnded(Collection<String> synced) {
+    void syncEnded(Collection<String> synced, long workedMillis) {
         causes.keySet().removeAll(synced);
         resting.clear();
         if (!isWoken) {
             resting.addAll(causes.keySet());
         }
         endedNanos = peers.now();
-        restMillis = Math.max(LEAST_REST_MILLIS, RESTS * peers.millisSince(beganNanos));
+        restMillis = Math.max(LEAST_REST_MILLIS, RESTS * workedMillis);
     }
 }

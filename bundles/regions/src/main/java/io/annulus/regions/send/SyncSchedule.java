@@ -124,8 +124,8 @@ public final class SyncSchedule {
                     .filter(metMinority::contains)
                     .forEach(name -> ledger.syncedToMinority(name, syncMark));
             ledger.synced(whole, syncMark, local.wallMillis());
-            minorities.syncEnded(whole);
-            heldBack.syncEnded(done.synced());
+            minorities.syncEnded(whole, done.workedMillis());
+            heldBack.syncEnded(done.synced(), done.workedMillis());
             sync = Optional.empty();
         });
         if (sync.isPresent() || due().isEmpty()) {
