@@ -20,6 +20,7 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BinaryOperator;
+import java.util.function.Consumer;
 
 /**
  * What a node keeps across its lives: exactly that which was synced. Of the operations that waited for a sync when the
@@ -340,6 +341,17 @@ public final class SimulatedDisk implements SimulatedStore {
 
     boolean isCorrupt(Slot slot) {
         return corrupt.contains(slot);
+    }
+
+    /** An append that was admitted while the disk had no size has its space, however late its sync ends. */
+    Consumer<SimulatedDisk> admitted(Consumer<SimulatedDisk> append) {
+        return mostBytes.isPresent()
+                ? append
+                : target -> {
+                    long before = mostBytes.isPresent() ? usedBytes() : 0;
+                    append.accept(target);
+                    mostBytes.ifPresent(most -> mostBytes = OptionalLong.of(most + Math.max(0, usedBytes() - before)));
+                };
     }
 
     DiskSpace space() {

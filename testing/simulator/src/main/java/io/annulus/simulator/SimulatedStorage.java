@@ -131,7 +131,7 @@ public final class SimulatedStorage implements StorageEngine {
             completion.onFailure(new StorageFullException("The disk of " + loop.node() + " is full. Free some space."));
             return;
         }
-        waiting.add(new LogEntry(effect, () -> completion.onResult(result), completion::onFailure));
+        waiting.add(new LogEntry(disk.admitted(effect), () -> completion.onResult(result), completion::onFailure));
         startSync();
     }
 
