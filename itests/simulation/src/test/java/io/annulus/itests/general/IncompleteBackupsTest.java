@@ -49,6 +49,29 @@ class IncompleteBackupsTest {
     }
 
     @Test
+    void aTruncationDuringTheLastPageIsNoGap() {
+        SimulatedRing started = backups.start(
+                SimulatedRing.of(3), node -> node == 1 ? BackupRing.hourly(directory, 1) : BackupRing.withoutPath());
+        backups.lastGood(1);
+        backups.create(1);
+        int slices = backups.calls.remove("1 hash");
+        backups.fill("default", KEYS);
+        backups.after.put("default hash", new Runnable() {
+            @Override
+            public void run() {
+                if (backups.calls.get("1 hash") == slices) {
+                    started.annulus(2).truncate("default");
+                } else {
+                    backups.after.put("default hash", this);
+                }
+            }
+        });
+
+        assertEquals(Optional.empty(), backups.create(1).fault());
+        assertEquals(0, backups.filled("default", KEYS));
+    }
+
+    @Test
     void oneAbsentNodeHidesNothing() {
         SimulatedRing ring = filled(SimulatedRing.of(5));
         ring.node(5).crash();

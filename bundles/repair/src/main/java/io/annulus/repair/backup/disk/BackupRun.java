@@ -170,7 +170,7 @@ final class BackupRun {
     private List<ExportTask> tasksOf(String name) throws IOException, InterruptedException {
         KeyspaceExport known = exports.get(name);
         Generation generation = node.generation(name);
-        if (known == null || !known.isFinished() && known.generation() != generation.epoch()) {
+        if (known == null || !known.isWhole() && known.generation() != generation.epoch()) {
             exports.remove(name);
             if (generation.isDropped() || !begin(name, generation)) {
                 return node.generation(name).isDropped() ? List.of() : tasksOf(name);

@@ -50,8 +50,9 @@ final class KeyspaceExport {
         return keyspace.records().backupSource();
     }
 
-    boolean isFinished() {
-        return finished.size() == 1 << bits;
+    /** Whether all slices are finished without gaps. Owners that have begun a truncation leave gaps too. */
+    boolean isWhole() {
+        return finished.size() == 1 << bits && arcGaps().isEmpty();
     }
 
     /** The tasks of the slices that are not finished. */
