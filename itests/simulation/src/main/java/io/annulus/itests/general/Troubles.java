@@ -35,9 +35,11 @@ final class Troubles {
         }
     }
 
+    /** A node that starts with a clock far ahead takes its data for outdated, and does not answer for it. */
     boolean wasCalm(Region region, long sinceNanos) {
         look();
-        return lastNanos.getOrDefault(region, Long.MIN_VALUE) < sinceNanos - AFTERMATH_NANOS;
+        return stage.clocks.since(region.machines(), sinceNanos).aheadNanos() < AFTERMATH_NANOS
+                && lastNanos.getOrDefault(region, Long.MIN_VALUE) < sinceNanos - AFTERMATH_NANOS;
     }
 
     private boolean isWhole(Region region, Ring ring) {
