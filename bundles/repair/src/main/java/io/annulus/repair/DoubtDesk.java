@@ -12,7 +12,10 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
+import io.annulus.spi.consensus.AcceptedLosses;
+import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.repair.KeyspaceRanges;
+import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.peer.Calls;
 import java.util.ArrayList;
@@ -21,9 +24,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.stream.Stream;
 
 /** Tells other nodes where this one may lack acknowledged writes, and lists or accepts the doubts of all members. Event loop. */
-record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served) {
+record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served, Healer healer) {
 
     private static final int TIMEOUT_MILLIS = 3_000;
 
@@ -83,12 +87,49 @@ record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, Serv
                     .remove(
                             environment.doubts().all(),
                             Completion.of(
-                                    accepted -> receiver.accept(new DoubtReply(id, ReplicaStatus.DONE, accepted)),
+                                    accepted -> giveUpUnreadable(id, accepted, receiver),
                                     failure -> receiver.accept(new DoubtReply(id, ReplicaStatus.FAILED, List.of()))));
         } else {
-            receiver.accept(
-                    new DoubtReply(id, ReplicaStatus.DONE, environment.doubts().all()));
+            receiver.accept(done(id, environment.doubts().all(), healer.unreadable()));
         }
+    }
+
+    /** The asking node may not have listed them all, so this node has the ring record the loss of their leases first. */
+    private void giveUpUnreadable(long id, List<KeyspaceRange> accepted, Consumer<DoubtReply> receiver) {
+        List<KeyspaceRange> unreadable = healer.unreadable();
+        List<KeyspaceRange> linearizable = unreadable.stream()
+                .filter(range -> served.named(range.keyspace())
+                        .map(keyspace -> keyspace.settings().linearizable())
+                        .orElse(true))
+                .toList();
+        Runnable giveUp = () -> {
+            healer.giveUp(unreadable);
+            receiver.accept(done(id, accepted, unreadable));
+        };
+        if (linearizable.isEmpty()) {
+            giveUp.run();
+        } else {
+            environment
+                    .rings()
+                    .agree(
+                            ring -> withLoss(ring.agreed(), ring.epoch() + 1, linearizable),
+                            Completion.of(
+                                    ring -> giveUp.run(),
+                                    failure -> receiver.accept(new DoubtReply(id, ReplicaStatus.FAILED, List.of()))));
+        }
+    }
+
+    /** Records that some ranges of linearizable keyspaces lose decisions and leases in the ring of an epoch. */
+    static AgreedValues withLoss(AgreedValues agreed, long epoch, List<KeyspaceRange> ranges) {
+        return new LeaseBreaks(AcceptedLosses.with(agreed, epoch, ranges)).withBreak(epoch, ranges);
+    }
+
+    private static DoubtReply done(long id, List<KeyspaceRange> inDoubt, List<KeyspaceRange> unreadable) {
+        return new DoubtReply(
+                id,
+                ReplicaStatus.DONE,
+                KeyspaceRanges.merged(
+                        Stream.concat(inDoubt.stream(), unreadable.stream()).toList()));
     }
 
     /** Corrupt ranges and those in doubt are named apart: only the latter can be copied from. */

@@ -7,7 +7,6 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
-import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.ForeignHolders;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;
@@ -78,9 +77,7 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
                     + " kv:repair --doubts, and retry.");
         }
         List<KeyspaceRange> all = Stream.concat(lost.stream(), corrupt.stream()).toList();
-        long epoch = ring.epoch() + 1;
-        return new LeaseBreaks(AcceptedLosses.with(new LostArcs(ring.agreed()).withoutAny(), epoch, all))
-                .withBreak(epoch, all);
+        return DoubtDesk.withLoss(new LostArcs(ring.agreed()).withoutAny(), ring.epoch() + 1, all);
     }
 
     private List<KeyspaceRange> lost(AgreedValues agreed) {

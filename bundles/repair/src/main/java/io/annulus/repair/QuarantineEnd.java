@@ -57,6 +57,10 @@ final class QuarantineEnd {
         join(range);
     }
 
+    boolean hasNewDamage() {
+        return !known.containsAll(damages());
+    }
+
     void close() {
         closed = true;
         write.close();
@@ -97,7 +101,7 @@ final class QuarantineEnd {
 
     /** One record goes with it, which tells whether those before it are synced: where they are not, the quarantine must outlive a power cut. */
     private void lift() {
-        if (!known.containsAll(damages())) {
+        if (hasNewDamage()) {
             end(false);
             return;
         }
@@ -112,7 +116,7 @@ final class QuarantineEnd {
     }
 
     private void lift(List<Entry> first) {
-        if (!environment.isCurrent(table.name(), generation) || !known.containsAll(damages())) {
+        if (!environment.isCurrent(table.name(), generation) || hasNewDamage()) {
             end(false);
         } else if (!closed) {
             environment

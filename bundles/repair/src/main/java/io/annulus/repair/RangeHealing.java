@@ -19,6 +19,15 @@ import java.util.concurrent.TimeUnit;
  */
 final class RangeHealing {
 
+    private enum Outlook {
+        /** Another owner may have a copy. */
+        REPAIRABLE,
+        /** No owner could read the range. They are still asked, because one may be restored. */
+        UNREADABLE,
+        /** An operator has accepted that only the remains are kept. */
+        GIVEN_UP
+    }
+
     private final Copier copier;
     private final Ring since;
     private final RepairEnvironment environment;
@@ -29,6 +38,7 @@ final class RangeHealing {
     private final QuarantineEnd end;
     private final long startNanos;
     private Optional<RangePass> pass = Optional.empty();
+    private Outlook outlook;
     private boolean finishing;
     private boolean over;
 
@@ -44,6 +54,7 @@ final class RangeHealing {
         this.environment = copier.environment();
         this.keyspace = task.keyspace();
         this.task = task;
+        this.outlook = task.hasSources() ? Outlook.REPAIRABLE : Outlook.UNREADABLE;
         this.healed = healed;
         this.startNanos = environment.now()
                 + (keyspace.settings().linearizable() ? TimeUnit.MILLISECONDS.toNanos(Votes.REPAIR_DELAY_MILLIS) : 0);
@@ -56,8 +67,22 @@ final class RangeHealing {
                 });
     }
 
+    /** In a range that was given up, no owner could vouch for an old record, and it may be the only copy. */
     private void clear(List<Entry> remains, Completion<List<Entry>> safe) {
-        environment.stale().clear(keyspace.name(), remains, task.enough(), safe);
+        if (outlook == Outlook.GIVEN_UP) {
+            safe.onResult(remains);
+        } else {
+            environment.stale().clear(keyspace.name(), remains, task.enough(), safe);
+        }
+    }
+
+    /** Its range, if that waits for an operator. */
+    Optional<KeyspaceRange> unreadable() {
+        return Optional.of(task.range()).filter(any -> outlook == Outlook.UNREADABLE && !finishing && !over);
+    }
+
+    void giveUp() {
+        outlook = Outlook.GIVEN_UP;
     }
 
     /** Whether it heals some of another range. */
@@ -82,7 +107,11 @@ final class RangeHealing {
 
     /** Whether nothing more comes of it: it has ended, or the ring has changed, and its owners perhaps with it. */
     boolean isOver(Ring ring) {
-        if (!over && !new SettledArcs(since).areUnchangedIn(ring)) {
+        // While it waits for an operator, a truncation may end the quarantine, or further corruption may be found.
+        boolean isGone = unreadable()
+                .filter(range -> environment.corruptWithin(range).isEmpty() || end.hasNewDamage())
+                .isPresent();
+        if (isGone || !over && !new SettledArcs(since).areUnchangedIn(ring)) {
             close();
         }
         return over;
@@ -109,7 +138,12 @@ final class RangeHealing {
         if (over || finishing || pass.isPresent() || environment.now() - startNanos < 0) {
             return;
         }
-        if (task.settle(owner -> !environment.isReachable(owner))) {
+        if (task.mayHaveSoundSource()) {
+            outlook = Outlook.REPAIRABLE;
+        } else if (outlook == Outlook.REPAIRABLE && task.isUnreadable()) {
+            outlook = Outlook.UNREADABLE;
+        }
+        if (outlook == Outlook.GIVEN_UP || task.hasSources() && task.settle(owner -> !environment.isReachable(owner))) {
             finishing = true;
             end.start();
             return;

@@ -109,14 +109,32 @@ final class RangeTask {
     }
 
     private boolean isInDoubt() {
+        return isFinallyUnprovable() && hasReadableCopy();
+    }
+
+    /** Whether the owners have named their gaps, and no split would help. */
+    private boolean isFinallyUnprovable() {
         return isUnprovable()
                 && environment.isAtSecondLevel()
-                && hasReadableCopy()
                 && split().size() == 1
                 && sources.stream()
                         .allMatch(source -> source.isCounted()
                                 || !source.gaps().isEmpty()
                                 || source.unexplained() >= UNEXPLAINED_ROUNDS);
+    }
+
+    boolean hasSources() {
+        return !sources.isEmpty();
+    }
+
+    /** Whether every owner was copied, and is corrupt in the whole range. */
+    boolean isUnreadable() {
+        return isFinallyUnprovable() && !hasReadableCopy();
+    }
+
+    /** Whether an owner was copied without meeting corruption. */
+    boolean mayHaveSoundSource() {
+        return sources.stream().anyMatch(source -> source.isEnded() && source.flaw() != Flaw.CORRUPT);
     }
 
     private boolean hasReadableCopy() {
@@ -164,7 +182,9 @@ final class RangeTask {
             return " Finishing from the intact replicas needs feature level 2: upgrade every node, then run"
                     + " kv:upgrade --commit.";
         }
-        return hasReadableCopy() ? "" : " No owner can read " + range + "; restore a snapshot.";
+        return hasReadableCopy()
+                ? ""
+                : " No owner can read " + range + "; restore a snapshot, or give it up with kv:repair --accept-loss.";
     }
 
     private int counted() {

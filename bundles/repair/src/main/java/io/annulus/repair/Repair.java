@@ -76,7 +76,7 @@ public final class Repair implements Repairs {
         this.sums = new SumSource(environment, served, trees);
         this.scrubber = new Scrubber(environment, trees);
         this.auditor = new Auditor(copier, served, shares, trees);
-        this.doubts = new DoubtDesk(environment, asking.doubts(), served);
+        this.doubts = new DoubtDesk(environment, asking.doubts(), served, healer);
         this.losses = new LossDesk(environment, doubts);
         this.handovers = new HandoverHandler(copier, served);
         this.cleaner = new Cleaner(environment, asking.handovers(), served, missing, shares);
@@ -192,7 +192,8 @@ public final class Repair implements Repairs {
     /** Any thread. */
     List<Problem> problems() {
         return Stream.concat(
-                        environment.doubts().problem().stream().map(text -> Problem.degraded("doubt", text)),
+                        Stream.concat(environment.doubts().problem().stream(), healer.unreadableProblem().stream())
+                                .map(text -> Problem.degraded("doubt", text)),
                         Stream.of(auditor.problem())
                                 .filter(text -> !text.isEmpty())
                                 .map(text -> Problem.degraded("repair", text)))

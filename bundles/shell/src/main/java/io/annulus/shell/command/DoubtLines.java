@@ -20,7 +20,10 @@ final class DoubtLines {
             lines.add("No range is in doubt on the " + report.ranges().size() + " nodes that answered.");
         } else if (accepted) {
             lines.add("Accepted. Receipts in these ranges claim overlap again.");
+            lines.add("Corrupt ranges take a moment. Check kv:repair --doubts again in 15 s.");
         } else {
+            lines.add(
+                    "If a range is corrupt on all its owners (see kv:status), only its readable records can be kept.");
             lines.add("Acknowledged writes may be missing from these ranges. To accept that: kv:repair --accept-loss");
         }
         return lines;

@@ -57,7 +57,7 @@ public final class RepairCommand extends NodeAction {
     @Option(
             name = "--accept-loss",
             description =
-                    "Accept on all nodes that writes may be missing from the ranges in doubt, so that receipts claim overlap again and linearizable keyspaces serve them.")
+                    "Accept on all nodes that writes may be missing from the ranges in doubt, so that receipts claim overlap again and linearizable keyspaces serve them. A range that is corrupt on all its owners keeps only its readable records.")
     boolean acceptLoss;
 
     @Option(

@@ -1,0 +1,130 @@
+package io.annulus.itests.scenario.repair;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.DoubtReport;
+import io.annulus.api.repair.Repairs;
+import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.Token;
+import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.spi.consensus.AcceptedLosses;
+import java.nio.charset.StandardCharsets;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CompletionException;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A range that no owner can read is never absent by itself, and an operator can give it up. */
+@Tag("slow")
+class UnreadableRangesTest {
+    private static final String KEY = "cart";
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void theRingGrowsOnceTheLossIsAccepted(int owners) {
+        SimulatedRing ring = started(owners);
+        ring.all().forEach(node -> destroy(ring, node));
+        ring.add();
+        ring.awaitAllUp();
+        ring.commit(ring.joining(owners + 1));
+
+        acceptLoss(ring);
+
+        ring.awaitSettled();
+        assertInstanceOf(ReadResult.Absent.class, ring.get(1, KEY, ReadOptions.quorum()));
+        assertEquals("salt", ring.get(owners + 1, "other"));
+    }
+
+    @Test
+    void aLinearizableKeyWorksAgainOnceTheRingHasRecordedTheLoss() {
+        SimulatedRing ring = SimulatedRing.of(3)
+                .keyspaces(KeyspaceSettings.ofLinearizable(SimulatedRing.KEYSPACE, 3))
+                .start();
+        long version = ring.put(1, KEY, "tea", WriteOptions.defaults()).dot().sequence();
+        ring.seconds(10);
+        ring.all().forEach(node -> destroy(ring, node));
+
+        acceptLoss(ring);
+
+        assertTrue(AcceptedLosses.lastEpoch(ring.ring(1).agreed(), SimulatedRing.KEYSPACE) > 0);
+        assertTrue(ring.put(2, KEY, "coffee", WriteOptions.defaults()).dot().sequence() > version);
+    }
+
+    @Test
+    void theCopyThatALeaverHasHandedOverIsKept() {
+        SimulatedRing ring = started(2);
+        ring.commit(new RingChange.Leave(ring.id(2)));
+        assertTrue(ring.world.runUntil(() -> ring.ring(1).members().size() == 1, Duration.ofMinutes(1)));
+        destroy(ring, 1);
+        ring.until("the handover", () -> !ring.holds(2, KEY.getBytes(StandardCharsets.UTF_8)));
+        ring.node(2).die();
+
+        acceptLoss(ring);
+
+        assertEquals("tea", ring.get(1, KEY));
+    }
+
+    @Test
+    void anAcceptedLossCoversNoLaterCorruption() {
+        SimulatedRing ring = started(1);
+        destroy(ring, 1);
+        acceptLoss(ring);
+        ring.put(1, KEY, "coffee", WriteOptions.all());
+
+        destroy(ring, 1);
+
+        assertUnreadable(ring);
+    }
+
+    @Test
+    void aTruncationEndsTheProblem() {
+        SimulatedRing ring = started(1);
+        destroy(ring, 1);
+        assertUnreadable(ring);
+
+        ring.await(ring.annulus(1).truncate(SimulatedRing.KEYSPACE));
+        ring.seconds(5);
+
+        assertEquals(List.of(), ring.problems(1, "doubt"));
+    }
+
+    private static SimulatedRing started(int owners) {
+        SimulatedRing ring = SimulatedRing.of(owners).start();
+
+        ring.put(1, KEY, "tea", WriteOptions.all());
+        ring.put(1, "other", "salt", WriteOptions.all());
+        ring.seconds(10);
+        return ring;
+    }
+
+    private static void destroy(SimulatedRing ring, int node) {
+        assertTrue(ring.node(node)
+                .store()
+                .corruptRecords(Token.of(KEY.getBytes(StandardCharsets.UTF_8)).high()));
+    }
+
+    private static void assertUnreadable(SimulatedRing ring) {
+        ring.seconds(20);
+        assertThrows(CompletionException.class, () -> ring.get(1, KEY));
+        assertTrue(ring.problems(1, "doubt").toString().contains("kv:repair --accept-loss"));
+    }
+
+    private static void acceptLoss(SimulatedRing ring) {
+        assertUnreadable(ring);
+        DoubtReport listed = ring.repairs(1, Repairs::doubts);
+        assertEquals(1, listed.ranges().get(ring.id(1)).size());
+        assertEquals(listed, ring.repairs(1, Repairs::acceptLoss));
+        ring.seconds(15);
+        assertEquals(List.of(), ring.problems(1, "doubt"));
+    }
+}
