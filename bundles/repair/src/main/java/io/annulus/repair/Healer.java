@@ -162,14 +162,11 @@ final class Healer {
     }
 
     private boolean isGivenUp(KeyspaceRange range) {
-        return givenUp.stream()
-                .anyMatch(accepted ->
-                        accepted.overlaps(range) && accepted.intersection(range).equals(range));
+        return givenUp.stream().anyMatch(accepted -> accepted.contains(range));
     }
 
     private List<KeyspaceRange> stillCorrupt(Stream<KeyspaceRange> ranges) {
-        return KeyspaceRanges.merged(ranges.flatMap(
-                        range -> environment.corruptWithin(range).stream().map(range::intersection))
+        return KeyspaceRanges.merged(ranges.flatMap(range -> environment.corruptWithin(range).stream())
                 .toList());
     }
 
