@@ -94,7 +94,15 @@ abstract class ConsensusFixture {
 
     static KeyCommand put(String value, Optional<Expected> expected, Optional<WriteId> id) {
         return new KeyCommand(
-                KEY, true, expected, Optional.of(bytes(value)), Lifetime.UNLIMITED, id, false, Optional.empty(), false);
+                KEY,
+                true,
+                expected,
+                Optional.of(bytes(value)),
+                Lifetime.UNLIMITED,
+                id,
+                false,
+                Optional.empty(),
+                KeyCommand.Author.USER);
     }
 
     static KeyOutcome outcome(CompletableFuture<KeyOutcome> call) {

@@ -20,9 +20,11 @@ import io.annulus.api.message.ReplicaStatus;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.context.Lifetime;
 import io.annulus.simulator.fake.TestRing;
+import io.annulus.spi.backup.RestoreMark;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.LeaseKeys;
+import io.annulus.spi.ring.AgreedValues;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
@@ -89,7 +91,7 @@ class ConsensusProposerTest extends ConsensusFixture {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                false));
+                KeyCommand.Author.USER));
         node.run(99);
         assertEquals("a", seen(submit(read())));
         node.run(1);
@@ -410,6 +412,14 @@ class ConsensusProposerTest extends ConsensusFixture {
         assertEquals("PPA", steps());
     }
 
+    @Test
+    void aUsersWriteThatWasDelayedUntilARestoreIsRefused() {
+        node.ring(ring -> ring.agreeing(new RestoreMark("backup", 0, 0, 0).addTo(AgreedValues.NONE, "ks")));
+
+        assertFails(UnavailableException.class, "being restored", submit(put("a")));
+        assertEquals("", steps());
+    }
+
     private static KeyCommand toLeaseKey(byte[] value, boolean isOfLease) {
         return new KeyCommand(
                 LeaseKeys.shared("job"),
@@ -420,7 +430,7 @@ class ConsensusProposerTest extends ConsensusFixture {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                isOfLease);
+                isOfLease ? KeyCommand.Author.LEASE : KeyCommand.Author.USER);
     }
 
     private static KeyCommand named(String value, WriteId id) {

@@ -15,7 +15,6 @@ import java.util.Optional;
  * @param writeId the client's id of the write; for a read, the id of a write to look for
  * @param hasSession whether a read has a session
  * @param function makes the new value of an update
- * @param isOfLease whether it may replace a lease, which no user's write may
  */
 public record KeyCommand(
         byte[] key,
@@ -26,13 +25,27 @@ public record KeyCommand(
         Optional<WriteId> writeId,
         boolean hasSession,
         Optional<KeyFunction> function,
-        boolean isOfLease) {
+        Author author) {
+    /** Who has issued a command. */
+    public enum Author {
+        /** Its write replaces no lease, and is refused while the keyspace is being restored. */
+        USER,
+        /** Its write may replace a lease. */
+        LEASE,
+        /** It brings a key from a backup. */
+        RESTORE
+    }
+
+    boolean isOfLease() {
+        return author == Author.LEASE;
+    }
+
     public KeyCommand withSession(boolean has) {
-        return new KeyCommand(key, writes, expected, value, lifetime, writeId, has, function, isOfLease);
+        return new KeyCommand(key, writes, expected, value, lifetime, writeId, has, function, author);
     }
 
     public KeyCommand withFunction(Optional<KeyFunction> other) {
-        return new KeyCommand(key, writes, expected, value, lifetime, writeId, hasSession, other, isOfLease);
+        return new KeyCommand(key, writes, expected, value, lifetime, writeId, hasSession, other, author);
     }
 
     public static KeyCommand read(byte[] key, Optional<WriteId> sought) {
@@ -45,7 +58,7 @@ public record KeyCommand(
                 sought,
                 false,
                 Optional.empty(),
-                false);
+                Author.USER);
     }
 
     public static KeyCommand update(byte[] key, KeyFunction function, Lifetime lifetime) {
@@ -58,7 +71,7 @@ public record KeyCommand(
                 Optional.empty(),
                 false,
                 Optional.of(function),
-                false);
+                Author.USER);
     }
 
     /** The memory that it holds. */

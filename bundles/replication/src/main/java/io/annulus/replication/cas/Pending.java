@@ -22,9 +22,6 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
     /** Ends the command at its deadline. */
     Cancellable timer = () -> {};
 
-    /** Whether its keyspace was being restored when it was admitted. */
-    boolean knewOfRestore;
-
     /** What the current proposal means for it; empty if that cannot be known. */
     Optional<KeyValue> seen = Optional.empty();
 

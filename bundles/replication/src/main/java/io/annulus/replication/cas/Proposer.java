@@ -130,7 +130,6 @@ final class Proposer extends Underway {
             command.timeOut(isBusy(command.deadline), receipt());
             resume();
         });
-        command.knewOfRestore = node.ring().isRestoring(keyspace.name());
         waiting.add(command);
         resume();
     }
@@ -166,7 +165,7 @@ final class Proposer extends Underway {
                     .forEach(pending -> pending.giveUp(LostArcs.explanation(keyspace.name()), Receipt.none(0)));
         }
         if (node.ring().isRestoring(keyspace.name())) {
-            refuseWritesFromBeforeRestore();
+            refuseUsersWrites();
         }
         if (!hasMajority) {
             refuseUnproposed(
@@ -205,9 +204,9 @@ final class Proposer extends Underway {
     }
 
     /** They would take a key for absent, and hide its restored value. */
-    private void refuseWritesFromBeforeRestore() {
+    private void refuseUsersWrites() {
         List.copyOf(waiting).stream()
-                .filter(pending -> pending.command.writes() && !pending.command.isOfLease() && !pending.knewOfRestore)
+                .filter(pending -> pending.command.writes() && pending.command.author() == KeyCommand.Author.USER)
                 .forEach(pending -> pending.giveUp(
                         "Keyspace '" + keyspace.name() + "' is being restored from a backup.", Receipt.none(0)));
     }

@@ -39,6 +39,7 @@ import io.annulus.support.peer.Majority;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 
 /**
@@ -69,15 +70,20 @@ public final class ClientWrites {
         this.discards = discards;
     }
 
-    /** Starts a write. The completion fails with an {@link AnnulusException}. */
+    /**
+     * Starts a write. The completion fails with an {@link AnnulusException}.
+     *
+     * @param awaitsRestore whether it depends on a value that a restore may still bring; asked after its reads
+     */
     void put(
             KeyspaceState keyspace,
             PutRequest request,
             Lifetime lifetime,
+            BooleanSupplier awaitsRestore,
             int leftMillis,
             Completion<WriteResult> completion) {
         if (request.generation().orElse(keyspace.wireName()).equals(keyspace.wireName())) {
-            new Write(keyspace, request, lifetime, leftMillis, completion).start();
+            new Write(keyspace, request, lifetime, awaitsRestore, leftMillis, completion).start();
         } else {
             completion.onFailure(new UnavailableException(
                     "Keyspace '" + keyspace.name()
@@ -105,7 +111,7 @@ public final class ClientWrites {
         private final Optional<SessionKey> session;
         private final long deadlineNanos;
         private final Lifetime lifetime;
-        private final boolean knewOfRestore;
+        private final BooleanSupplier awaitsRestore;
         private long expiryMillis;
         private PutRequest request;
         private WriteOptions level;
@@ -119,6 +125,7 @@ public final class ClientWrites {
                 KeyspaceState keyspace,
                 PutRequest request,
                 Lifetime lifetime,
+                BooleanSupplier awaitsRestore,
                 int leftMillis,
                 Completion<WriteResult> completion) {
             this.keyspace = keyspace;
@@ -128,7 +135,7 @@ public final class ClientWrites {
             this.session = SessionKey.of(level.session(), node, keyspace, request.token());
             this.deadlineNanos = node.now() + leftMillis * 1_000_000L;
             this.lifetime = lifetime;
-            this.knewOfRestore = node.ring().isRestoring(keyspace.name());
+            this.awaitsRestore = awaitsRestore;
             this.floor = session.isPresent() ? session.get().floor() : Floor.NONE;
         }
 
@@ -227,8 +234,7 @@ public final class ClientWrites {
         }
 
         private void followSession() {
-            if (!knewOfRestore && node.ring().isRestoring(keyspace.name())) {
-                // What the write has read may lack a value that arrives later.
+            if (awaitsRestore.getAsBoolean()) {
                 completion.onFailure(Failures.restoring(keyspace.name()));
             } else if (session.isPresent() && session.get().mayBeUnlisted() && !followsByItself()) {
                 readAtomically(

@@ -239,7 +239,7 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
                 options.writeId(),
                 false,
                 Optional.empty(),
-                false);
+                caller.access().isOfRestore() ? KeyCommand.Author.RESTORE : KeyCommand.Author.USER);
     }
 
     private static void check(Caller caller, ReadOptions options) {

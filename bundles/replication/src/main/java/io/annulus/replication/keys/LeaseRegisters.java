@@ -50,7 +50,7 @@ final class LeaseRegisters implements KeyRegisters {
                         Optional.empty(),
                         false,
                         Optional.empty(),
-                        true),
+                        KeyCommand.Author.LEASE),
                 deadlines.get(),
                 done);
     }

@@ -35,6 +35,7 @@ import io.annulus.replication.update.Updates;
 import io.annulus.support.loop.Completions;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
@@ -126,11 +127,13 @@ public record QuorumKeys(
     public CompletionStage<WriteResult> write(Caller caller, PutRequest request) {
         Lifetime lifetime = request.value().isPresent() ? caller.lifetime(request.options()) : Lifetime.UNLIMITED;
         Body<WriteResult> body = (state, leftMillis, done) -> {
-            if (caller.awaitsRestore() && (lifetime.keeps() || dependsOnStored(state, request.options()))) {
+            BooleanSupplier awaitsRestore =
+                    () -> caller.awaitsRestore() && (lifetime.keeps() || dependsOnStored(state, request.options()));
+            if (awaitsRestore.getAsBoolean()) {
                 throw caller.restoreRefusal();
             }
-            IntConsumer write =
-                    left -> writes.put(narrowed(state, request.firstOwners()), request, lifetime, left, done);
+            IntConsumer write = left ->
+                    writes.put(narrowed(state, request.firstOwners()), request, lifetime, awaitsRestore, left, done);
             Arrivals.whenArrived(node, state, request.options().session(), leftMillis, done, write);
         };
         WriteOptions options = request.options();

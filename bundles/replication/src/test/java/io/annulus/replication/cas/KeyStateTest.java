@@ -122,7 +122,7 @@ class KeyStateTest {
                 Optional.empty(),
                 false,
                 Optional.empty(),
-                false);
+                KeyCommand.Author.USER);
         assertEquals(321, command.bytes());
         assertEquals(5, new KeyFunction.Result(true, Optional.of(new byte[5])).bytes());
         assertTrue(command.withSession(true).withFunction(Optional.empty()).hasSession());

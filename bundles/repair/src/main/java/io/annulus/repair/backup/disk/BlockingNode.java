@@ -141,7 +141,9 @@ final class BlockingNode {
     List<NodeId> earlierReleases(Progress progress) throws InterruptedException {
         long sinceNanos = parts.runtime().time().nanos();
         Supplier<List<NodeId>> earlier = () -> {
-            int own = parts.rings().supportedLevel(parts.settings().node(), sinceNanos);
+            int own = Math.min(
+                    FeatureLevel.FOURTH,
+                    parts.rings().supportedLevel(parts.settings().node(), sinceNanos));
             return parts.rings().state().ring().orElseThrow().featureLevel() >= own
                     ? List.of()
                     : othersUp()
