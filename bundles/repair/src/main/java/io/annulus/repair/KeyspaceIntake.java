@@ -1,6 +1,8 @@
 package io.annulus.repair;
 
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.RangeCopy;
+import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.storage.Durability;
@@ -104,7 +106,31 @@ final class KeyspaceIntake {
     }
 
     boolean isComplete() {
-        return sweep.isEmpty() && copied.count() == ranges.size();
+        return sweep.isEmpty()
+                && copied.count() == ranges.size()
+                && awaitedRepair().isEmpty();
+    }
+
+    /** A range that is corrupt here, and must be repaired before the switch, because an owner that gives it away may have the only sound copy. */
+    private Optional<KeyspaceRange> awaitedRepair() {
+        if (environment.integrity().quarantined().isEmpty()) {
+            return Optional.empty();
+        }
+        return ranges.stream()
+                .filter(this::losesSource)
+                .flatMap(range ->
+                        environment
+                                .corruptWithin(new KeyspaceRange(keyspace.name(), range.first(), range.last()))
+                                .stream())
+                .findFirst();
+    }
+
+    /** False with a dead owner, because repair may have to wait for its removal. */
+    private boolean losesSource(RangeCopy range) {
+        Replicas replicas = ring.replicas(range.first(), keyspace.settings());
+        return replicas.read().list().owners().stream().noneMatch(ring::isDead)
+                && range.sources().stream().anyMatch(source -> replicas.write().stream()
+                        .anyMatch(owners -> !owners.isOwner(source.node())));
     }
 
     int ranges() {
@@ -160,6 +186,9 @@ final class KeyspaceIntake {
                 .filter(problem -> !problem.isEmpty())
                 .or(() -> open.stream()
                         .flatMap(task -> task.problem(isUp).stream())
-                        .findFirst());
+                        .findFirst())
+                .or(() -> awaitedRepair()
+                        .map(range -> "This node first repairs its corrupt copy of " + range
+                                + "; see kv:repair --status there."));
     }
 }
