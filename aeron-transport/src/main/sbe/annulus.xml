@@ -783,4 +783,8 @@
     <field name="hash" id="2" type="int64"/>
     <field name="status" id="3" type="StatusCode"/>
   </sbe:message>
+  <sbe:message name="UnreadableRequest" id="210" description="A node is asked for the ranges that no owner can read; from feature level 4 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="giveUp" id="2" type="Flag"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -58,6 +58,7 @@ final class Codecs {
             case SLOW_DISK -> new SlowDiskCodec();
             case DOUBT_REQUEST -> new RangeCodec.OfDoubtRequest();
             case DOUBT_REPLY -> new RangeCodec.OfDoubtReply();
+            case UNREADABLE_REQUEST -> new RangeCodec.OfUnreadableRequest();
             case HANDOVER_REQUEST -> new RangeCodec.OfHandoverRequest();
             case HANDOVER_REPLY -> new RangeCodec.OfHandoverReply();
             case JOURNAL_OFFER -> new JournalCodec.OfJournalOffer();

@@ -6,6 +6,7 @@ import io.annulus.api.message.DoubtRequest;
 import io.annulus.api.message.HandoverReply;
 import io.annulus.api.message.HandoverRequest;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.repair.UnreadableRequest;
 import io.annulus.transport.sbe.DoubtReplyDecoder;
 import io.annulus.transport.sbe.DoubtReplyEncoder;
 import io.annulus.transport.sbe.DoubtRequestDecoder;
@@ -14,6 +15,8 @@ import io.annulus.transport.sbe.HandoverReplyDecoder;
 import io.annulus.transport.sbe.HandoverReplyEncoder;
 import io.annulus.transport.sbe.HandoverRequestDecoder;
 import io.annulus.transport.sbe.HandoverRequestEncoder;
+import io.annulus.transport.sbe.UnreadableRequestDecoder;
+import io.annulus.transport.sbe.UnreadableRequestEncoder;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -74,6 +77,36 @@ final class RangeCodec {
                     request.requestId(),
                     hasRange ? Optional.of(range) : Optional.empty(),
                     payload.isSet(request.accept()));
+        }
+    }
+
+    static final class OfUnreadableRequest extends Codec<UnreadableRequest> {
+        private final UnreadableRequestEncoder encoder = new UnreadableRequestEncoder();
+        private final UnreadableRequestDecoder decoder = new UnreadableRequestDecoder();
+
+        OfUnreadableRequest() {
+            super(UnreadableRequest.class, UnreadableRequestDecoder.TEMPLATE_ID, UnreadableRequestDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(UnreadableRequest request) {
+            return 0;
+        }
+
+        @Override
+        int encode(UnreadableRequest request, MutableDirectBuffer buffer, int offset) {
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(request.requestId())
+                    .giveUp(Texts.flag(request.giveUp()));
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        UnreadableRequest decode(Payload payload) throws MalformedMessageException {
+            UnreadableRequestDecoder request =
+                    decoder.wrap(payload.view(), HEADER, UnreadableRequestDecoder.BLOCK_LENGTH, VERSION);
+            payload.end(request.limit());
+            return new UnreadableRequest(request.requestId(), payload.isSet(request.giveUp()));
         }
     }
 

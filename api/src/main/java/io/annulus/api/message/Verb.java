@@ -162,6 +162,8 @@ public enum Verb {
     HASH_REQUEST(TrafficKind.CONTROL),
     /** The owner answers. */
     HASH_REPLY(TrafficKind.CONTROL),
+    /** A node is asked for the ranges that no owner can read, or to give them up. */
+    UNREADABLE_REQUEST(TrafficKind.CONTROL),
     ;
 
     private final TrafficKind traffic;

@@ -65,6 +65,26 @@ public interface Repairs {
     }
 
     /**
+     * Asks every member for the ranges that are corrupt on all their owners. Reads of them fail.
+     *
+     * @throws IllegalStateException when the node has no ring yet, or the cluster is below feature level 4
+     */
+    default void unreadable(Completion<DoubtReport> completion) {
+        throw new UnsupportedOperationException("This implementation does not track unreadable ranges.");
+    }
+
+    /**
+     * Lets every member that answers serve its {@linkplain #unreadable unreadable ranges} with the records that are left. Their other keys are
+     * then absent or have an earlier value, even a deleted one. In a linearizable keyspace this needs a majority of the voters, and ends their leases.
+     *
+     * @param completion takes the ranges that were given up
+     * @throws IllegalStateException as {@link #unreadable}
+     */
+    default void giveUpUnreadable(Completion<DoubtReport> completion) {
+        throw new UnsupportedOperationException("This implementation does not track unreadable ranges.");
+    }
+
+    /**
      * States that every node that cannot be reached is stopped. After a truncation, drop, restore or accepted loss, new holders of leases
      * then no longer wait for those nodes. It also covers the voters that a recovery gave up and the former home of a promoted keyspace,
      * after which no lease is granted without it. If one of them still runs, a lease may have two valid holders. It needs a majority of the voters.

@@ -7,15 +7,13 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.DoubtReply;
 import io.annulus.api.message.DoubtRequest;
+import io.annulus.api.message.Message;
 import io.annulus.api.message.ReplicaStatus;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
-import io.annulus.spi.consensus.AcceptedLosses;
-import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.repair.KeyspaceRanges;
-import io.annulus.spi.ring.AgreedValues;
 import io.annulus.support.loop.Steps;
 import io.annulus.support.peer.Calls;
 import java.util.ArrayList;
@@ -23,11 +21,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.stream.Stream;
+import java.util.function.LongFunction;
 
 /** Tells other nodes where this one may lack acknowledged writes, and lists or accepts the doubts of all members. Event loop. */
-record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served, Healer healer) {
+record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, ServedKeyspaces served) {
 
     private static final int TIMEOUT_MILLIS = 3_000;
 
@@ -40,16 +39,23 @@ record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, Serv
 
     /** Lists or accepts the ranges that the nodes themselves hold in doubt. */
     void askAll(boolean accept, Completion<DoubtReport> completion) {
-        Ring ring = environment.requireRing();
-        FeatureLevel.require(ring, FeatureLevel.SECOND, "Serving ranges in doubt");
+        FeatureLevel.require(environment.requireRing(), FeatureLevel.SECOND, "Serving ranges in doubt");
+        survey(id -> new DoubtRequest(id, Optional.empty(), accept), this::answer, completion);
+    }
+
+    /** Sends a request to all other nodes, and has this one answer it too. */
+    <R extends Message> void survey(
+            LongFunction<R> request,
+            BiConsumer<R, Consumer<DoubtReply>> ownAnswer,
+            Completion<DoubtReport> completion) {
         Map<NodeId, Optional<DoubtReply>> replies = new TreeMap<>();
         Steps steps = new Steps();
-        for (RingMember member : others(ring)) {
+        for (RingMember member : others(environment.requireRing())) {
             Completion<Optional<DoubtReply>> asked = steps.add(reply -> replies.put(member.node(), reply));
-            requests.ask(member, TIMEOUT_MILLIS, id -> new DoubtRequest(id, Optional.empty(), accept), asked::onResult);
+            requests.ask(member, TIMEOUT_MILLIS, request::apply, asked::onResult);
         }
         Completion<DoubtReply> own = steps.add(reply -> replies.put(environment.self(), Optional.of(reply)));
-        answer(new DoubtRequest(0, Optional.empty(), accept), own::onResult);
+        ownAnswer.accept(request.apply(0), own::onResult);
         steps.then(() -> completion.onResult(report(replies)));
     }
 
@@ -87,49 +93,12 @@ record DoubtDesk(RepairEnvironment environment, Calls<DoubtReply> requests, Serv
                     .remove(
                             environment.doubts().all(),
                             Completion.of(
-                                    accepted -> giveUpUnreadable(id, accepted, receiver),
+                                    accepted -> receiver.accept(new DoubtReply(id, ReplicaStatus.DONE, accepted)),
                                     failure -> receiver.accept(new DoubtReply(id, ReplicaStatus.FAILED, List.of()))));
         } else {
-            receiver.accept(done(id, environment.doubts().all(), healer.unreadable()));
+            receiver.accept(
+                    new DoubtReply(id, ReplicaStatus.DONE, environment.doubts().all()));
         }
-    }
-
-    /** The asking node may not have listed them all, so this node has the ring record the loss of their leases first. */
-    private void giveUpUnreadable(long id, List<KeyspaceRange> accepted, Consumer<DoubtReply> receiver) {
-        List<KeyspaceRange> unreadable = healer.unreadable();
-        List<KeyspaceRange> linearizable = unreadable.stream()
-                .filter(range -> served.named(range.keyspace())
-                        .map(keyspace -> keyspace.settings().linearizable())
-                        .orElse(true))
-                .toList();
-        Runnable giveUp = () -> {
-            healer.giveUp(unreadable);
-            receiver.accept(done(id, accepted, unreadable));
-        };
-        if (linearizable.isEmpty()) {
-            giveUp.run();
-        } else {
-            environment
-                    .rings()
-                    .agree(
-                            ring -> withLoss(ring.agreed(), ring.epoch() + 1, linearizable),
-                            Completion.of(
-                                    ring -> giveUp.run(),
-                                    failure -> receiver.accept(new DoubtReply(id, ReplicaStatus.FAILED, List.of()))));
-        }
-    }
-
-    /** Records that some ranges of linearizable keyspaces lose decisions and leases in the ring of an epoch. */
-    static AgreedValues withLoss(AgreedValues agreed, long epoch, List<KeyspaceRange> ranges) {
-        return new LeaseBreaks(AcceptedLosses.with(agreed, epoch, ranges)).withBreak(epoch, ranges);
-    }
-
-    private static DoubtReply done(long id, List<KeyspaceRange> inDoubt, List<KeyspaceRange> unreadable) {
-        return new DoubtReply(
-                id,
-                ReplicaStatus.DONE,
-                KeyspaceRanges.merged(
-                        Stream.concat(inDoubt.stream(), unreadable.stream()).toList()));
     }
 
     /** Corrupt ranges and those in doubt are named apart: only the latter can be copied from. */

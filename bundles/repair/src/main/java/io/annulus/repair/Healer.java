@@ -11,7 +11,6 @@ import io.annulus.api.storage.QuarantinedRange;
 import io.annulus.api.storage.Table;
 import io.annulus.api.storage.TableSpec;
 import io.annulus.repair.ServedKeyspaces.Served;
-import io.annulus.spi.repair.KeyspaceRanges;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.ring.Generation;
 import io.annulus.spi.ring.RingKeyspaces;
@@ -19,7 +18,6 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /**
  * Makes good what this node cannot read any more: it copies the range from the other owners, joins what is left of it here, and has the
@@ -39,18 +37,15 @@ final class Healer {
 
     private final Copier upkeep;
     private final List<RangeHealing> underway = new ArrayList<>();
-    /** Replaced by the event loop, read by any thread. */
-    private volatile List<KeyspaceRange> unreadable = List.of();
-
-    /** Like the unreadable ranges, these outlast their healings, which the vote on a loss restarts. */
-    private List<KeyspaceRange> givenUp = List.of();
+    private final UnreadableRanges unreadable;
 
     private String alone = "";
     private long healed;
     private Optional<QuarantineEnd> lifting = Optional.empty();
     private Cancellable timer = () -> {};
 
-    Healer(Copier upkeep, ServedKeyspaces served, KnownShares shares) {
+    Healer(Copier upkeep, ServedKeyspaces served, KnownShares shares, UnreadableRanges unreadable) {
+        this.unreadable = unreadable;
         this.environment = upkeep.environment();
         this.served = served;
         this.shares = shares;
@@ -82,28 +77,6 @@ final class Healer {
                 .orElse(alone);
     }
 
-    /** The ranges that no owner can read. Any thread. */
-    List<KeyspaceRange> unreadable() {
-        return unreadable;
-    }
-
-    /** Lets some of those ranges be served with what is left of them. A restart before that lists them again. */
-    void giveUp(List<KeyspaceRange> listed) {
-        givenUp = stillCorrupt(Stream.concat(givenUp.stream(), listed.stream()));
-        listUnreadable();
-    }
-
-    /** Any thread. */
-    Optional<String> unreadableProblem() {
-        List<KeyspaceRange> ranges = unreadable;
-        return ranges.stream()
-                .findFirst()
-                .map(first -> "Ranges are corrupt on all their owners: " + first
-                        + (ranges.size() > 1 ? ", and " + (ranges.size() - 1) + " more" : "")
-                        + ". Their reads fail, and they hold up topology changes. List them with kv:repair --doubts."
-                        + " Restore a snapshot, or keep only their readable records with kv:repair --accept-loss.");
-    }
-
     private void look() {
         timer = environment.atNextTick(LOOK_NANOS, this::look);
         alone = "";
@@ -111,7 +84,7 @@ final class Healer {
         List<QuarantinedRange> damaged = environment.integrity().quarantined();
         Optional<Ring> usable = environment.usableRing();
         if (damaged.isEmpty() && underway.isEmpty() || usable.isEmpty()) {
-            listUnreadable();
+            unreadable.follow(underway);
             return;
         }
         Ring ring = usable.get();
@@ -146,28 +119,7 @@ final class Healer {
                     .ifPresent(this::drop);
         }
         goOn();
-        listUnreadable();
-    }
-
-    private void listUnreadable() {
-        givenUp = stillCorrupt(givenUp.stream());
-        underway.stream()
-                .filter(healing -> healing.unreadable().filter(this::isGivenUp).isPresent())
-                .forEach(RangeHealing::giveUp);
-        unreadable = stillCorrupt(
-                Stream.concat(unreadable.stream(), underway.stream().flatMap(healing -> healing.unreadable().stream()))
-                        .filter(range -> !isGivenUp(range))
-                        .distinct()
-                        .limit(MOST_RANGES));
-    }
-
-    private boolean isGivenUp(KeyspaceRange range) {
-        return givenUp.stream().anyMatch(accepted -> accepted.contains(range));
-    }
-
-    private List<KeyspaceRange> stillCorrupt(Stream<KeyspaceRange> ranges) {
-        return KeyspaceRanges.merged(ranges.flatMap(range -> environment.corruptWithin(range).stream())
-                .toList());
+        unreadable.follow(underway);
     }
 
     /** Those that get a turn go to the back, so that ranges which fail again and again starve no other. */
@@ -189,7 +141,7 @@ final class Healer {
             Optional<RangeCopy> damaged = part(share, range.from(), range.to());
             if (damaged.isPresent() && share.sources().isEmpty()) {
                 alone = "Keyspace '" + keyspace.name()
-                        + "' is corrupt on this node and has no other replica. Restore a snapshot, or give the range up with kv:repair --accept-loss. Cause: "
+                        + "' is corrupt on this node and has no other replica. Restore a snapshot, or give the range up with kv:repair --give-up-unreadable. Cause: "
                         + range.cause();
             }
             // Ranges without another replica leave room for the others.

@@ -7,6 +7,7 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
+import io.annulus.spi.consensus.AcceptedLosses;
 import io.annulus.spi.consensus.ForeignHolders;
 import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LostArcs;
@@ -77,7 +78,27 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
                     + " kv:repair --doubts, and retry.");
         }
         List<KeyspaceRange> all = Stream.concat(lost.stream(), corrupt.stream()).toList();
-        return DoubtDesk.withLoss(new LostArcs(ring.agreed()).withoutAny(), ring.epoch() + 1, all);
+        return withLoss(new LostArcs(ring.agreed()).withoutAny(), ring.epoch() + 1, all);
+    }
+
+    /** Has the ring record the loss of those ranges that may be linearizable, and returns all. */
+    void record(List<KeyspaceRange> ranges, Completion<List<KeyspaceRange>> completion) {
+        List<KeyspaceRange> decided = ranges.stream()
+                .filter(range -> mayBeLinearizable(range.keyspace()))
+                .toList();
+        if (decided.isEmpty()) {
+            completion.onResult(ranges);
+        } else {
+            environment
+                    .rings()
+                    .agree(
+                            ring -> withLoss(ring.agreed(), ring.epoch() + 1, decided),
+                            Completions.then(completion, ring -> completion.onResult(ranges)));
+        }
+    }
+
+    private static AgreedValues withLoss(AgreedValues agreed, long epoch, List<KeyspaceRange> ranges) {
+        return new LeaseBreaks(AcceptedLosses.with(agreed, epoch, ranges)).withBreak(epoch, ranges);
     }
 
     private List<KeyspaceRange> lost(AgreedValues agreed) {

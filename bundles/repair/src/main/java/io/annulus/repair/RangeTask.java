@@ -184,7 +184,8 @@ final class RangeTask {
         }
         return hasReadableCopy()
                 ? ""
-                : " No owner can read " + range + "; restore a snapshot, or give it up with kv:repair --accept-loss.";
+                : " No owner can read " + range
+                        + "; restore a snapshot, or give it up with kv:repair --give-up-unreadable.";
     }
 
     private int counted() {

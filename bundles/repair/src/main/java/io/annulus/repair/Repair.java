@@ -21,6 +21,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
+import io.annulus.spi.repair.UnreadableRequest;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.EnumSet;
@@ -39,6 +40,7 @@ public final class Repair implements Repairs {
     private final Asking asking;
     private final DoubtDesk doubts;
     private final LossDesk losses;
+    private final UnreadableRanges unreadable;
     private final HandoverHandler handovers;
     private final Cleaner cleaner;
     private final CopySource source;
@@ -72,12 +74,13 @@ public final class Repair implements Repairs {
         this.copier = new Copier(environment, asking, pacer, Copier.UPKEEP, 0);
         this.newOwner = new NewOwner(copier, served);
         this.trees = new HashTrees(copier, served, shares);
-        this.healer = new Healer(copier, served, shares);
         this.sums = new SumSource(environment, served, trees);
         this.scrubber = new Scrubber(environment, trees);
         this.auditor = new Auditor(copier, served, shares, trees);
-        this.doubts = new DoubtDesk(environment, asking.doubts(), served, healer);
+        this.doubts = new DoubtDesk(environment, asking.doubts(), served);
         this.losses = new LossDesk(environment, doubts);
+        this.unreadable = new UnreadableRanges(losses);
+        this.healer = new Healer(copier, served, shares, unreadable);
         this.handovers = new HandoverHandler(copier, served);
         this.cleaner = new Cleaner(environment, asking.handovers(), served, missing, shares);
     }
@@ -98,6 +101,7 @@ public final class Repair implements Repairs {
                 Verb.SUMS_REPLY,
                 Verb.DOUBT_REQUEST,
                 Verb.DOUBT_REPLY,
+                Verb.UNREADABLE_REQUEST,
                 Verb.HANDOVER_REQUEST,
                 Verb.HANDOVER_REPLY);
         registrations.add(environment.messenger().listen(verbs, this::onMessage));
@@ -106,6 +110,7 @@ public final class Repair implements Repairs {
         registrations.add(environment.rings().listen(state -> handovers.dropOutdated()));
         registrations.add(environment.runtime().problems().add(this::problems));
         registrations.add(environment.runtime().problems().add(losses::problems));
+        registrations.add(environment.runtime().problems().add(unreadable::problems));
         registrations.add(environment.runtime().problems().add(missing::problems));
         registrations.add(environment.runtime().problems().add(missingCopies::problems));
         newOwner.onRing(environment.rings().state());
@@ -177,6 +182,16 @@ public final class Repair implements Repairs {
     }
 
     @Override
+    public void unreadable(Completion<DoubtReport> completion) {
+        unreadable.askAll(false, completion);
+    }
+
+    @Override
+    public void giveUpUnreadable(Completion<DoubtReport> completion) {
+        unreadable.askAll(true, completion);
+    }
+
+    @Override
     public void confirmHoldersStopped(Completion<Long> completion) {
         losses.confirmHoldersStopped(completion);
     }
@@ -192,8 +207,7 @@ public final class Repair implements Repairs {
     /** Any thread. */
     List<Problem> problems() {
         return Stream.concat(
-                        Stream.concat(environment.doubts().problem().stream(), healer.unreadableProblem().stream())
-                                .map(text -> Problem.degraded("doubt", text)),
+                        environment.doubts().problem().stream().map(text -> Problem.degraded("doubt", text)),
                         Stream.of(auditor.problem())
                                 .filter(text -> !text.isEmpty())
                                 .map(text -> Problem.degraded("repair", text)))
@@ -219,6 +233,8 @@ public final class Repair implements Repairs {
             asking.sums().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof DoubtRequest request) {
             doubts.onRequest(from, request);
+        } else if (message instanceof UnreadableRequest request) {
+            unreadable.answer(request, reply -> environment.messenger().send(from.endpoint(), reply));
         } else if (message instanceof DoubtReply reply) {
             asking.doubts().answer(from.node(), reply.requestId(), reply);
         } else if (message instanceof HandoverRequest request) {

@@ -14,18 +14,34 @@ final class DoubtLines {
     private DoubtLines() {}
 
     static List<String> of(DoubtReport report, boolean accepted) {
-        List<String> lines = new ArrayList<>();
-        report.ranges().forEach((node, ranges) -> ranges.forEach(range -> lines.add(node + "  " + range)));
+        List<String> lines = rangesOf(report);
         if (lines.isEmpty()) {
             lines.add("No range is in doubt on the " + report.ranges().size() + " nodes that answered.");
         } else if (accepted) {
             lines.add("Accepted. Receipts in these ranges claim overlap again.");
-            lines.add("Corrupt ranges take a moment. Check kv:repair --doubts again in 15 s.");
         } else {
-            lines.add(
-                    "If a range is corrupt on all its owners (see kv:status), only its readable records can be kept.");
             lines.add("Acknowledged writes may be missing from these ranges. To accept that: kv:repair --accept-loss");
         }
+        return lines;
+    }
+
+    static List<String> ofUnreadable(DoubtReport report, boolean givenUp) {
+        List<String> lines = rangesOf(report);
+        if (lines.isEmpty()) {
+            lines.add("No range is known to be corrupt on all its owners, on the "
+                    + report.ranges().size() + " nodes that answered.");
+        } else if (givenUp) {
+            lines.add("Given up. These ranges will be served with the records that are left. Check kv:doctor in 15 s.");
+        } else {
+            lines.add(
+                    "Nothing was changed. If you give these ranges up, their corrupt keys become absent, or return to an earlier value, even a deleted one.");
+        }
+        return lines;
+    }
+
+    private static List<String> rangesOf(DoubtReport report) {
+        List<String> lines = new ArrayList<>();
+        report.ranges().forEach((node, ranges) -> ranges.forEach(range -> lines.add(node + "  " + range)));
         return lines;
     }
 

@@ -36,7 +36,10 @@ public final class RepairCommand extends NodeAction {
 
     private static final long LOOK_MILLIS = 500;
 
-    @Option(name = "--dry-run", description = "Only report the differences. With --accept-loss, only list the ranges.")
+    @Option(
+            name = "--dry-run",
+            description =
+                    "Only report the differences. With --accept-loss or --give-up-unreadable, only list the ranges.")
     boolean dryRun;
 
     @Option(name = "--timeout", description = "How long to wait. The repair continues after the timeout.")
@@ -57,8 +60,14 @@ public final class RepairCommand extends NodeAction {
     @Option(
             name = "--accept-loss",
             description =
-                    "Accept on all nodes that writes may be missing from the ranges in doubt, so that receipts claim overlap again and linearizable keyspaces serve them. A range that is corrupt on all its owners keeps only its readable records.")
+                    "Accept on all nodes that writes may be missing from the ranges in doubt, so that receipts claim overlap again and linearizable keyspaces serve them.")
     boolean acceptLoss;
+
+    @Option(
+            name = "--give-up-unreadable",
+            description =
+                    "Serve the ranges that are corrupt on all their owners with the records that are left. Their other keys become absent, or return to an earlier value, even a deleted one.")
+    boolean giveUpUnreadable;
 
     @Option(
             name = "--holders-stopped",
@@ -72,6 +81,10 @@ public final class RepairCommand extends NodeAction {
 
     @Override
     protected void run(Node node, PrintStream out) throws Exception {
+        if (giveUpUnreadable) {
+            giveUpUnreadable(node, out);
+            return;
+        }
         if (holdersStopped) {
             confirmHoldersStopped(node, out);
             return;
@@ -136,6 +149,27 @@ public final class RepairCommand extends NodeAction {
         if (!report.unanswered().isEmpty()) {
             throw new CommandException("No answer from " + report.unanswered()
                     + ", which may have ranges in doubt. Run the command again when they are up.");
+        }
+    }
+
+    private void giveUpUnreadable(Node node, PrintStream out) throws CommandException, InterruptedException {
+        if (doubts || acceptLoss || status || stop || holdersStopped) {
+            throw new CommandException(
+                    "--give-up-unreadable can be combined only with --dry-run and --json. Nothing was changed.");
+        }
+        Repairs repairs = node.await(Repairs.class);
+        DoubtReport report = Answers.await(
+                Answers.<DoubtReport>on(node.loop(), dryRun ? repairs::unreadable : repairs::giveUpUnreadable),
+                VOTE_MILLIS);
+        if (json) {
+            out.println(Json.of(DoubtLines.fields(report, !dryRun)));
+        } else {
+            DoubtLines.ofUnreadable(report, !dryRun).forEach(out::println);
+        }
+        if (!report.unanswered().isEmpty()) {
+            throw new CommandException(
+                    "No confirmation from " + report.unanswered()
+                            + ", which may have unreadable ranges. Run the command again when they and a majority of the voters are up.");
         }
     }
 

@@ -20,6 +20,7 @@ final class FakeRepairs implements Repairs {
     CleanupStatus cleanup = CleanupStatus.NONE;
     DoubtReport doubts = new DoubtReport(Map.of(), List.of());
     boolean accepted;
+    boolean givenUp;
 
     @Override
     public RepairStatus status() {
@@ -65,5 +66,16 @@ final class FakeRepairs implements Repairs {
     public void confirmHoldersStopped(Completion<Long> completion) {
         accepted = true;
         completion.onResult(7L);
+    }
+
+    @Override
+    public void unreadable(Completion<DoubtReport> completion) {
+        completion.onResult(doubts);
+    }
+
+    @Override
+    public void giveUpUnreadable(Completion<DoubtReport> completion) {
+        givenUp = true;
+        completion.onResult(doubts);
     }
 }

@@ -82,6 +82,25 @@ class RepairCommandsTest extends CommandFixture {
     }
 
     @Test
+    void unreadableRangesAreGivenUpOnlyByTheirOwnOption() throws Exception {
+        node.repairs.doubts = new DoubtReport(Map.of(new NodeId("n1"), List.of(RANGE)), List.of());
+        repair.giveUpUnreadable = true;
+        repair.acceptLoss = true;
+        assertThrows(CommandException.class, () -> repair.run(node.node(), out));
+        repair.acceptLoss = false;
+        repair.dryRun = true;
+        repair.run(node.node(), out);
+        assertTrue(printed().startsWith("n1  " + RANGE + "\nNothing was changed."), printed());
+        assertFalse(node.repairs.givenUp);
+
+        repair.dryRun = false;
+        repair.run(node.node(), out);
+
+        assertTrue(node.repairs.givenUp);
+        assertFalse(node.repairs.accepted);
+    }
+
+    @Test
     void anAcceptanceThatMissedANodeFailsTheCommand() {
         node.repairs.doubts = new DoubtReport(Map.of(new NodeId("n1"), List.of(RANGE)), List.of(new NodeId("n2")));
         repair.acceptLoss = true;

@@ -3,6 +3,7 @@ package io.annulus.itests.general;
 import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.admin.Problem;
+import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Completion;
@@ -11,7 +12,9 @@ import io.annulus.spi.consensus.LostArcs;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 
@@ -31,7 +34,10 @@ final class Decisions {
                     .map(Problem::kind)
                     .toList();
             if (kinds.contains("doubt")) {
-                acceptLoss(region, node);
+                acceptLoss(region, node, Repairs::acceptLoss, doubtsIn(region));
+            }
+            if (kinds.contains("unreadable")) {
+                giveUpUnreadable(region, node);
             }
             if (kinds.contains("leases")) {
                 confirmHoldersStopped(region, node);
@@ -44,23 +50,39 @@ final class Decisions {
         }
     }
 
-    private void acceptLoss(Region region, SimulatedAnnulus node) {
+    /** The operator lists the ranges first, because a command that fails may still have given them up. */
+    private void giveUpUnreadable(Region region, SimulatedAnnulus node) {
+        ask(node, "lists the unreadable ranges", Repairs::unreadable)
+                .map(report ->
+                        report.ranges().values().stream().flatMap(List::stream).toList())
+                .ifPresent(listed -> acceptLoss(region, node, Repairs::giveUpUnreadable, listed));
+    }
+
+    private <T> Optional<T> ask(SimulatedAnnulus node, String what, BiConsumer<Repairs, Completion<T>> request) {
+        return node.repairs()
+                .flatMap(repairs -> stage.command("OPERATOR " + what + " at " + node.node(), () -> {
+                    CompletableFuture<T> answer = new CompletableFuture<>();
+                    node.node()
+                            .run(() -> request.accept(
+                                    repairs, Completion.of(answer::complete, answer::completeExceptionally)));
+                    return answer;
+                }));
+    }
+
+    private void acceptLoss(
+            Region region,
+            SimulatedAnnulus node,
+            BiConsumer<Repairs, Completion<DoubtReport>> command,
+            List<KeyspaceRange> known) {
         if (region.losses == 0) {
             stage.violation("health", node.node() + " reports a range in doubt, but no data was lost");
         }
-        List<KeyspaceRange> ranges = new ArrayList<>(doubtsIn(region));
+        List<KeyspaceRange> ranges = new ArrayList<>(known);
         Predicate<Key> keys = key -> key.space() == Space.DECIDED
                 && ranges.stream().anyMatch(rangeOf(key)::overlaps)
                 && stage.upsets.since(0, region, key).anyMatch(Excuse.LOST_NODE::equals);
         region.change(Excuse.ACCEPTED_LOSS, keys, () -> {
-            node.repairs()
-                    .flatMap(repairs -> stage.command("OPERATOR accepts the loss at " + node.node(), () -> {
-                        CompletableFuture<DoubtReport> accepted = new CompletableFuture<>();
-                        node.node()
-                                .run(() -> repairs.acceptLoss(
-                                        Completion.of(accepted::complete, accepted::completeExceptionally)));
-                        return accepted;
-                    }))
+            ask(node, "accepts the loss", command)
                     .ifPresent(report -> report.ranges().values().forEach(ranges::addAll));
             stage.ledger.release(region, fact -> keys.test(fact.write().key));
         });
@@ -88,14 +110,7 @@ final class Decisions {
                 .allMatch(other -> other.serves() && Region.ringOf(other).hash() == ring.hash());
         if (isTrue
                 && new ForeignHolders(ring.agreed()).of(Space.DECIDED.keyspace).isPresent()) {
-            node.repairs()
-                    .ifPresent(repairs -> stage.command("OPERATOR confirms stopped holders at " + node.node(), () -> {
-                        CompletableFuture<Long> confirmed = new CompletableFuture<>();
-                        node.node()
-                                .run(() -> repairs.confirmHoldersStopped(
-                                        Completion.of(confirmed::complete, confirmed::completeExceptionally)));
-                        return confirmed;
-                    }));
+            ask(node, "confirms stopped holders", Repairs::confirmHoldersStopped);
         }
     }
 }

@@ -13,6 +13,8 @@ import io.annulus.api.admin.DoubtReport;
 import io.annulus.api.repair.Repairs;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.Token;
+import io.annulus.replication.TombstoneConfig;
+import io.annulus.rig.sim.RingSetup;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.spi.consensus.AcceptedLosses;
 import java.nio.charset.StandardCharsets;
@@ -38,7 +40,7 @@ class UnreadableRangesTest {
         ring.awaitAllUp();
         ring.commit(ring.joining(owners + 1));
 
-        acceptLoss(ring);
+        giveUp(ring);
 
         ring.awaitSettled();
         assertInstanceOf(ReadResult.Absent.class, ring.get(1, KEY, ReadOptions.quorum()));
@@ -54,7 +56,7 @@ class UnreadableRangesTest {
         ring.seconds(10);
         ring.all().forEach(node -> destroy(ring, node));
 
-        acceptLoss(ring);
+        giveUp(ring);
 
         assertTrue(AcceptedLosses.lastEpoch(ring.ring(1).agreed(), SimulatedRing.KEYSPACE) > 0);
         assertTrue(ring.put(2, KEY, "coffee", WriteOptions.defaults()).dot().sequence() > version);
@@ -69,7 +71,25 @@ class UnreadableRangesTest {
         ring.until("the handover", () -> !ring.holds(2, KEY.getBytes(StandardCharsets.UTF_8)));
         ring.node(2).die();
 
-        acceptLoss(ring);
+        giveUp(ring);
+
+        assertEquals("tea", ring.get(1, KEY));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aLeaveWaitsUntilTheLastOwnerHasRepairedItsCopy(int owners) {
+        SimulatedRing ring = withOldRecords(
+                SimulatedRing.of(owners).keyspaces(KeyspaceSettings.ofLinearizable(SimulatedRing.KEYSPACE, 3)));
+        ring.commit(ring.all()
+                .skip(1)
+                .mapToObj(node -> new RingChange.Leave(ring.id(node)))
+                .toArray(RingChange[]::new));
+        destroy(ring, 1);
+
+        ring.until("the leave", () -> ring.ring(1).members().size() == 1);
+        ring.all().skip(1).forEach(node -> ring.node(node).die());
+        ring.seconds(20);
 
         assertEquals("tea", ring.get(1, KEY));
     }
@@ -78,10 +98,21 @@ class UnreadableRangesTest {
     void anAcceptedLossCoversNoLaterCorruption() {
         SimulatedRing ring = started(1);
         destroy(ring, 1);
-        acceptLoss(ring);
+        giveUp(ring);
         ring.put(1, KEY, "coffee", WriteOptions.all());
 
         destroy(ring, 1);
+
+        assertUnreadable(ring);
+    }
+
+    @Test
+    void acceptingDoubtsGivesNothingUp() {
+        SimulatedRing ring = started(1);
+        destroy(ring, 1);
+        assertUnreadable(ring);
+
+        assertEquals(List.of(), ring.repairs(1, Repairs::acceptLoss).ranges().get(ring.id(1)));
 
         assertUnreadable(ring);
     }
@@ -95,7 +126,7 @@ class UnreadableRangesTest {
         ring.await(ring.annulus(1).truncate(SimulatedRing.KEYSPACE));
         ring.seconds(5);
 
-        assertEquals(List.of(), ring.problems(1, "doubt"));
+        assertEquals(List.of(), ring.problems(1, "unreadable"));
     }
 
     private static SimulatedRing started(int owners) {
@@ -104,6 +135,14 @@ class UnreadableRangesTest {
         ring.put(1, KEY, "tea", WriteOptions.all());
         ring.put(1, "other", "salt", WriteOptions.all());
         ring.seconds(10);
+        return ring;
+    }
+
+    private static SimulatedRing withOldRecords(RingSetup setup) {
+        SimulatedRing ring =
+                setup.tombstones(new TombstoneConfig(60_000, 8_000, 10_000)).start();
+        ring.put(1, KEY, "tea", WriteOptions.defaults());
+        ring.seconds(60);
         return ring;
     }
 
@@ -116,15 +155,15 @@ class UnreadableRangesTest {
     private static void assertUnreadable(SimulatedRing ring) {
         ring.seconds(20);
         assertThrows(CompletionException.class, () -> ring.get(1, KEY));
-        assertTrue(ring.problems(1, "doubt").toString().contains("kv:repair --accept-loss"));
+        assertTrue(ring.problems(1, "unreadable").toString().contains("kv:repair --give-up-unreadable"));
     }
 
-    private static void acceptLoss(SimulatedRing ring) {
+    private static void giveUp(SimulatedRing ring) {
         assertUnreadable(ring);
-        DoubtReport listed = ring.repairs(1, Repairs::doubts);
+        DoubtReport listed = ring.repairs(1, Repairs::unreadable);
         assertEquals(1, listed.ranges().get(ring.id(1)).size());
-        assertEquals(listed, ring.repairs(1, Repairs::acceptLoss));
+        assertEquals(listed, ring.repairs(1, Repairs::giveUpUnreadable));
         ring.seconds(15);
-        assertEquals(List.of(), ring.problems(1, "doubt"));
+        assertEquals(List.of(), ring.problems(1, "unreadable"));
     }
 }
