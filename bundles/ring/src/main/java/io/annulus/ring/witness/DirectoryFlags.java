@@ -1,15 +1,17 @@
 package io.annulus.ring.witness;
 
 import io.annulus.api.storage.SystemStore;
+import java.nio.ByteBuffer;
 import java.util.EnumMap;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalLong;
 
-/** What a directory remembers about restores and copies. Each flag is a system value: the byte 1, or else empty. Owned by the event loop. */
+/** What a directory remembers about restores and copies. Each flag is a system value: the byte 1, perhaps followed by an i64 detail (big endian), or else empty. Owned by the event loop. */
 final class DirectoryFlags {
 
     enum Flag {
-        /** It was restored with all nodes, and its ring does not record that yet. */
+        /** It was restored with all nodes, and its ring does not record that yet. The detail is {@link RingFacts#lastRestoredEpoch} of the restored ring. */
         RESTORE_PENDING("restore-pending"),
         /** The others were restored without it, and it may still hold hints from before. */
         RESTORE_MISSED("restore-missed"),
@@ -25,27 +27,57 @@ final class DirectoryFlags {
         }
     }
 
-    private final Map<Flag, DurableValue<Boolean>> values = new EnumMap<>(Flag.class);
+    private record State(boolean isSet, OptionalLong detail) {
+        static State decode(byte[] bytes) {
+            return new State(
+                    bytes.length > 0,
+                    bytes.length > Long.BYTES
+                            ? OptionalLong.of(ByteBuffer.wrap(bytes).getLong(1))
+                            : OptionalLong.empty());
+        }
+
+        byte[] encode() {
+            if (detail.isEmpty()) {
+                return isSet ? new byte[] {1} : new byte[0];
+            }
+            return ByteBuffer.allocate(1 + Long.BYTES)
+                    .put((byte) 1)
+                    .putLong(detail.getAsLong())
+                    .array();
+        }
+    }
+
+    private final Map<Flag, DurableValue<State>> values = new EnumMap<>(Flag.class);
 
     DirectoryFlags(SystemStore store, Runnable afterWrite) {
         for (Flag flag : Flag.values()) {
             values.put(
                     flag,
                     new DurableValue<>(
-                            store.read(flag.stored)
-                                    .filter(bytes -> bytes.length > 0)
-                                    .isPresent(),
-                            (value, done) -> store.write(flag.stored, value ? new byte[] {1} : new byte[0], done),
+                            State.decode(store.read(flag.stored).orElse(new byte[0])),
+                            (value, done) -> store.write(flag.stored, value.encode(), done),
                             afterWrite));
         }
     }
 
     boolean has(Flag flag) {
-        return values.get(flag).current();
+        return values.get(flag).current().isSet();
+    }
+
+    OptionalLong detail(Flag flag) {
+        return values.get(flag).current().detail();
     }
 
     void set(Flag flag, boolean value) {
-        if (has(flag) != value) {
+        set(flag, new State(value, OptionalLong.empty()));
+    }
+
+    void setWith(Flag flag, long detail) {
+        set(flag, new State(true, OptionalLong.of(detail)));
+    }
+
+    private void set(Flag flag, State value) {
+        if (!values.get(flag).current().equals(value)) {
             values.get(flag).set(value);
             // No retry is scheduled for a flag that was changed back after a failed write.
             values.get(flag).write();
@@ -58,7 +90,7 @@ final class DirectoryFlags {
 
     /** Why a flag that is still to be stored could not be. */
     Optional<String> failure() {
-        for (DurableValue<Boolean> value : values.values()) {
+        for (DurableValue<State> value : values.values()) {
             if (!value.isSynced() && value.failure().isPresent()) {
                 return value.failure();
             }

@@ -142,8 +142,14 @@ public final class DirectoryGuard implements DirectoryCheck {
         if (!hadRing || provenance != Provenance.SETTLED) {
             suspectClone();
         }
-        if (provenance == Provenance.DECLARED_LATEST || provenance == Provenance.COPIED) {
-            flags.set(Flag.RESTORE_PENDING, lineage.current().restoredWithAll() && first.hasMarks());
+        boolean isCopy = provenance == Provenance.DECLARED_LATEST || provenance == Provenance.COPIED;
+        // A crash may come between storing the ring that records the restore and clearing the flag.
+        boolean isRecorded =
+                flags.detail(Flag.RESTORE_PENDING).stream().anyMatch(epoch -> epoch != first.lastRestoredEpoch());
+        if (isCopy && lineage.current().restoredWithAll() && first.hasMarks()) {
+            flags.setWith(Flag.RESTORE_PENDING, first.lastRestoredEpoch());
+        } else if (isCopy || isRecorded) {
+            endRestore();
         }
         if (provenance == Provenance.DECLARED_LATEST) {
             flags.set(Flag.RING_DISCARDED, false);

@@ -13,6 +13,7 @@ import io.annulus.api.message.Verb;
 import io.annulus.api.ring.RingChange;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
+import io.annulus.api.storage.SystemStore;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
@@ -136,11 +137,29 @@ class LateJoinerTest {
         assertEquals(Standing.CONFLICT, nodes.standing(1));
         assertTrue(nodes.explanation(1).contains("n4 holds a later ring"));
         assertArrayEquals(
-                new byte[] {1},
+                new byte[] {1, 0, 0, 0, 0, 0, 0, 0, 0},
                 nodes.node(1).storage().system().read("restore-pending").orElseThrow());
 
         nodes.deliverAll();
         assertRefused(4);
+    }
+
+    @Test
+    void aRestoreIsRecordedOnceAlthoughACrashHasLeftItsFlag() {
+        nodes.drop(Verb.RING_VOTE_REQUEST);
+        restore();
+        nodes.seconds(2);
+        SystemStore system = nodes.node(1).storage().system();
+        byte[] pending = system.read("restore-pending").orElseThrow();
+        nodes.deliverAll();
+        nodes.seconds(30);
+        long epoch = nodes.ring(1).epoch();
+
+        nodes.<String>call(1, done -> system.write("restore-pending", pending, done));
+        nodes.powerCycle(1);
+        nodes.seconds(30);
+
+        assertEquals(epoch, nodes.ring(1).epoch());
     }
 
     @Test
