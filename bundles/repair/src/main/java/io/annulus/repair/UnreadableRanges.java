@@ -12,9 +12,12 @@ import io.annulus.spi.repair.UnreadableRequest;
 import java.util.List;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The ranges of this node that no owner can read, and the operator's decision on them. A restart lists them again. Owned by the event loop. */
 final class UnreadableRanges {
+    private static final Logger LOG = LoggerFactory.getLogger(UnreadableRanges.class);
     private static final int MOST_RANGES = 256;
 
     private final RepairEnvironment environment;
@@ -62,6 +65,8 @@ final class UnreadableRanges {
                         ranges -> {
                             givenUp = stillCorrupt(Stream.concat(givenUp.stream(), ranges.stream()));
                             follow(List.of());
+                            ranges.forEach(
+                                    range -> LOG.warn("An operator has given up the unreadable records of {}.", range));
                             receiver.accept(new DoubtReply(id, ReplicaStatus.DONE, ranges));
                         },
                         failure -> receiver.accept(new DoubtReply(id, ReplicaStatus.FAILED, List.of()))));
@@ -78,7 +83,7 @@ final class UnreadableRanges {
                                 "Ranges are corrupt on all their owners: " + first
                                         + (ranges.size() > 1 ? ", and " + (ranges.size() - 1) + " more" : "")
                                         + ". Their reads fail, and they hold up topology changes."
-                                        + " Restore a snapshot, or keep only their readable records with kv:repair --give-up-unreadable."))
+                                        + " Restore a snapshot or a backup, or keep only their readable records with kv:repair --give-up-unreadable."))
                 .toList();
     }
 

@@ -31,7 +31,8 @@ final class DoubtLines {
             lines.add("No range is known to be corrupt on all its owners, on the "
                     + report.ranges().size() + " nodes that answered.");
         } else if (givenUp) {
-            lines.add("Given up. These ranges will be served with the records that are left. Check kv:doctor in 15 s.");
+            lines.add(
+                    "Given up. These ranges will be served with the records that are left. Keep the nodes running, and check kv:doctor in 15 s.");
         } else {
             lines.add(
                     "Nothing was changed. If you give these ranges up, their corrupt keys become absent, or return to an earlier value, even a deleted one.");

@@ -105,7 +105,7 @@ final class DiskChecks {
                 ? Stream.empty()
                 : Fault.warning(
                         "corrupt ranges in quarantine: " + patient.damagedRanges(),
-                        "Other replicas serve these ranges until they are repaired. A disk that has corrupted data is likely to do so again.",
+                        "Sound replicas, if there are any, serve these ranges until they are repaired. A disk that has corrupted data is likely to do so again.",
                         "Run kv:scrub to repair them now, then check the disk with smartctl -a.");
     }
 }

@@ -98,7 +98,8 @@ final class Gaps {
         return switch (cause) {
             case BackupGap.STAND_INS ->
                 "It may lack sloppy writes to " + keyspaces + " that only nodes " + nodes + " have.";
-            case BackupGap.IN_DOUBT -> where + ", because of doubt or corruption; see kv:repair --doubts.";
+            case BackupGap.IN_DOUBT ->
+                where + ", because of doubt or corruption; see kv:repair --doubts and kv:doctor.";
             default -> where + ", because nodes " + nodes + " did not answer for them.";
         };
     }
