@@ -77,7 +77,10 @@ final class RestoreVote {
         start(agreement);
         boolean isVoter = formation.ring().orElseThrow().voters().stream()
                 .anyMatch(voter -> voter.node().equals(membership.self().node()));
-        if (isProposing || formation.directoryCheck().isChecking() || !isVoter && ++looks < VOTERS_FIRST) {
+        if (isProposing
+                || formation.directoryCheck().isChecking()
+                || formation.directoryCheck().wouldRestoreAgain()
+                || !isVoter && ++looks < VOTERS_FIRST) {
             return;
         }
         agreement.take(this::step, proposal());

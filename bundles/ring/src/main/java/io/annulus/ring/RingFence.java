@@ -173,11 +173,15 @@ final class RingFence {
     /**
      * A node that owns nothing may follow a restore in which it had no part, but without its hints. A restored one must have the arcs that it owns.
      *
-     * @return false while the ring in use is the only durable evidence that it lacks some; gossip brings the next ring again
+     * @return false while the ring in use is the only durable evidence that it lacks some, or a crash would have the restore recorded twice;
+     *     gossip brings the next ring again
      */
     boolean prepareFor(EvenRing next, EvenRing used) {
         NodeId self = membership.self().node();
         if (directory.isRestorePending()) {
+            if (Restores.differ(next.value(), used.value()) && directory.wouldRestoreAgain()) {
+                return false;
+            }
             restored = restored.or(() -> Optional.of(used));
             if (owns(next.value(), directory.storeId()) && MissedGains.exist(self, restored.get(), next)) {
                 lacksArcs = true;

@@ -328,6 +328,11 @@ public final class DirectoryGuard implements DirectoryCheck {
         runAs(runtime.random().nextLong(), Provenance.SETTLED);
     }
 
+    /** Whether a start after a crash would take the directory for one that was just restored with all nodes. */
+    public boolean wouldRestoreAgain() {
+        return lineage.synced().restoredWithAll();
+    }
+
     public boolean isIdStored() {
         return lineage.synced().storeId() == storeId();
     }

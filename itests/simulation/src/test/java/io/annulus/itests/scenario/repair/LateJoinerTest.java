@@ -15,6 +15,7 @@ import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.rig.sim.SimulatedRing;
+import io.annulus.simulator.DiskSettings;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
 import java.time.Duration;
@@ -160,6 +161,25 @@ class LateJoinerTest {
         nodes.seconds(30);
 
         assertEquals(epoch, nodes.ring(1).epoch());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {900, 2_500, 9_000})
+    void aRestoreIsRecordedOnceAlthoughASlowNodeCrashesAfterTheVote(int syncMillis) {
+        long syncNanos = syncMillis * 1_000_000L;
+        nodes.restoreAll();
+        nodes.node(1)
+                .store()
+                .set(new DiskSettings(0, syncNanos, DiskSettings.FAST.maxReadNanos(), DiskSettings.FAST.maxWaiting()));
+        nodes.until(() -> nodes.nodes().get(0).serves()
+                && !nodes.ring(1).agreed().under("restored/").isEmpty());
+
+        nodes.node(1).store().set(DiskSettings.FAST);
+        nodes.powerCycle(1);
+        nodes.seconds(30);
+
+        assertEquals(1, nodes.ring(1).agreed().under("restored/").size());
+        assertEquals(Standing.OWNER, nodes.standing(1));
     }
 
     @Test
