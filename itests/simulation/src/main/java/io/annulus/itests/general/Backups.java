@@ -5,6 +5,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.repair.SnapshotWait;
 import io.annulus.testkit.wiring.SimulatedAnnulus;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -18,6 +19,8 @@ final class Backups {
 
     /** @param tick when the first snapshot was taken */
     private record Backup(long tick, boolean isHome, Map<SimulatedAnnulus, Runnable> snapshots, List<Ring> rings) {}
+
+    private static final int LOOKS_AFTER_RESTORE = 300;
 
     private final Stage stage;
     private final NodeWork nodes;
@@ -116,5 +119,18 @@ final class Backups {
         nodes.bringBack(region);
         stage.pause(0, 2_000);
         snapshots.keySet().stream().filter(node -> !node.node().isRunning()).forEach(node -> nodes.start(region, node));
+        readStandings(region, LOOKS_AFTER_RESTORE);
+    }
+
+    /** The operator reads each node's status after a restore. */
+    private void readStandings(Region region, int looksLeft) {
+        region.serving()
+                .filter(node ->
+                        node.annulus().orElseThrow().ring().explanation().contains("its snapshot lacks"))
+                .forEach(node -> region.lackingArcs.put(
+                        node, node.node().storage().identity().storeId()));
+        if (looksLeft > 0) {
+            stage.world.after(Duration.ofMillis(100), () -> readStandings(region, looksLeft - 1));
+        }
     }
 }

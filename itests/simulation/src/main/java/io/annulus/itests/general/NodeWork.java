@@ -268,10 +268,10 @@ final class NodeWork {
         }
     }
 
-    /** What the problems of three kinds of node advise, which cannot find their place by themselves. */
+    /** What problems and runbooks advise for nodes that cannot find their place by themselves. */
     void rescue(Region region) {
         for (SimulatedAnnulus node : region.present().toList()) {
-            if (waitsForLostWitness(region, node) || isSoleCopy(node)) {
+            if (waitsForLostWitness(region, node) || isSoleCopy(node) || lacksArcsAndBlocksVotes(region, node)) {
                 stage.note("OPERATOR declares the directory of " + node.node() + " the latest");
                 node.node().stop();
                 node.node().store().declareLatest();
@@ -291,6 +291,17 @@ final class NodeWork {
                 && node.annulus().orElseThrow().diagnose().stream()
                         .anyMatch(problem -> problem.kind().equals(Problem.STANDING)
                                 && problem.message().contains(region.lastLost));
+    }
+
+    /** The restore runbook accepts the gaps of a snapshot if too few voters remain to rebuild its node. No loss is excused. */
+    private static boolean lacksArcsAndBlocksVotes(Region region, SimulatedAnnulus node) {
+        return region.lackingArcs.containsKey(node)
+                && node.annulus().stream()
+                        .filter(annulus -> annulus.ring().standing() == RingState.Standing.AMNESIAC)
+                        .flatMap(annulus -> annulus.diagnose().stream())
+                        .anyMatch(problem -> problem.message().contains("restore the data directories of"))
+                && region.lackingArcs.remove(
+                        node, node.node().storage().identity().storeId());
     }
 
     private static boolean isSoleCopy(SimulatedAnnulus node) {

@@ -65,6 +65,9 @@ final class Region {
     /** The keyspaces without whose files the operator has last started a node. */
     final Map<SimulatedAnnulus, List<Space>> missingFiles = new HashMap<>();
 
+    /** The nodes that have reported arcs which their snapshot lacks, with the store id that they then took. */
+    final Map<SimulatedAnnulus, Long> lackingArcs = new HashMap<>();
+
     /** The nodes that the operator has tried to add, once for each attempt. */
     final List<NodeId> invited = new ArrayList<>();
 
