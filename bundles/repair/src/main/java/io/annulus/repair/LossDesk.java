@@ -55,10 +55,7 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
     }
 
     private void accept(DoubtReport own, Completion<DoubtReport> completion) {
-        List<KeyspaceRange> corrupt = own.ranges().values().stream()
-                .flatMap(List::stream)
-                .filter(range -> mayBeLinearizable(range.keyspace()))
-                .toList();
+        List<KeyspaceRange> corrupt = decided(own.ranges().values().stream().flatMap(List::stream));
         List<KeyspaceRange> lost = lost(environment.agreed());
         Runnable onNodes = () ->
                 nodes.askAll(true, Completions.then(completion, accepted -> completion.onResult(with(accepted, lost))));
@@ -83,9 +80,7 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
 
     /** Has the ring record the loss of those ranges that may be linearizable, and returns all. */
     void record(List<KeyspaceRange> ranges, Completion<List<KeyspaceRange>> completion) {
-        List<KeyspaceRange> decided = ranges.stream()
-                .filter(range -> mayBeLinearizable(range.keyspace()))
-                .toList();
+        List<KeyspaceRange> decided = decided(ranges.stream());
         if (decided.isEmpty()) {
             completion.onResult(ranges);
         } else {
@@ -102,10 +97,12 @@ record LossDesk(RepairEnvironment environment, DoubtDesk nodes) {
     }
 
     private List<KeyspaceRange> lost(AgreedValues agreed) {
-        return new LostArcs(agreed)
-                .all().stream()
-                        .filter(range -> mayBeLinearizable(range.keyspace()))
-                        .toList();
+        return decided(new LostArcs(agreed).all().stream());
+    }
+
+    /** The ranges whose records may be decided by consensus. */
+    private List<KeyspaceRange> decided(Stream<KeyspaceRange> ranges) {
+        return ranges.filter(range -> mayBeLinearizable(range.keyspace())).toList();
     }
 
     /** A keyspace that neither the ring nor this node knows may be linearizable on others. */
