@@ -68,12 +68,6 @@ final class HintCounts {
         return total;
     }
 
-    /** Bytes of the hints of an owner. */
-    long bytesOf(NodeId owner) {
-        Owed owed = counts.get(owner);
-        return owed == null ? 0 : owed.bytes;
-    }
-
     /** For how long the oldest hint of an owner is kept, as far as is known since the node started; 0 when there is none. */
     long ageMillis(NodeId owner, long nowNanos, long startNanos) {
         Owed owed = counts.get(owner);

@@ -315,13 +315,6 @@ public final class HintStore {
         return (int) Math.max(1, Math.min(wanted, SCAN_BYTES / each));
     }
 
-    /** About how many bytes they have. */
-    int bytesOf(NodeId owner, int entries) {
-        long each = meanBytes(owner);
-        long owed = counted ? Math.max(1, counts.bytesOf(owner)) : Long.MAX_VALUE;
-        return (int) Math.min(Integer.MAX_VALUE, Math.min(owed, entries * each));
-    }
-
     private long meanBytes(NodeId owner) {
         long mean = counts.meanBytes(owner);
         return mean == 0 && !counted ? UNKNOWN_BYTES : Math.max(1, mean);
@@ -412,7 +405,7 @@ public final class HintStore {
         }));
     }
 
-    private static long bytesOf(Entry hint) {
+    static long bytesOf(Entry hint) {
         return hint.key().length + hint.record().length;
     }
 

@@ -75,23 +75,39 @@ final class HintSweep {
             return;
         }
         limit = store.entriesOf(owner, BATCH_BYTES);
-        transport.offer(owner, store.bytesOf(owner, limit), granted -> {
-            if (granted && !closed) {
-                take();
-            } else {
-                busy = false;
-            }
-        });
-    }
 
-    private void take() {
         if (after.isEmpty()) {
             beganNanos = store.appendedBefore(owner);
         }
-        store.take(owner, after, limit, Completion.of(this::deliver, cause -> {
-            store.replayEnded(owner, false);
-            busy = false;
-        }));
+        store.take(owner, after, limit, Completion.of(this::offer, cause -> giveBack()));
+    }
+
+    /** The owner is charged for the bytes that are offered, so the batch is read first. */
+    private void offer(List<Entry> entries) {
+        if (closed) {
+            giveBack();
+        } else if (entries.isEmpty()) {
+            deliver(entries);
+        } else {
+            long offeredNanos = time.nanos();
+            long bytes = entries.stream().mapToLong(HintStore::bytesOf).sum();
+            transport.offer(owner, (int) Math.min(Integer.MAX_VALUE, bytes), granted -> {
+                if (granted && !closed) {
+                    deliver(entries);
+                    return;
+                }
+                giveBack();
+                if (time.nanos() - offeredNanos > SILENCE_NANOS) {
+                    // The owner still has the offer in its queue, and a grant that nobody awaits is wasted.
+                    resume();
+                }
+            });
+        }
+    }
+
+    private void giveBack() {
+        store.replayEnded(owner, false);
+        busy = false;
     }
 
     private void deliver(List<Entry> entries) {

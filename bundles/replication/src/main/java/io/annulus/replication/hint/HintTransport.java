@@ -12,7 +12,7 @@ public interface HintTransport {
     /**
      * Asks whether an owner takes some hints now; it answers when it has time for them.
      *
-     * @param bytes about how much they have
+     * @param bytes their size
      * @param receiver told once; told false when there was no answer
      */
     void offer(NodeId owner, int bytes, Consumer<Boolean> receiver);

@@ -27,7 +27,7 @@ final class HintCensusTest extends HintFixture {
 
         assertEquals(new HintStatus(2, 2 * SMALL, Long.MAX_VALUE), store.status());
         assertEquals(Set.of(OWNER, OTHER), store.owners());
-        assertEquals(SMALL, store.bytesOf(OWNER, 1), "the bytes that the owner's throttle is charged");
+        assertEquals(10, store.entriesOf(OWNER, 10 * SMALL), "the mean size is known");
         assertInstanceOf(StorageFullException.class, keepFails(OWNER, "c", "1"));
 
         owners.up.addAll(Set.of(OWNER, OTHER));

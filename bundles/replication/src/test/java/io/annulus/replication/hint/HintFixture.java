@@ -84,6 +84,7 @@ abstract class HintFixture {
         final List<Consumer<Boolean>> held = new ArrayList<>();
         final List<Consumer<Boolean>> offers = new ArrayList<>();
         int grants = Integer.MAX_VALUE;
+        long offeredBytes;
         boolean hold;
         boolean refuses;
 
@@ -94,6 +95,7 @@ abstract class HintFixture {
 
         @Override
         public void offer(NodeId owner, int bytes, Consumer<Boolean> receiver) {
+            offeredBytes += bytes;
             if (grants > 0) {
                 grants--;
                 receiver.accept(true);

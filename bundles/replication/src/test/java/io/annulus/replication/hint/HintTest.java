@@ -185,6 +185,42 @@ final class HintTest extends HintFixture {
     }
 
     @Test
+    void anOfferNamesTheBytesOfItsOwnBatch() {
+        start();
+        for (int i = 0; i < 8; i++) {
+            keep(OWNER, "key" + i, LARGE);
+        }
+        long bytes = store.status().bytes();
+        owners.up.add(OWNER);
+        owners.hold = true;
+        run(2_000);
+        for (int i = 0; i < 8; i++) {
+            keep(OWNER, "key" + i, LARGE);
+        }
+
+        owners.hold = false;
+        node.run(owners::release);
+        run(5_000);
+
+        assertEquals(16, owners.delivered.size());
+        assertEquals(2 * bytes, owners.offeredBytes);
+    }
+
+    @Test
+    void anOfferThatTimesOutIsRenewedAtOnce() {
+        start();
+        keep(OWNER, "a", "1");
+        owners.up.add(OWNER);
+        owners.grants = 0;
+        run(6_100);
+
+        node.run(() -> owners.offers.remove(0).accept(false));
+        run(100);
+
+        assertEquals(1, owners.offers.size());
+    }
+
+    @Test
     void ageIsThatOfTheOldestThatWasNotDelivered() {
         start();
         run(2_000);
