@@ -304,7 +304,8 @@ final class RequestPath {
     }
 
     StaleRecords newStaleRecords() {
-        return new Leftovers(node, environment.storage(), environment.versioning(), local, age, handoff);
+        return new Leftovers(
+                node, environment.storage(), environment.versioning(), local, age, handoff, composer::beforeRemoving);
     }
 
     void start() {

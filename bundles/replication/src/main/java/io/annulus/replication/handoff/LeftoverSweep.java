@@ -145,12 +145,16 @@ final class LeftoverSweep implements StaleRecords.Sweep {
         if (isCancelled || safe.isPresent() && Arrays.equals(safe.get(), entry.record())) {
             step.onResult(entry);
         } else if (safe.isEmpty()) {
+            stale.beforeRemoving(keyspace, entry);
             local.removeUnchanged(keyspace, entry, ending(entry, step));
         } else {
             stale.check()
                     .reduction(entry.record(), safe.get())
                     .ifPresentOrElse(
-                            change -> local.rewrite(keyspace, entry, change, ending(entry, step)),
+                            change -> {
+                                stale.beforeRemoving(keyspace, entry);
+                                local.rewrite(keyspace, entry, change, ending(entry, step));
+                            },
                             () -> keyspace.table()
                                     .append(
                                             entry.token(),

@@ -26,6 +26,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
 /** Judges the records in this node's tables for which no purge has waited. Owned by the event loop. */
@@ -44,20 +45,28 @@ public final class Leftovers implements StaleRecords {
     private final LocalReplica local;
     private final DirectoryAge age;
     private final HintDelivery delivery;
+    private final BiConsumer<KeyspaceState, Entry> beforeRemoval;
 
+    /** @param beforeRemoval told of a record before a sweep takes its held versions out of the table */
     public Leftovers(
             NodeContext node,
             StorageEngine storage,
             RecordFormat versioning,
             LocalReplica local,
             DirectoryAge age,
-            HintedHandoff handoff) {
+            HintedHandoff handoff,
+            BiConsumer<KeyspaceState, Entry> beforeRemoval) {
         this.node = node;
         this.storage = storage;
         this.versioning = versioning;
         this.local = local;
         this.age = age;
         this.delivery = handoff.delivery();
+        this.beforeRemoval = beforeRemoval;
+    }
+
+    void beforeRemoving(KeyspaceState keyspace, Entry entry) {
+        beforeRemoval.accept(keyspace, entry);
     }
 
     @Override

@@ -7,6 +7,8 @@ import io.annulus.api.LimitExceededException;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.WriteId;
 import io.annulus.api.ring.RingState;
+import io.annulus.api.ring.Token;
+import io.annulus.api.storage.Entry;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.api.version.Dot;
 import io.annulus.api.version.DotSupply;
@@ -24,6 +26,7 @@ import io.annulus.replication.fence.Fence;
 import io.annulus.spi.version.RecordFormat;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.stream.LongStream;
 
 /**
  * Gives a write its dot and timestamp and encodes its record. Owned by the event loop.
@@ -130,9 +133,7 @@ public final class RecordComposer {
             Optional<byte[]> latest,
             Placement placement,
             boolean inDoubt) {
-        long period = periods.numberOf(keyspace.settings(), command.token(), placement.replicas());
-        long originBits =
-                period * OWNER_SINCE ^ keyspace.generation().epoch() * GENERATION ^ (inDoubt ? DOUBT_ORIGIN : 0);
+        long originBits = ownerBits(keyspace, command.token(), placement) ^ (inDoubt ? DOUBT_ORIGIN : 0);
         if (command.isDelta()) {
             Stamp stamp = stamp(keyspace, command, derived(command, dot, originBits));
             Composed delta = DeltaWrites.compose(versioning, keyspace, command, stamp, latest);
@@ -146,6 +147,30 @@ public final class RecordComposer {
                 stamp -> command.writeId().isPresent()
                         ? joinWithId(command, latest, stamp)
                         : versioning.update(latest, replaced(command, latest), stamp, command.value()));
+    }
+
+    private long ownerBits(KeyspaceState keyspace, Token token, Placement placement) {
+        long period = periods.numberOf(keyspace.settings(), token, placement.replicas());
+        return period * OWNER_SINCE ^ keyspace.generation().epoch() * GENERATION;
+    }
+
+    /** Call this before versions that nothing has replaced are taken out of the table. Later writes must not claim to cover them. */
+    public void beforeRemoving(KeyspaceState keyspace, Entry entry) {
+        if (keyspace.settings().kind() == KeyspaceKind.CAUSAL && mayHaveCurrentOrigin(keyspace, entry)) {
+            abandonOrigin();
+        }
+    }
+
+    private boolean mayHaveCurrentOrigin(KeyspaceState keyspace, Entry entry) {
+        Optional<Placement> placement = node.ring().placeAgain(keyspace, entry.token());
+        Optional<Dot> dot = dots.next();
+        if (placement.isEmpty() || dot.isEmpty()) {
+            return true;
+        }
+        long own = dot.get().origin() ^ ownerBits(keyspace, entry.token(), placement.get());
+        return LongStream.of(own, own ^ DOUBT_ORIGIN)
+                .anyMatch(origin -> versioning.hasSeen(entry.record(), new Dot(origin, 1))
+                        || versioning.looseDots(entry.record(), origin) > 0);
     }
 
     private byte[] replaced(PutCommand command, Optional<byte[]> latest) {

@@ -171,6 +171,38 @@ class StaleHoldersTest {
         assertEquals(20, store.annulus(X).heldHints().records());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLaterWriteOfTheHolderDoesNotReplaceItsOwnHeldWrite(boolean hasYoungSibling) {
+        start(Mode.CAUSAL, 3);
+        byte[] key = KEYS.stream()
+                .filter(each -> store.owners(each).get(0) == X)
+                .findFirst()
+                .orElseThrow();
+        store.node(X).store().backUp();
+        store.node(X).crash();
+        assertTrue(store.node(X).restore());
+        store.restart(X);
+        store.until(() -> standing() == Standing.AMNESIAC);
+        store.drop(Verb.COPY_REQUEST, Verb.JOURNAL_OFFER);
+        store.await(store.keyspace(X).firstOwners(1).put(key, bytes("held"), WriteOptions.acks(1)));
+        store.seconds(PERIODS.keepMillis() / 1_000);
+        if (hasYoungSibling) {
+            store.put(1, key, "young", WriteOptions.acks(3));
+        }
+        store.commit(store.readmitting(X));
+        store.until(() -> !stored(X, key).contains("held"));
+        store.seconds(2);
+
+        store.put(X, key, "later", WriteOptions.defaults());
+        store.deliverAll();
+        store.awaitSettled();
+        store.annulus(X).releaseHeldHints(true);
+        store.until(() -> !store.hasProblem(X, Problem.HINTS));
+
+        assertEquals(List.of("held", "later", "old", "young").subList(0, hasYoungSibling ? 4 : 3), readEverywhere(key));
+    }
+
     @Test
     void aClusterThatIsRestoredFromAnOldSnapshotKeepsEverything() {
         start(Mode.CAUSAL, 4);
