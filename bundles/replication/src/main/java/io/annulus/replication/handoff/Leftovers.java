@@ -88,7 +88,7 @@ public final class Leftovers implements StaleRecords {
 
     @Override
     public void clear(String name, List<Entry> entries, int enough, Completion<List<Entry>> completion) {
-        learnPurges(Completions.then(completion, check -> clear(name, entries, check, enough, completion)));
+        withCheck(name, completion, (keyspace, check) -> clear(keyspace, entries, check, enough, completion));
     }
 
     /** Gives the {@link #check} once it covers every purge that this node may have missed. */
@@ -103,47 +103,46 @@ public final class Leftovers implements StaleRecords {
     }
 
     private void clear(
-            String name, List<Entry> entries, StaleCheck check, int enough, Completion<List<Entry>> completion) {
+            KeyspaceState keyspace,
+            List<Entry> entries,
+            StaleCheck check,
+            int enough,
+            Completion<List<Entry>> completion) {
         List<Entry> safe = new ArrayList<>();
         List<Entry> suspects = new ArrayList<>();
         entries.forEach(entry -> (check.hasSuspects(entry.record()) ? suspects : safe).add(entry));
-        withKeyspace(
-                name,
-                completion,
-                keyspace -> withoutOwned(
-                        keyspace,
-                        suspects,
-                        safe,
-                        rest -> Batch.run(
-                                rest,
-                                (entry, ended) -> judge(keyspace, entry, check, enough, ended, part -> {
-                                    safe.add(new Entry(entry.token(), entry.key(), part));
-                                    ended.onResult(entry);
-                                }),
-                                Completions.then(completion, count -> completion.onResult(safe)))));
+        withoutOwned(
+                keyspace,
+                suspects,
+                safe,
+                rest -> Batch.run(
+                        rest,
+                        (entry, ended) -> judge(keyspace, entry, check, enough, ended, part -> {
+                            safe.add(new Entry(entry.token(), entry.key(), part));
+                            ended.onResult(entry);
+                        }),
+                        Completions.then(completion, count -> completion.onResult(safe))));
     }
 
     @Override
     public void handOver(String name, List<Entry> entries, Completion<Integer> completion) {
-        learnPurges(Completions.then(completion, check -> handOver(name, entries, check, completion)));
+        withCheck(name, completion, (keyspace, check) -> handOver(keyspace, entries, check, completion));
     }
 
-    private void handOver(String name, List<Entry> entries, StaleCheck check, Completion<Integer> completion) {
+    private void handOver(
+            KeyspaceState keyspace, List<Entry> entries, StaleCheck check, Completion<Integer> completion) {
         List<Entry> aged =
                 entries.stream().filter(entry -> isAged(check, entry.record())).toList();
-        withKeyspace(
-                name,
-                completion,
-                keyspace -> Batch.run(
-                        aged,
-                        (entry, ended) -> judge(
-                                keyspace,
-                                entry,
-                                check,
-                                OldRecords.ALL_OWNERS,
-                                ended,
-                                part -> deliver(keyspace, entry, part, ended)),
-                        completion));
+        Batch.run(
+                aged,
+                (entry, ended) -> judge(
+                        keyspace,
+                        entry,
+                        check,
+                        OldRecords.ALL_OWNERS,
+                        ended,
+                        part -> deliver(keyspace, entry, part, ended)),
+                completion);
     }
 
     /** Tombstones count too, because earlier releases copy no old record at all. */
@@ -159,11 +158,12 @@ public final class Leftovers implements StaleRecords {
                 <= check.horizonMillis() + Math.max(0, check.nowMillis() - check.horizonMillis()) / MARGIN_PARTS;
     }
 
-    private void withKeyspace(String name, Completion<?> completion, Consumer<KeyspaceState> next) {
+    /** The keyspace is looked up first, so that the records keep their generation if it is truncated during the wait. */
+    private void withCheck(String name, Completion<?> completion, BiConsumer<KeyspaceState, StaleCheck> next) {
         node.keyspaces()
                 .find(name)
                 .ifPresentOrElse(
-                        next,
+                        keyspace -> learnPurges(Completions.then(completion, check -> next.accept(keyspace, check))),
                         () -> completion.onFailure(new IllegalStateException("keyspace '" + name + "' is not served")));
     }
 
