@@ -128,7 +128,7 @@ final class LeftoverSweep implements StaleRecords.Sweep {
                 .toList();
         // The replaced sibling may be only in memory, also after an earlier incarnation's sweep.
         mustFlush |= !keyspace.isSynced() && !page.entries().isEmpty();
-        stale.clear(name, suspects, range.enough(), then(safe -> {
+        stale.clear(keyspace, suspects, check, range.enough(), then(safe -> {
             Map<ByteBuffer, byte[]> parts = new HashMap<>();
             safe.forEach(entry -> parts.put(ByteBuffer.wrap(entry.key()), entry.record()));
             Batch.run(

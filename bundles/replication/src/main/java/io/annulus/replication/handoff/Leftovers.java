@@ -102,7 +102,7 @@ public final class Leftovers implements StaleRecords {
         });
     }
 
-    private void clear(
+    void clear(
             KeyspaceState keyspace,
             List<Entry> entries,
             StaleCheck check,
