@@ -144,7 +144,8 @@ public final class Surveys {
                 .map(behind -> behind.status().problem().isEmpty()
                         ? SYNCING
                         : behind.status().problem())
-                .or(() -> Optional.of("a node there has just started, or has hints from before its start")
+                .or(() -> Optional.of(
+                                "a node there has just started, has hints from before its start, or still hands over its records")
                         .filter(any -> survey.lagMillis() == Unsent.UNKNOWN));
     }
 

@@ -21,7 +21,7 @@ public final class UnloggedWrites {
     /** More periods are merged. */
     private static final int MOST_PERIODS = 8;
 
-    /** @param beginNanos empty for the one that began before this node started */
+    /** @param beginNanos empty if this node cannot know how old the writes are */
     private record Period(OptionalLong beginNanos, long endNanos) {}
 
     private final LocalRing local;
@@ -32,6 +32,10 @@ public final class UnloggedWrites {
     private final long startNanos;
     private final List<Period> periods = new ArrayList<>();
     private OptionalLong freeNanos = OptionalLong.empty();
+
+    /** A time before which the link had sent all that this node had as an owner, when it last had nothing to hand over. */
+    private OptionalLong ownedSentNanos = OptionalLong.empty();
+
     private boolean isOpen;
     private long hintsKept;
 
@@ -58,6 +62,9 @@ public final class UnloggedWrites {
     /** @param sentNanos a time before which the link has sent all that this node has as an owner, if there is one */
     void tick(OptionalLong sentNanos) {
         local.ring().ifPresent(ring -> ring.movement().ifPresent(move -> follow(ring, move, sentNanos)));
+        if (sentNanos.isPresent() && !owesHandover()) {
+            ownedSentNanos = sentNanos;
+        }
         look();
     }
 
@@ -66,9 +73,9 @@ public final class UnloggedWrites {
         if (host.mayHoldHints()) {
             return Optional.of(local.self() + " holds hints; see kv:hints");
         }
-        return local.ring()
-                .filter(ring -> !isHandedOver(ring))
-                .map(ring -> local.self() + " has not handed over the arcs that it no longer owns");
+        return owesHandover()
+                ? Optional.of(local.self() + " has not handed over the arcs that it no longer owns")
+                : Optional.empty();
     }
 
     /** What it holds or waits for now. */
@@ -106,17 +113,38 @@ public final class UnloggedWrites {
         boolean holds = cause().isPresent();
         long kept = host.hintsKept();
         if (isOpen) {
-            periods.add(new Period(periods.remove(periods.size() - 1).beginNanos(), now));
+            periods.add(new Period(earlier(periods.remove(periods.size() - 1).beginNanos(), heldSince()), now));
         } else if (holds || kept != hintsKept || freeNanos.isEmpty()) {
-            periods.add(new Period(freeNanos, now));
+            periods.add(new Period(heldSince(), now));
         }
         if (periods.size() > MOST_PERIODS) {
             Period oldest = periods.remove(0);
-            periods.set(0, new Period(oldest.beginNanos(), periods.get(0).endNanos()));
+            periods.set(
+                    0,
+                    new Period(
+                            earlier(oldest.beginNanos(), periods.get(0).beginNanos()),
+                            periods.get(0).endNanos()));
         }
         hintsKept = kept;
         isOpen = holds;
         freeNanos = holds ? freeNanos : OptionalLong.of(now);
+    }
+
+    /** A hint is as young as its write, but the writes of a former owner or member are older than the change of the ring. */
+    private OptionalLong heldSince() {
+        if (departures.awaited(region).isPresent()) {
+            return OptionalLong.empty();
+        }
+        return owesHandover() ? earlier(freeNanos, ownedSentNanos) : freeNanos;
+    }
+
+    /** An unknown time is the earliest. */
+    private static OptionalLong earlier(OptionalLong one, OptionalLong other) {
+        return one.isEmpty() || other.isPresent() && one.getAsLong() - other.getAsLong() < 0 ? one : other;
+    }
+
+    private boolean owesHandover() {
+        return local.ring().filter(ring -> !isHandedOver(ring)).isPresent();
     }
 
     /** Writes during a movement reach the new owners too, so only earlier ones depend on the handover, which can take hours. */

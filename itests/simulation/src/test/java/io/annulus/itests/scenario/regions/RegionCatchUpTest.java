@@ -35,6 +35,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Catching up, waiting for a write and a lag of 0, wherever the write is held and after restores. */
 class RegionCatchUpTest {
     private static final Duration SOON = Duration.ofSeconds(20);
+    private static final Duration LATE = Duration.ofMinutes(3);
 
     private final SimulatedRegions rings = new SimulatedRegions();
 
@@ -114,6 +115,31 @@ class RegionCatchUpTest {
     }
 
     @Test
+    void aWaitThatBeganBeforeANodeLeftCoversItsHints() {
+        SimulatedRegion east = rings.region("east", carts(3, KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, 1)));
+        SimulatedRegion west = rings.region("west", carts(1));
+        rings.link(east, west);
+        String key = keyWhere(east, owners -> owners.contains(1));
+        east.isolate(3);
+        rings.seconds(10);
+        rings.await(east.keyspace(3).put(bytes(key), bytes("tea")));
+        rings.drop(Verb.HINT_OFFER);
+        rings.world.network().heal();
+        rings.until(() -> east.annulus(1).status().membersUp() == 3);
+        CompletableFuture<?> waiting = west.service().catchUp("east", LATE).toCompletableFuture();
+        rings.seconds(3);
+
+        east.commit(new RingChange.Leave(east.id(3)));
+        rings.until(() -> east.ring(1).members().size() == 2);
+        rings.seconds(15);
+
+        assertFalse(waiting.isDone());
+        rings.deliverAll();
+        rings.await(waiting);
+        assertEquals(Set.of("tea"), west.get(key));
+    }
+
+    @Test
     void anAmnesiacThatIsCutOffIsAwaitedUntilItIsRemoved() {
         SimulatedRegion east = rings.region("east", carts(4));
         SimulatedRegion west = rings.region("west", carts(1));
@@ -161,12 +187,15 @@ class RegionCatchUpTest {
         rings.link(east, west);
         rings.cut(east, west);
         IntStream.range(0, 20).forEach(i -> east.put("k" + i, "tea"));
+        CompletableFuture<?> earlier = west.service().catchUp("east", LATE).toCompletableFuture();
         rings.drop(Verb.HANDOVER_REQUEST);
         east.change(east.joining(2));
         rings.links.heal();
-        assertHas(west.failToCatchUp(east), "did not catch up");
 
+        assertHas(west.failToCatchUp(east), "did not catch up");
+        assertFalse(earlier.isDone());
         rings.deliverAll();
+        rings.await(earlier);
         west.catchUp(east);
         IntStream.range(0, 20).forEach(i -> assertEquals(Set.of("tea"), west.get("k" + i)));
     }
