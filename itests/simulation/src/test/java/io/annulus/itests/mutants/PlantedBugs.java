@@ -79,7 +79,7 @@ final class PlantedBugs {
                 bug("corrupt value with a new checksum", "origin", NETWORK, 10, WireBugs::damagedAndSealed),
                 bug("refusal reported as done", "receipt", BAD_DISK, 5, ReplicaBugs::refusedAsDone),
                 bug("ack before store", "receipt", NETWORK, 5, ReplicaBugs::ackBeforeStore),
-                bug("late record dropped", "receipt", CUT_OFF, 20, ReplicaBugs::lateDropped),
+                bug("late record dropped", "receipt", CUT_OFF, 20, withoutJournal(ReplicaBugs::lateDropped)),
                 bug("write coordinated twice", "origin", ROUGH, 20, ReplicaBugs::coordinatedTwice),
                 bug("answer matched by its sender", "origin", NETWORK, 10, AnswerBugs::matchedBySender),
                 bug("discarded write not reported", "discard", WRONG_CLOCKS, 20, AnswerBugs::lossNotTold),
