@@ -36,6 +36,7 @@ public interface StaleRecords {
     /**
      * Returns the safe parts of records.
      *
+     * @param keyspace its name on the wire, which includes the generation of the records
      * @param entries sound records of one arc, in order
      * @param enough how many other owners must reply before a suspect is held
      */
@@ -44,6 +45,7 @@ public interface StaleRecords {
     /**
      * Delivers to all owners the safe parts of those sound records that an owner would find too old to copy from this node.
      *
+     * @param keyspace its name on the wire
      * @param completion gets the number of such records
      */
     void handOver(String keyspace, List<Entry> entries, Completion<Integer> completion);

@@ -220,7 +220,7 @@ final class CopySource {
         environment
                 .stale()
                 .handOver(
-                        keyspace.get().name(),
+                        request.keyspace(),
                         environment.soundOf(reply.entries()),
                         Completion.of(count -> reply(to, request, reply), failure -> fail(to, request, failure)));
     }

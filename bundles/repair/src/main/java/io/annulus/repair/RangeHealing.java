@@ -72,7 +72,7 @@ final class RangeHealing {
         if (outlook == Outlook.GIVEN_UP) {
             safe.onResult(remains);
         } else {
-            environment.stale().clear(keyspace.name(), remains, task.enough(), safe);
+            environment.stale().clear(keyspace.wireName(), remains, task.enough(), safe);
         }
     }
 

@@ -161,7 +161,7 @@ public final class Leftovers implements StaleRecords {
     /** The keyspace is looked up first, so that the records keep their generation if it is truncated during the wait. */
     private void withCheck(String name, Completion<?> completion, BiConsumer<KeyspaceState, StaleCheck> next) {
         node.keyspaces()
-                .find(name)
+                .findOnWire(name)
                 .ifPresentOrElse(
                         keyspace -> learnPurges(Completions.then(completion, check -> next.accept(keyspace, check))),
                         () -> completion.onFailure(new IllegalStateException("keyspace '" + name + "' is not served")));
