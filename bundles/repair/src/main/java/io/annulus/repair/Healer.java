@@ -3,7 +3,9 @@ package io.annulus.repair;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RangeCopy;
+import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Ring;
+import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
@@ -18,6 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 
 /**
  * Makes good what this node cannot read any more: it copies the range from the other owners, joins what is left of it here, and has the
@@ -154,9 +157,19 @@ final class Healer {
     private void begin(Ring ring, Served keyspace, RangeCopy damaged) {
         KeyspaceRange range = new KeyspaceRange(keyspace.name(), damaged.first(), damaged.last());
         if (underway.stream().noneMatch(healing -> healing.meets(range))) {
-            RangeTask task = new RangeTask(keyspace, 0, damaged, environment);
+            // A switch that waits for this repair must not also wait for the successors of dead owners.
+            Predicate<RingMember> isLeftOut = losesSource(ring, keyspace, damaged) ? ring::isDead : any -> false;
+            RangeTask task = new RangeTask(keyspace, 0, damaged, isLeftOut, environment);
             underway.add(new RangeHealing(upkeep.under(ring.epoch()), ring, task, this::oneHealed, this::lookSoon));
         }
+    }
+
+    /** Whether the running job takes a range from one of its living sources. */
+    static boolean losesSource(Ring ring, Served keyspace, RangeCopy range) {
+        List<ReplicaSet> layouts =
+                ring.replicas(range.first(), keyspace.settings()).write();
+        return range.sources().stream().filter(source -> !ring.isDead(source)).anyMatch(source -> layouts.stream()
+                .anyMatch(owners -> !owners.isOwner(source.node())));
     }
 
     /** Leftovers of arcs that this node owns no more. */

@@ -2,7 +2,6 @@ package io.annulus.repair;
 
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.RangeCopy;
-import io.annulus.api.ring.Replicas;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.storage.Durability;
@@ -117,20 +116,12 @@ final class KeyspaceIntake {
             return Optional.empty();
         }
         return ranges.stream()
-                .filter(this::losesSource)
+                .filter(range -> Healer.losesSource(ring, keyspace, range))
                 .flatMap(range ->
                         environment
                                 .corruptWithin(new KeyspaceRange(keyspace.name(), range.first(), range.last()))
                                 .stream())
                 .findFirst();
-    }
-
-    /** False with a dead owner, because repair may have to wait for its removal. */
-    private boolean losesSource(RangeCopy range) {
-        Replicas replicas = ring.replicas(range.first(), keyspace.settings());
-        return replicas.read().list().owners().stream().noneMatch(ring::isDead)
-                && range.sources().stream().anyMatch(source -> replicas.write().stream()
-                        .anyMatch(owners -> !owners.isOwner(source.node())));
     }
 
     int ranges() {

@@ -30,10 +30,22 @@ final class RangeTask {
     private final KeyspaceRange range;
     private final Served keyspace;
     private final int index;
+    private final Predicate<RingMember> isLeftOut;
     private final List<SourceCopy> sources;
 
     /** @param index number of the range in its keyspace; different ranges begin with different owners */
     RangeTask(Served keyspace, int index, RangeCopy range, RepairEnvironment environment) {
+        this(keyspace, index, range, any -> false, environment);
+    }
+
+    /** @param isLeftOut the sources that are not asked; the range ends in doubt if too few remain */
+    RangeTask(
+            Served keyspace,
+            int index,
+            RangeCopy range,
+            Predicate<RingMember> isLeftOut,
+            RepairEnvironment environment) {
+        this.isLeftOut = isLeftOut;
         this.environment = environment;
         this.copy = range;
         this.range = new KeyspaceRange(keyspace.name(), range.first(), range.last());
@@ -44,6 +56,7 @@ final class RangeTask {
         for (int i = 0; i < count; i++) {
             sources.add(new SourceCopy(range.sources().get((index + i) % count), Span.of(range.first(), range.last())));
         }
+        sources.removeIf(source -> isLeftOut.test(source.member()));
     }
 
     Served keyspace() {
@@ -58,9 +71,9 @@ final class RangeTask {
         return index;
     }
 
-    /** How many sources must count. */
+    /** How many of the sources that are asked must count. */
     int enough() {
-        return copy.enough();
+        return Math.min(copy.enough(), sources.size());
     }
 
     /** Whom to copy from now: first those that were not copied, then, while too few count, those that may count by now. */
@@ -98,7 +111,7 @@ final class RangeTask {
                 ? List.of(this)
                 : parts.stream()
                         .map(part -> new RangeCopy(part.first(), part.last(), copy.sources(), copy.enough()))
-                        .map(part -> new RangeTask(keyspace, index, part, environment))
+                        .map(part -> new RangeTask(keyspace, index, part, isLeftOut, environment))
                         .toList();
     }
 

@@ -94,6 +94,29 @@ class UnreadableRangesTest {
         assertEquals("tea", ring.get(1, KEY));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aLeaveAlsoWaitsForThatRepairBesideADeadOwner(boolean isLinearizable) {
+        SimulatedRing ring = withOldRecords(
+                isLinearizable
+                        ? SimulatedRing.of(3).keyspaces(KeyspaceSettings.ofLinearizable(SimulatedRing.KEYSPACE, 3))
+                        : SimulatedRing.of(3));
+        ring.node(3).die();
+        ring.seconds(10);
+        ring.commit(new RingChange.Remove(ring.id(3)), new RingChange.Leave(ring.id(2)));
+        destroy(ring, 1);
+
+        ring.until("the leave", () -> ring.ring(1).members().size() == 1);
+        ring.node(2).die();
+        ring.seconds(20);
+
+        assertEquals(List.of(), ring.problems(1, "unreadable"));
+        assertEquals(
+                1, ring.repairs(1, Repairs::acceptLoss).ranges().get(ring.id(1)).size());
+        ring.seconds(15);
+        assertEquals("tea", ring.get(1, KEY));
+    }
+
     @Test
     void anAcceptedLossCoversNoLaterCorruption() {
         SimulatedRing ring = started(1);
