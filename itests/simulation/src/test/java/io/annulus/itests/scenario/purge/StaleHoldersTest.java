@@ -36,6 +36,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -113,6 +114,32 @@ class StaleHoldersTest {
 
         owned.forEach(key -> assertEquals(key == writtenLate ? List.of("late") : List.of(), readEverywhere(key)));
         assertFalse(store.hasProblem(X, "outdated"));
+    }
+
+    @Test
+    void aTruncationDuringAHandoverEndsItsRecords() {
+        start(Mode.CAUSAL, 4);
+        List<byte[]> owned = keysWhere(true);
+        store.node(X).crash();
+        store.seconds(5);
+        remove();
+        deleteAndPurge(owned);
+        // X waits for one member's purge times after it has read the records.
+        AtomicBoolean isAsked = new AtomicBoolean();
+        store.world.network().deliverOnly((from, message) -> {
+            isAsked.compareAndSet(
+                    false, message.verb() == Verb.PURGED_REQUEST && from.node().equals(store.id(X)));
+            return !from.node().equals(store.id(2)) || message.verb() != Verb.PURGED_REPLY;
+        });
+        store.node(X).restart();
+        assertTrue(store.world.runUntil(isAsked::get, LIMIT));
+
+        store.await(store.annulus(1).truncate(SimulatedRing.KEYSPACE));
+        store.seconds(20);
+        store.annulus(X).releaseHeldHints(true);
+        store.seconds(20);
+
+        owned.forEach(key -> assertEquals(List.of(), readEverywhere(key)));
     }
 
     @Test
