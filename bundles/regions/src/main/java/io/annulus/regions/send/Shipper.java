@@ -222,6 +222,10 @@ public final class Shipper {
 
     /** @param keyspace the only one that must be complete; empty for all */
     Progress progress(NodeStatus status, String keyspace) {
+        return progress(status, keyspace, unlogged.periods(false));
+    }
+
+    private Progress progress(NodeStatus status, String keyspace, List<Unsent.Period> periods) {
         boolean isSending = channel.isUp() && first.problem().isEmpty() && host.hasCurrentData();
         boolean isSyncingFirst = isSending
                 && syncs.running()
@@ -234,12 +238,12 @@ public final class Shipper {
                 isComplete(syncs.areSynced(keyspace.isEmpty() ? keyspaces() : List.of(keyspace))) && !isBeingRebuilt(),
                 isSyncingFirst,
                 status,
-                new Unsent(backlogMillis(), ownsNothing() ? 0 : ledger.remoteId(), unlogged.periods()));
+                new Unsent(backlogMillis(), ownsNothing() ? 0 : ledger.remoteId(), periods));
     }
 
     /** In a large ring some node always needs a full sync, so for a purge that counts as lag. */
     Progress progressForPurge(NodeStatus status, String keyspace) {
-        Progress now = progress(status, keyspace);
+        Progress now = progress(status, keyspace, unlogged.periods(true));
         return isComplete(syncs.areDelivered(List.of(keyspace))) && channel.isUp()
                 ? now.complete()
                 : confirmed

@@ -21,8 +21,16 @@ public final class UnloggedWrites {
     /** More periods are merged. */
     private static final int MOST_PERIODS = 8;
 
-    /** @param beginNanos empty if this node cannot know how old the writes are */
-    private record Period(OptionalLong beginNanos, long endNanos) {}
+    /**
+     * @param beginNanos empty for the one that began before this node started
+     * @param hasOlderWrites whether it includes those of a former owner or member, which may be of any age
+     */
+    private record Period(OptionalLong beginNanos, long endNanos, boolean hasOlderWrites) {
+
+        Period until(Period later) {
+            return new Period(beginNanos, later.endNanos, hasOlderWrites || later.hasOlderWrites);
+        }
+    }
 
     private final LocalRing local;
     private final RegionHost host;
@@ -32,10 +40,6 @@ public final class UnloggedWrites {
     private final long startNanos;
     private final List<Period> periods = new ArrayList<>();
     private OptionalLong freeNanos = OptionalLong.empty();
-
-    /** A time before which the link had sent all that this node had as an owner, when it last had nothing to hand over. */
-    private OptionalLong ownedSentNanos = OptionalLong.empty();
-
     private boolean isOpen;
     private long hintsKept;
 
@@ -62,9 +66,6 @@ public final class UnloggedWrites {
     /** @param sentNanos a time before which the link has sent all that this node has as an owner, if there is one */
     void tick(OptionalLong sentNanos) {
         local.ring().ifPresent(ring -> ring.movement().ifPresent(move -> follow(ring, move, sentNanos)));
-        if (sentNanos.isPresent() && !owesHandover()) {
-            ownedSentNanos = sentNanos;
-        }
         look();
     }
 
@@ -95,12 +96,16 @@ public final class UnloggedWrites {
         return cause().isEmpty() ? 0 : Math.max(1, local.millisSince(freeNanos.orElse(startNanos)));
     }
 
-    /** The latest periods, of which the last may still last. */
-    List<Unsent.Period> periods() {
+    /**
+     * The latest periods, of which the last may still last.
+     *
+     * @param isForPurge a purge does without the older writes, because their holders are checked as stale ones
+     */
+    List<Unsent.Period> periods(boolean isForPurge) {
         look();
         return periods.stream()
                 .map(period -> new Unsent.Period(
-                        period.beginNanos().isEmpty()
+                        period.beginNanos().isEmpty() || period.hasOlderWrites() && !isForPurge
                                 ? Unsent.UNKNOWN
                                 : local.millisSince(period.beginNanos().getAsLong()) + 1,
                         local.millisSince(period.endNanos())))
@@ -112,39 +117,20 @@ public final class UnloggedWrites {
         long now = local.now();
         boolean holds = cause().isPresent();
         long kept = host.hintsKept();
+        Period latest = new Period(
+                freeNanos, now, owesHandover() || departures.awaited(region).isPresent());
         if (isOpen) {
-            periods.add(new Period(earlier(periods.remove(periods.size() - 1).beginNanos(), heldSince()), now));
+            periods.add(periods.remove(periods.size() - 1).until(latest));
         } else if (holds || kept != hintsKept || freeNanos.isEmpty()) {
-            periods.add(new Period(heldSince(), now));
+            periods.add(latest);
         }
         if (periods.size() > MOST_PERIODS) {
             Period oldest = periods.remove(0);
-            periods.set(
-                    0,
-                    new Period(
-                            earlier(oldest.beginNanos(), periods.get(0).beginNanos()),
-                            periods.get(0).endNanos()));
+            periods.set(0, oldest.until(periods.get(0)));
         }
         hintsKept = kept;
         isOpen = holds;
         freeNanos = holds ? freeNanos : OptionalLong.of(now);
-    }
-
-    /** A hint is as young as its write, but the writes of a former owner or member are older than the change of the ring. */
-    private OptionalLong heldSince() {
-        if (departures.awaited(region).isPresent()) {
-            return OptionalLong.empty();
-        }
-        return owesHandover() ? earlier(freeNanos, ownedSentNanos) : freeNanos;
-    }
-
-    /** An unknown time is the earliest. */
-    private static OptionalLong earlier(OptionalLong one, OptionalLong other) {
-        return one.isEmpty() || other.isPresent() && one.getAsLong() - other.getAsLong() < 0 ? one : other;
-    }
-
-    private boolean owesHandover() {
-        return local.ring().filter(ring -> !isHandedOver(ring)).isPresent();
     }
 
     /** Writes during a movement reach the new owners too, so only earlier ones depend on the handover, which can take hours. */
@@ -161,6 +147,10 @@ public final class UnloggedWrites {
             earlierClearedMovement = clearedMovement;
             clearedMovement = move.id();
         }
+    }
+
+    private boolean owesHandover() {
+        return local.ring().filter(ring -> !isHandedOver(ring)).isPresent();
     }
 
     private boolean isHandedOver(Ring ring) {
