@@ -3,7 +3,6 @@ package io.annulus.repair;
 import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.ring.KeyspaceQuorum;
 import io.annulus.api.ring.RangeCopy;
-import io.annulus.api.ring.ReplicaSet;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.Token;
@@ -147,29 +146,21 @@ final class Healer {
                         + "' is corrupt on this node and has no other replica. Restore a snapshot, or give the range up with kv:repair --give-up-unreadable. Cause: "
                         + range.cause();
             }
-            // Ranges without another replica leave room for the others.
-            if (damaged.isPresent() && underway.size() < (share.sources().isEmpty() ? MOST_RANGES / 2 : MOST_RANGES)) {
-                begin(ring, keyspace, damaged.get());
-            }
+            damaged.ifPresent(copy -> begin(ring, keyspace, copy));
         }
     }
 
     private void begin(Ring ring, Served keyspace, RangeCopy damaged) {
         KeyspaceRange range = new KeyspaceRange(keyspace.name(), damaged.first(), damaged.last());
-        if (underway.stream().noneMatch(healing -> healing.meets(range))) {
+        boolean isAwaited = shares.awaited(ring, keyspace.settings()).stream().anyMatch(range::overlaps);
+        // Ranges without another replica leave room for the others, and all leave room for those that hold up a switch.
+        int most = isAwaited ? 2 * MOST_RANGES : damaged.sources().isEmpty() ? MOST_RANGES / 2 : MOST_RANGES;
+        if (underway.size() < most && underway.stream().noneMatch(healing -> healing.meets(range))) {
             // A switch that waits for this repair must not also wait for the successors of dead owners.
-            Predicate<RingMember> isLeftOut = losesSource(ring, keyspace, damaged) ? ring::isDead : any -> false;
+            Predicate<RingMember> isLeftOut = isAwaited ? ring::isDead : any -> false;
             RangeTask task = new RangeTask(keyspace, 0, damaged, isLeftOut, environment);
             underway.add(new RangeHealing(upkeep.under(ring.epoch()), ring, task, this::oneHealed, this::lookSoon));
         }
-    }
-
-    /** Whether the running job takes a range from one of its living sources. */
-    static boolean losesSource(Ring ring, Served keyspace, RangeCopy range) {
-        List<ReplicaSet> layouts =
-                ring.replicas(range.first(), keyspace.settings()).write();
-        return range.sources().stream().filter(source -> !ring.isDead(source)).anyMatch(source -> layouts.stream()
-                .anyMatch(owners -> !owners.isOwner(source.node())));
     }
 
     /** Leftovers of arcs that this node owns no more. */

@@ -115,12 +115,8 @@ final class KeyspaceIntake {
         if (environment.integrity().quarantined().isEmpty()) {
             return Optional.empty();
         }
-        return ranges.stream()
-                .filter(range -> Healer.losesSource(ring, keyspace, range))
-                .flatMap(range ->
-                        environment
-                                .corruptWithin(new KeyspaceRange(keyspace.name(), range.first(), range.last()))
-                                .stream())
+        return KnownShares.losingSources(ring, keyspace.settings(), ranges).stream()
+                .flatMap(range -> environment.corruptWithin(range).stream())
                 .findFirst();
     }
 

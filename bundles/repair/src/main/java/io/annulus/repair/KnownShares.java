@@ -1,6 +1,7 @@
 package io.annulus.repair;
 
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.admin.KeyspaceRange;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.ReplicaSet;
@@ -18,6 +19,7 @@ final class KnownShares {
     private final NodeId self;
     private final Map<KeyspaceSettings, List<RangeCopy>> shares = new HashMap<>();
     private final Map<KeyspaceSettings, Map<Integer, List<RingMember>>> arcs = new HashMap<>();
+    private final Map<KeyspaceSettings, List<KeyspaceRange>> awaited = new HashMap<>();
     private Ring ring;
 
     KnownShares(NodeId self) {
@@ -36,10 +38,28 @@ final class KnownShares {
         return arcs.computeIfAbsent(keyspace, settings -> readArcs(now, settings));
     }
 
+    /** The ranges that this node must have repaired before the running job switches. */
+    List<KeyspaceRange> awaited(Ring now, KeyspaceSettings keyspace) {
+        use(now);
+        return awaited.computeIfAbsent(
+                keyspace, settings -> losingSources(now, settings, now.copiesFor(self, settings)));
+    }
+
+    /** Those of the streamed ranges that the running job takes from one of their sources. */
+    static List<KeyspaceRange> losingSources(Ring ring, KeyspaceSettings keyspace, List<RangeCopy> streamed) {
+        return streamed.stream()
+                .filter(range -> ring.replicas(range.first(), keyspace).write().stream()
+                        .anyMatch(
+                                owners -> range.sources().stream().anyMatch(source -> !owners.isOwner(source.node()))))
+                .map(range -> new KeyspaceRange(keyspace.name(), range.first(), range.last()))
+                .toList();
+    }
+
     private void use(Ring now) {
         if (now != ring) {
             shares.clear();
             arcs.clear();
+            awaited.clear();
             ring = now;
         }
     }

@@ -19,8 +19,11 @@ import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.spi.consensus.AcceptedLosses;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.CompletionException;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -118,6 +121,29 @@ class UnreadableRangesTest {
     }
 
     @Test
+    void repairsThatWaitForADeadOwnerLeaveRoomForThoseThatHoldUpTheSwitch() {
+        SimulatedRing ring = started(4);
+        List<byte[]> keys = Stream.concat(
+                        keysOfAllBut(ring, 3)
+                                .sorted(Comparator.comparing(Token::of))
+                                .limit(260),
+                        keysOfAllBut(ring, 4).max(Comparator.comparing(Token::of)).stream())
+                .toList();
+        keys.forEach(key -> ring.put(1, key, "tea", WriteOptions.all()));
+        ring.seconds(10);
+        ring.node(4).die();
+        ring.seconds(10);
+
+        ring.commit(new RingChange.Remove(ring.id(4)), new RingChange.Leave(ring.id(3)));
+        keys.forEach(key ->
+                assertTrue(ring.node(1).store().corruptRecords(Token.of(key).high())));
+
+        ring.until("the leave", () -> ring.ring(1).members().size() == 2);
+
+        keys.forEach(key -> assertTrue(ring.holds(2, key)));
+    }
+
+    @Test
     void anAcceptedLossCoversNoLaterCorruption() {
         SimulatedRing ring = started(1);
         destroy(ring, 1);
@@ -150,6 +176,12 @@ class UnreadableRangesTest {
         ring.seconds(5);
 
         assertEquals(List.of(), ring.problems(1, "unreadable"));
+    }
+
+    private static Stream<byte[]> keysOfAllBut(SimulatedRing ring, int node) {
+        return IntStream.range(0, 10_000)
+                .mapToObj(i -> ("k" + i).getBytes(StandardCharsets.UTF_8))
+                .filter(key -> !ring.owners(key).contains(node));
     }
 
     private static SimulatedRing started(int owners) {
