@@ -173,7 +173,7 @@ final class RingFence {
     /**
      * A node that owns nothing may follow a restore in which it had no part, but without its hints. A restored one must have the arcs that it owns.
      *
-     * @return false while the ring in use is the only durable evidence that it lacks some, or a crash would have the restore recorded twice;
+     * @return false while the ring in use is the only durable evidence of missing arcs or a missed restore, or a crash would have the restore recorded twice;
      *     gossip brings the next ring again
      */
     boolean prepareFor(EvenRing next, EvenRing used) {
@@ -187,8 +187,10 @@ final class RingFence {
                 lacksArcs = true;
                 directory.renewId(MissedGains.EXPLANATION);
             }
-        } else if (Restores.differ(next.value(), used.value()) && !owns(next.value(), self)) {
-            directory.noteMissedRestore();
+        } else if (Restores.differ(next.value(), used.value())
+                && !owns(next.value(), self)
+                && !directory.noteMissedRestore()) {
+            return false;
         }
         return !lacksArcs || directory.isIdStored();
     }

@@ -43,6 +43,7 @@ public final class DirectoryGuard implements DirectoryCheck {
     private DurableValue<Marks> marks;
     private DirectoryFlags flags;
     private boolean hadRing;
+    private boolean awaitsRestoredRing;
     private long copiedEpoch;
     private WitnessHandler handler;
     private Witnesses witnesses;
@@ -101,6 +102,7 @@ public final class DirectoryGuard implements DirectoryCheck {
     public void use(RingFacts next) {
         boolean isFirst = ring.isEmpty();
         ring = Optional.of(next);
+        awaitsRestoredRing = false;
         if (isFirst) {
             actOnOpening(next);
         }
@@ -218,8 +220,11 @@ public final class DirectoryGuard implements DirectoryCheck {
         flags.set(Flag.RING_DISCARDED, true);
     }
 
-    public void noteMissedRestore() {
+    /** Returns whether that is stored. Only then may the restored ring be stored. */
+    public boolean noteMissedRestore() {
+        awaitsRestoredRing = true;
         flags.set(Flag.RESTORE_MISSED, true);
+        return flags.isSynced();
     }
 
     @Override
@@ -229,7 +234,9 @@ public final class DirectoryGuard implements DirectoryCheck {
 
     @Override
     public void noteNoHints() {
-        flags.set(Flag.RESTORE_MISSED, false);
+        if (!awaitsRestoredRing) {
+            flags.set(Flag.RESTORE_MISSED, false);
+        }
     }
 
     @Override
