@@ -11,6 +11,7 @@ import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 
 /**
  * How an operator's commands change the agreed values. Each method throws {@link IllegalArgumentException} where that makes no sense. Pure.
@@ -19,7 +20,8 @@ import java.util.Set;
  *   <caption>Agreed values</caption>
  *   <tr><td>{@code empty/KEYSPACE}<td>The last wall time at which a link was added while the keyspace was empty.
  *   <tr><td>{@code detached/REGION/KEYSPACE}<td>The wall time of a detachment below feature level 3, where purges leave no trace.
- *   <tr><td>{@code old-data/REGION/KEYSPACE}<td>An acceptance of old data that is still in force: the epoch at which it was given.
+ *   <tr><td>{@code old-data/REGION/KEYSPACE}<td>An acceptance of old data that is still in force: the epoch at which it was given, and
+ *       after a space the latest time of purge that it covers. Without that time it covers all.
  *   <tr><td>{@code rechecked/REGION/KEYSPACE}<td>That region's time of purge for which a full sync was started.
  *   <tr><td>{@code loss-accepted/REGION}<td>The epoch up to which former members are not waited for.
  * </table>
@@ -36,9 +38,15 @@ public final class LinkChanges {
      *
      * @param linearizable those of its keyspaces that are linearizable
      * @param empty those that are known to be empty
+     * @param purgedMillis by keyspace, the latest known time of purge of any region, which a wrong clock may have put ahead
      */
     public record Addition(
-            String ownName, RegionLink link, boolean acceptsOldData, Set<String> linearizable, Set<String> empty) {}
+            String ownName,
+            RegionLink link,
+            boolean acceptsOldData,
+            Set<String> linearizable,
+            Set<String> empty,
+            ToLongFunction<String> purgedMillis) {}
 
     private LinkChanges() {}
 
@@ -85,7 +93,8 @@ public final class LinkChanges {
             if (addition.acceptsOldData()
                     && link.directionOf(keyspace).receives()
                     && ring.featureLevel() >= FeatureLevel.THIRD) {
-                agreed = agreed.with(OLD_DATA + link.region() + "/" + keyspace, Long.toString(ring.epoch()));
+                long coveredMillis = Math.max(nowMillis, addition.purgedMillis().applyAsLong(keyspace));
+                agreed = agreed.with(OLD_DATA + link.region() + "/" + keyspace, ring.epoch() + " " + coveredMillis);
             }
             agreed = addition.empty().contains(keyspace)
                     ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis))
@@ -101,7 +110,15 @@ public final class LinkChanges {
                 .addTo(agreed, addition.ownName());
     }
 
-    /** Present while the old values of a region are taken without a check. */
+    /** Whether an operator has accepted that the deletes up to a time of purge may be undone. */
+    public static boolean accepts(AgreedValues agreed, String region, String keyspace, long purgedMillis) {
+        return acceptance(agreed, region, keyspace)
+                .map(value -> value.split(" "))
+                .filter(fields -> fields.length == 1 || purgedMillis <= Long.parseLong(fields[1]))
+                .isPresent();
+    }
+
+    /** Present from an acceptance of old data until the region has caught up. */
     public static Optional<String> acceptance(AgreedValues agreed, String region, String keyspace) {
         return agreed.get(OLD_DATA + region + "/" + keyspace);
     }

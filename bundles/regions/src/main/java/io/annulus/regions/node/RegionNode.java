@@ -37,6 +37,7 @@ import io.annulus.regions.send.Outlet;
 import io.annulus.regions.send.Shipper;
 import io.annulus.regions.send.SyncSchedule;
 import io.annulus.regions.send.UnloggedWrites;
+import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
 import io.annulus.spi.region.OtherRegions;
@@ -195,6 +196,17 @@ public final class RegionNode {
         } else {
             reply.accept(new Reply.Refused(local.self() + " takes this request only from another region"));
         }
+    }
+
+    /** The latest time up to which this region or a linked one is known to have purged a keyspace. */
+    long latestPurgeMillis(String keyspace) {
+        return links.values().stream()
+                .mapToLong(link -> link.channel().purgedMillis(keyspace))
+                .reduce(
+                        host.keyspace(keyspace)
+                                .map(LinkedKeyspace::purgedMillis)
+                                .orElse(0L),
+                        Math::max);
     }
 
     private void follow() {

@@ -131,8 +131,8 @@ final class RegionService implements Regions {
             Set<String> linearizable = link.keyspaces().stream()
                     .filter(name -> keyspaces.get(name).settings().linearizable())
                     .collect(Collectors.toSet());
-            LinkChanges.Addition addition =
-                    new LinkChanges.Addition(ownName, link, acceptsOldData, linearizable, new HashSet<>());
+            LinkChanges.Addition addition = new LinkChanges.Addition(
+                    ownName, link, acceptsOldData, linearizable, new HashSet<>(), node::latestPurgeMillis);
             Links links = new Links(local.agreed());
             keyspaces.keySet().removeIf(name -> !links.of(name).isEmpty());
             findEmpty(keyspaces.values().iterator(), addition, done);

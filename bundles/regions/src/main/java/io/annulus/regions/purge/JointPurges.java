@@ -112,15 +112,14 @@ public final class JointPurges {
      */
     public long horizonMillis(String region, LinkedKeyspace keyspace) {
         String name = keyspace.settings().name();
-        if (LinkChanges.acceptance(local.agreed(), region, name).isPresent()) {
-            return 0;
-        }
+
         long senders = purgedIn(region, name);
-        return agreedLinks().of(name).stream()
+        long horizon = agreedLinks().of(name).stream()
                 .filter(link -> link.receives(name))
                 .mapToLong(link -> purgedIn(link.region(), name))
                 .filter(others -> others > senders)
                 .reduce(keyspace.purgedMillis(), Math::max);
+        return LinkChanges.accepts(local.agreed(), region, name, horizon) ? 0 : horizon;
     }
 
     private long purgedIn(String region, String keyspace) {

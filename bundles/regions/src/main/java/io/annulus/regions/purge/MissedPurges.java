@@ -278,7 +278,7 @@ public final class MissedPurges {
 
     private boolean isClear(String name) {
         long checked = isSameData(local.agreed(), name) ? checkedMillis.getOrDefault(name, 0L) : 0;
-        return isAccepted(name) && !isCopy(name)
+        return LinkChanges.accepts(local.agreed(), region(), name, theirMillis(name)) && !isCopy(name)
                 || Math.max(LinkChanges.emptyMillis(local.agreed(), name), checked) >= theirMillis(name);
     }
 

@@ -93,6 +93,22 @@ class RegionOldDataTest {
     }
 
     @Test
+    void anAcceptanceThatStillWaitsCoversNoLaterPurge() {
+        shareKeys(RegionLink.Direction.SEND);
+        RegionLink receiving = west.linkTo(east).with(RegionLink.Direction.RECEIVE);
+        east.detach(west);
+        west.accept(receiving);
+        rings.seconds(1);
+        east.purge("gone");
+
+        east.add(east.linkTo(west).with(RegionLink.Direction.SEND));
+
+        assertHas(west.failToCatchUp(east), "--accept-old-data");
+        west.accept(receiving);
+        west.catchUp(east);
+    }
+
+    @Test
     void aRegionThatHasPurgedEverythingIsNotNew() {
         shareKeys(RegionLink.Direction.BOTH);
         east.detach(west);
