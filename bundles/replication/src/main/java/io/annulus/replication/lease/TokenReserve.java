@@ -12,10 +12,10 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps tokens rising across a break when the clocks were set back before it. Holders and owners remember the timestamp of the highest token that they
- * have seen. One that finds it ahead of the clock has the ring reserve it, and tokens after the next break begin above that. Owned by the event loop.
+ * Keeps tokens rising across a break when the clocks were set back. Holders and owners remember the timestamp of the highest token that they
+ * have seen. One that finds it ahead of the clock has the ring reserve it, and tokens after a break begin above that. Owned by the event loop.
  *
- * <p>Agreed value {@code leases/reserve}: the reserved timestamp, the epoch in which it was raised, and the timestamp before that. Value {@code lease-tokens}
+ * <p>Agreed value {@code leases/reserve}: the reserved timestamp, the least epoch of a break after which it holds, and the timestamp that holds otherwise. Value {@code lease-tokens}
  * of the system store: a timestamp above those of all tokens seen, as a big-endian i64.
  */
 final class TokenReserve {
@@ -42,7 +42,7 @@ final class TokenReserve {
         this.highest = stored;
     }
 
-    /** A timestamp above those that were reserved before the break of an epoch; 0 if there is none. */
+    /** The timestamp that tokens must pass after the break of an epoch; 0 if there is none. */
     static long before(AgreedValues agreed, long breakEpoch) {
         return agreed.get(AGREED)
                 .map(text -> text.split(" "))
@@ -75,8 +75,12 @@ final class TokenReserve {
 
     private AgreedValues reserved(Ring ring) {
         long old = before(ring.agreed(), Long.MAX_VALUE);
+        // A break may already have erased a token of the earlier clock. One that only continues the reserve is passed
+        // after the next break, or each grant would need a vote.
+        boolean continuesReserve = HybridClock.millisOf(highest) <= HybridClock.millisOf(old) + 1;
+        long firstBreak = continuesReserve ? ring.epoch() + 1 : 1;
         return highest <= old
                 ? ring.agreed()
-                : ring.agreed().with(AGREED, (highest + HEADROOM) + " " + (ring.epoch() + 1) + " " + old);
+                : ring.agreed().with(AGREED, (highest + HEADROOM) + " " + firstBreak + " " + old);
     }
 }

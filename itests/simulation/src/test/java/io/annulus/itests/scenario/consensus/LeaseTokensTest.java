@@ -78,6 +78,26 @@ class LeaseTokensTest {
     }
 
     @Test
+    void tokensRiseIfTheClocksAreSetBackAfterATruncationAndNeedNoVoteEach() {
+        SimulatedRing cluster = formed(3);
+        long last = next(cluster, 0);
+        cluster.await(cluster.annulus(1).truncate(NAME));
+        cluster.seconds(20);
+        cluster.machines(cluster.founders()).forEach(node -> node.skewWall(Duration.ofHours(-1)));
+        cluster.seconds(20);
+
+        last = next(cluster, last);
+        cluster.seconds(5);
+        long epoch = cluster.ring(1).epoch();
+        for (int i = 0; i < 3; i++) {
+            last = next(cluster, last);
+            cluster.seconds(2);
+        }
+
+        assertEquals(epoch, cluster.ring(1).epoch());
+    }
+
+    @Test
     void belowLevelThreeATokenIsTheVersionAsOlderNodesExpect() {
 
         SimulatedRing cluster = formed(linearizable(3).seed(1).featureLevel(FeatureLevel.SECOND));
