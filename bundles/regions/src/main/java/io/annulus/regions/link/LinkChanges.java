@@ -20,8 +20,8 @@ import java.util.function.ToLongFunction;
  *   <caption>Agreed values</caption>
  *   <tr><td>{@code empty/KEYSPACE}<td>The last wall time at which a link was added while the keyspace was empty.
  *   <tr><td>{@code detached/REGION/KEYSPACE}<td>The wall time of a detachment below feature level 3, where purges leave no trace.
- *   <tr><td>{@code old-data/REGION/KEYSPACE}<td>An acceptance of old data that is still in force: the epoch at which it was given, and
- *       after a space the latest time of purge that it covers. Without that time it covers all.
+ *   <tr><td>{@code old-data/REGION/KEYSPACE}<td>An acceptance of old data that is still in force: the epoch and the time at which it was given,
+ *       and the latest time of purge that was known then. It covers the purges up to either time, and all while it has only the epoch.
  *   <tr><td>{@code rechecked/REGION/KEYSPACE}<td>That region's time of purge for which a full sync was started.
  *   <tr><td>{@code loss-accepted/REGION}<td>The epoch up to which former members are not waited for.
  * </table>
@@ -32,6 +32,7 @@ public final class LinkChanges {
     private static final String OLD_DATA = "old-data/";
     private static final String RECHECKED = "rechecked/";
     private static final String LOSS_ACCEPTED = "loss-accepted/";
+    private static final long CLOCK_MARGIN_MILLIS = 5_000;
 
     /**
      * A request to add or change a link.
@@ -93,8 +94,10 @@ public final class LinkChanges {
             if (addition.acceptsOldData()
                     && link.directionOf(keyspace).receives()
                     && ring.featureLevel() >= FeatureLevel.THIRD) {
-                long coveredMillis = Math.max(nowMillis, addition.purgedMillis().applyAsLong(keyspace));
-                agreed = agreed.with(OLD_DATA + link.region() + "/" + keyspace, ring.epoch() + " " + coveredMillis);
+                agreed = agreed.with(
+                        OLD_DATA + link.region() + "/" + keyspace,
+                        ring.epoch() + " " + nowMillis + " "
+                                + addition.purgedMillis().applyAsLong(keyspace));
             }
             agreed = addition.empty().contains(keyspace)
                     ? agreed.with(EMPTY + keyspace, Long.toString(nowMillis))
@@ -114,8 +117,25 @@ public final class LinkChanges {
     public static boolean accepts(AgreedValues agreed, String region, String keyspace, long purgedMillis) {
         return acceptance(agreed, region, keyspace)
                 .map(value -> value.split(" "))
-                .filter(fields -> fields.length == 1 || purgedMillis <= Long.parseLong(fields[1]))
+                .filter(fields -> fields.length == 1
+                        || purgedMillis <= Long.parseLong(fields[1])
+                        || purgedMillis <= knownPurge(fields))
                 .isPresent();
+    }
+
+    /** Gives the present time to an acceptance that has none, or one from a clock that was ahead. */
+    static AgreedValues dated(AgreedValues agreed, String region, String keyspace, long nowMillis, long purgedMillis) {
+        return acceptance(agreed, region, keyspace)
+                .map(value -> value.split(" "))
+                .filter(fields -> fields.length == 1 || Long.parseLong(fields[1]) > nowMillis + CLOCK_MARGIN_MILLIS)
+                .map(fields -> agreed.with(
+                        OLD_DATA + region + "/" + keyspace,
+                        fields[0] + " " + nowMillis + " " + Math.max(purgedMillis, knownPurge(fields))))
+                .orElse(agreed);
+    }
+
+    private static long knownPurge(String[] acceptance) {
+        return acceptance.length > 2 ? Long.parseLong(acceptance[2]) : 0;
     }
 
     /** Present from an acceptance of old data until the region has caught up. */

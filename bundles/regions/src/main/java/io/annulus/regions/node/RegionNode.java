@@ -8,6 +8,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.storage.SystemStore;
+import io.annulus.regions.link.AcceptanceDates;
 import io.annulus.regions.link.Channel;
 import io.annulus.regions.link.LinkLedger;
 import io.annulus.regions.link.Terms;
@@ -73,6 +74,7 @@ public final class RegionNode {
     private final Terms terms;
     private final MemberHandler owner;
     private final UncheckedRestore restore;
+    private final AcceptanceDates acceptances;
     private final Regions service;
     private final Map<String, ActiveLink> links = new TreeMap<>();
     private final List<Cancellable> registrations = new ArrayList<>();
@@ -104,6 +106,7 @@ public final class RegionNode {
         this.terms = new Terms(local, host);
         this.owner = new MemberHandler(local, host, environment.versioning(), sums);
         this.restore = new UncheckedRestore(local, host, environment.system());
+        this.acceptances = new AcceptanceDates(local, this::latestPurgeMillis);
         this.service = new RegionService(local, host, environment.versioning(), environment.network(), this, surveys);
     }
 
@@ -239,6 +242,7 @@ public final class RegionNode {
             roll.tick();
             departures.tick();
             restore.tick();
+            acceptances.tick();
         }
         List<LinkStatus> now = links.values().stream().map(ActiveLink::tick).toList();
         for (LinkStatus status : now) {

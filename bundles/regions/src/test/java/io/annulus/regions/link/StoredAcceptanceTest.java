@@ -18,6 +18,8 @@ class StoredAcceptanceTest {
     void oneOfFormatTenCoversThePurgesUpToItsTime() {
         assertTrue(covers("5 1700000000000", 1_700_000_000_000L));
         assertFalse(covers("5 1700000000000", 1_700_000_000_001L));
+        assertTrue(covers("5 1700000000000 1800000000000", 1_800_000_000_000L));
+        assertFalse(covers("5 1700000000000 1800000000000", 1_800_000_000_001L));
     }
 
     private static boolean covers(String stored, long purgedMillis) {

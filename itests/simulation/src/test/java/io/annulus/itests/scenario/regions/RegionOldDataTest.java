@@ -14,9 +14,13 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.region.LinkStatus;
 import io.annulus.api.region.RegionLink;
+import io.annulus.api.ring.Ring;
 import io.annulus.api.ring.RingChange;
+import io.annulus.api.ring.RingService;
 import io.annulus.rig.sim.SimulatedRegion;
 import io.annulus.rig.sim.SimulatedRegions;
+import io.annulus.simulator.SimulatedNode;
+import io.annulus.testkit.wiring.Seams;
 import io.annulus.testkit.wiring.SimulatedLinks;
 import java.util.List;
 import java.util.Map;
@@ -25,6 +29,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Another region as a holder of values whose tombstones were purged. */
 class RegionOldDataTest {
@@ -32,7 +37,14 @@ class RegionOldDataTest {
 
     private final SimulatedRegions rings = new SimulatedRegions();
     private final SimulatedRegion east = rings.region("east", carts(3));
-    private final SimulatedRegion west = rings.region("west", carts(1));
+    private RingService westRings;
+    private final SimulatedRegion west = rings.region("west", carts(1).seams(new Seams() {
+        @Override
+        public RingService rings(SimulatedNode node, RingService real) {
+            westRings = real;
+            return real;
+        }
+    }));
 
     /** How a region comes to miss a purge. */
     enum Absence {
@@ -92,13 +104,19 @@ class RegionOldDataTest {
         assertEquals(Set.of(), east.get("gone"));
     }
 
-    @Test
-    void anAcceptanceThatStillWaitsCoversNoLaterPurge() {
+    @ParameterizedTest
+    @ValueSource(strings = {"as given", "5", "5 4102444800000"})
+    void anAcceptanceThatStillWaitsCoversNoLaterPurge(String stored) {
         shareKeys(RegionLink.Direction.SEND);
         RegionLink receiving = west.linkTo(east).with(RegionLink.Direction.RECEIVE);
         east.detach(west);
         west.accept(receiving);
-        rings.seconds(1);
+        if (!stored.equals("as given")) {
+            // Format 9 has no time, and a clock that was ahead leaves one in the future.
+            west.<Ring>call(
+                    1, done -> westRings.agree(ring -> ring.agreed().with("old-data/east/" + KEYSPACE, stored), done));
+        }
+        rings.seconds(2);
         east.purge("gone");
 
         east.add(east.linkTo(west).with(RegionLink.Direction.SEND));

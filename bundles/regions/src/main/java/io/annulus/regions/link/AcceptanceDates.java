@@ -1,0 +1,48 @@
+package io.annulus.regions.link;
+
+import io.annulus.regions.local.LocalRing;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.ring.AgreedValues;
+import java.util.function.ToLongFunction;
+
+/** Keeps an acceptance of old data from covering future deletes because its time is missing or ahead. Owned by the event loop. */
+public final class AcceptanceDates {
+    private static final long LOOK_MILLIS = 1_000;
+
+    private final LocalRing local;
+    private final ToLongFunction<String> purgedMillis;
+    private long lookedNanos;
+    private boolean isVoting;
+
+    /** @param purgedMillis by keyspace, the latest known time of purge of any region */
+    public AcceptanceDates(LocalRing local, ToLongFunction<String> purgedMillis) {
+        this.local = local;
+        this.purgedMillis = purgedMillis;
+        this.lookedNanos = local.now();
+    }
+
+    public void tick() {
+        if (isVoting || local.millisSince(lookedNanos) < LOOK_MILLIS) {
+            return;
+        }
+        lookedNanos = local.now();
+        if (local.isFirstUp(local.members()) && !dated(local.agreed()).equals(local.agreed())) {
+            isVoting = true;
+            local.vote(ring -> dated(ring.agreed()), () -> isVoting = false);
+        }
+    }
+
+    private AgreedValues dated(AgreedValues before) {
+        if (!local.runtime().clock().confirmed().isConfirmed()) {
+            return before;
+        }
+        AgreedValues agreed = before;
+        for (Links.Link link : new Links(before).all()) {
+            for (String keyspace : link.received()) {
+                agreed = LinkChanges.dated(
+                        agreed, link.region(), keyspace, local.wallMillis(), purgedMillis.applyAsLong(keyspace));
+            }
+        }
+        return agreed;
+    }
+}
