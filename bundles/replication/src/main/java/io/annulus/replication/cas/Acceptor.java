@@ -243,6 +243,14 @@ final class Acceptor {
                             .isPresent();
         }
 
+        /** Refusing the accept would be too late, because the next round could adopt it from another owner. */
+        private boolean mayLeadToLowToken(AcceptorState state) {
+            return isPrepare()
+                    && state.value().value().isEmpty()
+                    && Claims.isLeaseKey(request.key())
+                    && leases.awaitsTokenReserve(keyspace.name());
+        }
+
         private boolean refusesNewHolders() {
             return leases.refusesNewHolders() && Claims.isLeaseKey(request.key());
         }
@@ -303,7 +311,7 @@ final class Acceptor {
                 refuse(ReplicaStatus.CORRUPT);
                 return;
             }
-            if (refusesNewHolders() && Claims.isNewHolder(asked.value(), state.value())) {
+            if (refusesNewHolders() && Claims.isNewHolder(asked.value(), state.value()) || mayLeadToLowToken(state)) {
                 refuse(ReplicaStatus.NOT_ADMITTED);
                 return;
             }

@@ -3,7 +3,6 @@ package io.annulus.replication.lease;
 import io.annulus.api.ring.Ring;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyValue;
-import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.consensus.LeaseKeys;
 import java.util.Optional;
 
@@ -26,10 +25,10 @@ public final class Claims {
 
     /** A write to the key of a lease, with a timestamp above that of the value before, and with its token if it is an acquisition. */
     public static KeyValue stamped(KeyValue written, KeyValue before, Ring ring, String keyspace) {
-        LeaseBreaks breaks = new LeaseBreaks(ring.agreed());
+
         long reserved = Math.max(
                 PurgedTokens.floor(ring.agreed()),
-                TokenReserve.before(ring.agreed(), Math.max(breaks.lastOf(keyspace), breaks.clearEpoch())));
+                TokenReserve.before(ring.agreed(), TokenReserve.lastBreak(ring, keyspace)));
         Optional<Claim> acquired = claimOf(written).filter(Claim::isNew);
         long floor = Math.max(
                 reserved, acquired.map(claim -> claim.token() - Claim.NEW).orElse(0L));

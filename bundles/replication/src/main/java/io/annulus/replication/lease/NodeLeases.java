@@ -144,6 +144,14 @@ public final class NodeLeases {
         return copy.awaitsEpoch();
     }
 
+    /** Whether this node, as an owner, must promise nothing for a free lease, because the next token could be too low. */
+    public boolean awaitsTokenReserve(String keyspace) {
+        return node.ring()
+                .current()
+                .filter(ring -> tokens.isAwaited(ring, keyspace))
+                .isPresent();
+    }
+
     /** Notes a value that this node accepts for the key of a lease. */
     public void noteToken(KeyValue value) {
         Claims.claimOf(value).ifPresent(claim -> tokens.saw(claim.token()));

@@ -5,6 +5,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.HybridClock;
 import io.annulus.api.storage.SystemStore;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.AgreedValues;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -64,21 +65,38 @@ final class TokenReserve {
         }
     }
 
-    /** A token that is less far ahead is passed during the least wait after a break. */
     void tick(Ring ring) {
-        long aheadMillis = HybridClock.millisOf(highest) - node.clock().millis();
-        if (aheadMillis >= TimeUnit.NANOSECONDS.toMillis(BreakWait.LEAST_NANOS)
-                && highest > before(ring.agreed(), Long.MAX_VALUE)) {
+        if (isDue(ring)) {
             vote.proposeUnasked(this::reserved);
         }
+    }
+
+    /** Whether a break may have erased a token that neither the clock nor the ring's reserve is above. */
+    boolean isAwaited(Ring ring, String keyspace) {
+        return isDue(ring) && !continuesReserve(ring) && lastBreak(ring, keyspace) > 0;
+    }
+
+    static long lastBreak(Ring ring, String keyspace) {
+        LeaseBreaks breaks = new LeaseBreaks(ring.agreed());
+        return Math.max(breaks.lastOf(keyspace), breaks.clearEpoch());
+    }
+
+    /** A token that is less far ahead is passed during the least wait after a break. */
+    private boolean isDue(Ring ring) {
+        long aheadMillis = HybridClock.millisOf(highest) - node.clock().millis();
+        return aheadMillis >= TimeUnit.NANOSECONDS.toMillis(BreakWait.LEAST_NANOS)
+                && highest > before(ring.agreed(), Long.MAX_VALUE);
+    }
+
+    private boolean continuesReserve(Ring ring) {
+        return HybridClock.millisOf(highest) <= HybridClock.millisOf(before(ring.agreed(), Long.MAX_VALUE)) + 1;
     }
 
     private AgreedValues reserved(Ring ring) {
         long old = before(ring.agreed(), Long.MAX_VALUE);
         // A break may already have erased a token of the earlier clock. One that only continues the reserve is passed
         // after the next break, or each grant would need a vote.
-        boolean continuesReserve = HybridClock.millisOf(highest) <= HybridClock.millisOf(old) + 1;
-        long firstBreak = continuesReserve ? ring.epoch() + 1 : 1;
+        long firstBreak = continuesReserve(ring) ? ring.epoch() + 1 : 1;
         return highest <= old
                 ? ring.agreed()
                 : ring.agreed().with(AGREED, (highest + HEADROOM) + " " + firstBreak + " " + old);

@@ -11,6 +11,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.api.Lease;
 import io.annulus.api.LeaseHolder;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.message.Verb;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import java.time.Duration;
@@ -75,6 +76,20 @@ class LeaseTokensTest {
             last = next(cluster, next(cluster, last));
             cluster.seconds(2);
         }
+    }
+
+    @Test
+    void noTokenIsGrantedBetweenASetBackAndTheVoteOnTheReserve() {
+        SimulatedRing cluster = formed(3);
+        long last = next(cluster, 0);
+        cluster.await(cluster.annulus(1).truncate(NAME));
+        cluster.seconds(20);
+        cluster.drop(Verb.RING_VOTE_REQUEST);
+        cluster.machines(cluster.founders()).forEach(node -> node.skewWall(Duration.ofHours(-1)));
+        cluster.seconds(20);
+        cluster.world.after(Duration.ofSeconds(10), cluster::deliverAll);
+
+        next(cluster, last);
     }
 
     @Test
