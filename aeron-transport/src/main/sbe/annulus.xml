@@ -787,4 +787,14 @@
     <field name="requestId" id="1" type="int64"/>
     <field name="giveUp" id="2" type="Flag"/>
   </sbe:message>
+
+  <sbe:message name="BriefBallotRequest" id="220" description="A step of consensus whose reply leaves a large value out; from feature level 4 on">
+    <field name="requestId" id="1" type="int64"/>
+    <field name="ringEpoch" id="2" type="int64"/>
+    <field name="sentNanos" id="3" type="int64" description="Monotonic clock of the sender"/>
+    <field name="leftMillis" id="4" type="int32"/>
+    <data name="keyspace" id="5" type="Text"/>
+    <data name="key" id="6" type="Blob"/>
+    <data name="record" id="7" type="Blob"/>
+  </sbe:message>
 </sbe:messageSchema>

@@ -3,10 +3,13 @@ package io.annulus.transport.codec;
 import io.annulus.api.message.TimeLeft;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.spi.consensus.BriefBallotRequest;
 import io.annulus.transport.sbe.BallotReplyDecoder;
 import io.annulus.transport.sbe.BallotReplyEncoder;
 import io.annulus.transport.sbe.BallotRequestDecoder;
 import io.annulus.transport.sbe.BallotRequestEncoder;
+import io.annulus.transport.sbe.BriefBallotRequestDecoder;
+import io.annulus.transport.sbe.BriefBallotRequestEncoder;
 import org.agrona.MutableDirectBuffer;
 
 /** Consensus on a key. */
@@ -52,6 +55,57 @@ final class BallotCodec {
             byte[] record = payload.bytes();
             payload.end(decoder.limit());
             return new BallotRequest(
+                    decoder.requestId(),
+                    decoder.ringEpoch(),
+                    new TimeLeft(decoder.leftMillis(), decoder.sentNanos()),
+                    keyspace,
+                    key,
+                    record);
+        }
+    }
+
+    static final class OfBriefBallotRequest extends Codec<BriefBallotRequest> {
+        private final BriefBallotRequestEncoder encoder = new BriefBallotRequestEncoder();
+        private final BriefBallotRequestDecoder decoder = new BriefBallotRequestDecoder();
+        private final RepeatedText keyspaces = new RepeatedText("keyspace");
+
+        OfBriefBallotRequest() {
+            super(
+                    BriefBallotRequest.class,
+                    BriefBallotRequestDecoder.TEMPLATE_ID,
+                    BriefBallotRequestDecoder.BLOCK_LENGTH);
+        }
+
+        @Override
+        long variableBytes(BriefBallotRequest message) {
+            return (long) message.key().length + message.record().length;
+        }
+
+        @Override
+        int encode(BriefBallotRequest message, MutableDirectBuffer buffer, int offset) {
+            byte[] keyspace = keyspaces.utf8(message.keyspace());
+            encoder.wrapAndApplyHeader(buffer, offset, header)
+                    .requestId(message.requestId())
+                    .ringEpoch(message.ringEpoch())
+                    .sentNanos(message.left().sentNanos())
+                    .leftMillis(message.left().millis())
+                    .putKeyspace(keyspace, 0, keyspace.length)
+                    .putKey(message.key(), 0, message.key().length)
+                    .putRecord(message.record(), 0, message.record().length);
+            return HEADER + encoder.encodedLength();
+        }
+
+        @Override
+        BriefBallotRequest decode(Payload payload) throws MalformedMessageException {
+            decoder.wrap(payload.view(), HEADER, BriefBallotRequestDecoder.BLOCK_LENGTH, VERSION);
+            decoder.wrapKeyspace(payload.part());
+            String keyspace = keyspaces.read(payload);
+            decoder.wrapKey(payload.part());
+            byte[] key = payload.bytes();
+            decoder.wrapRecord(payload.part());
+            byte[] record = payload.bytes();
+            payload.end(decoder.limit());
+            return new BriefBallotRequest(
                     decoder.requestId(),
                     decoder.ringEpoch(),
                     new TimeLeft(decoder.leftMillis(), decoder.sentNanos()),

@@ -68,6 +68,7 @@ final class Codecs {
             case DEFINITIONS_REQUEST -> new DefinitionsCodec.OfRequest();
             case DEFINITIONS_REPLY -> new DefinitionsCodec.OfReply();
             case BALLOT_REQUEST -> new BallotCodec.OfBallotRequest();
+            case BRIEF_BALLOT_REQUEST -> new BallotCodec.OfBriefBallotRequest();
             case BALLOT_REPLY -> new BallotCodec.OfBallotReply();
             case RESERVE_WRITE, RESERVE_BALLOT, RESERVE_REFUSAL -> ReserveCodec.of(verb);
             case BACKUP_ORDERS, BACKUP_REPORT, HASH_REQUEST, HASH_REPLY -> BackupCodec.of(verb);

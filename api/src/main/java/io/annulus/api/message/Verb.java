@@ -164,6 +164,8 @@ public enum Verb {
     HASH_REPLY(TrafficKind.CONTROL),
     /** A node is asked for the ranges that no owner can read, or to give them up. */
     UNREADABLE_REQUEST(TrafficKind.CONTROL),
+    /** An owner is asked for its vote without a large value. */
+    BRIEF_BALLOT_REQUEST(TrafficKind.REQUEST),
     ;
 
     private final TrafficKind traffic;

@@ -20,6 +20,7 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.spi.consensus.BriefBallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.spi.consensus.LostArcs;
@@ -60,6 +61,7 @@ final class Acceptor {
     private final NodeContext node;
     private final LocalReplica local;
     private final RecordFormat records;
+    private final VoteRecords votes;
     private final BallotFloors floors;
     private final Cutoffs cutoffs;
     private final ExpiredValues expired;
@@ -68,7 +70,14 @@ final class Acceptor {
     private final Map<Key, Turns> turns = new HashMap<>();
     private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
-    Acceptor(NodeContext node, LocalReplica local, RecordFormat records, Cutoffs cutoffs, NodeLeases leases) {
+    Acceptor(
+            NodeContext node,
+            LocalReplica local,
+            RecordFormat records,
+            VoteRecords votes,
+            Cutoffs cutoffs,
+            NodeLeases leases) {
+        this.votes = votes;
         this.leases = leases;
         this.node = node;
         this.local = local;
@@ -79,7 +88,13 @@ final class Acceptor {
     }
 
     void onRequest(Sender from, BallotRequest request) {
-        onRequest(from, request, SpaceClaim.ORDINARY);
+        onRequest(from, request, SpaceClaim.ORDINARY, false);
+    }
+
+    void onBriefRequest(Sender from, BriefBallotRequest brief) {
+        BallotRequest request = new BallotRequest(
+                brief.requestId(), brief.ringEpoch(), brief.left(), brief.keyspace(), brief.key(), brief.record());
+        onRequest(from, request, SpaceClaim.ORDINARY, true);
     }
 
     void onReserveRequest(Sender from, Reserve.Ballot ballot) {
@@ -92,10 +107,11 @@ final class Acceptor {
                         ballot.keyspace(),
                         ballot.key(),
                         ballot.record()),
-                SpaceClaim.DELETE);
+                SpaceClaim.DELETE,
+                false);
     }
 
-    private void onRequest(Sender from, BallotRequest request, SpaceClaim claim) {
+    private void onRequest(Sender from, BallotRequest request, SpaceClaim claim, boolean isBrief) {
         long leftMillis = node.leftMillis(from, request.requestId(), request.left());
         if (leftMillis <= 0) {
             return;
@@ -107,8 +123,16 @@ final class Acceptor {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, 0, NO_RECORD);
             return;
         }
+        votes.note(request.keyspace(), request.record());
         Key key = new Key(request.keyspace(), ByteBuffer.wrap(request.key()));
-        new Step(key, from, request, keyspace.get(), node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis), claim)
+        new Step(
+                        key,
+                        from,
+                        request,
+                        keyspace.get(),
+                        node.now() + TimeUnit.MILLISECONDS.toNanos(leftMillis),
+                        claim,
+                        isBrief)
                 .arrive();
     }
 
@@ -128,6 +152,7 @@ final class Acceptor {
         private final Token token;
         private final long deadlineNanos;
         private final SpaceClaim claim;
+        private final boolean isBrief;
         private AcceptorState asked;
         private long startNanos;
 
@@ -137,7 +162,9 @@ final class Acceptor {
                 BallotRequest request,
                 KeyspaceState keyspace,
                 long deadlineNanos,
-                SpaceClaim claim) {
+                SpaceClaim claim,
+                boolean isBrief) {
+            this.isBrief = isBrief;
             this.claim = claim;
             this.key = key;
             this.from = from;
@@ -395,7 +422,7 @@ final class Acceptor {
         }
 
         private void end(ReplicaStatus status, long promised, byte[] record) {
-            reply(from, request, status, promised, record);
+            reply(from, request, status, promised, isBrief ? votes.brief(record) : record);
             leave(status == ReplicaStatus.DONE && promised == 0);
         }
 

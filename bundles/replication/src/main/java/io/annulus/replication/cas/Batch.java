@@ -31,6 +31,7 @@ final class Batch {
 
     private final List<PendingFunction> writers = new ArrayList<>();
     private KeyValue result;
+    private KeyValue proposed;
 
     /**
      * Takes commands in their order. No update overtakes a write.
@@ -124,6 +125,7 @@ final class Batch {
                 included.add(pending);
             }
         }
+        proposed = value;
         return value;
     }
 
@@ -140,6 +142,6 @@ final class Batch {
 
     /** The value that {@link #applyTo} returned is decided. */
     void decided(Receipt receipt) {
-        included.forEach(pending -> pending.decided(receipt));
+        included.forEach(pending -> pending.decided(proposed, receipt));
     }
 }

@@ -20,6 +20,7 @@ import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.spi.consensus.BriefBallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.storage.Reserve;
@@ -34,7 +35,7 @@ public final class Consensus {
     private record Key(String keyspace, ByteBuffer key) {}
 
     private final NodeContext node;
-    private final RecordFormat versioning;
+    private final VoteRecords votes;
     private final Acceptor acceptor;
     private final Retention retention;
     private final NodeLeases leases;
@@ -54,8 +55,8 @@ public final class Consensus {
         this.admission = admission;
         this.leases = leases;
         this.node = node;
-        this.versioning = versioning;
-        this.acceptor = new Acceptor(node, local, versioning, cutoffs, leases);
+        this.votes = new VoteRecords(node, versioning);
+        this.acceptor = new Acceptor(node, local, versioning, votes, cutoffs, leases);
         this.floors = cutoffs.floors();
         this.retention = retention;
         this.ballots = new Ballots(node.runtime().random());
@@ -64,6 +65,7 @@ public final class Consensus {
     public void register(Routes routes) {
         leases.register(routes);
         routes.on(Verb.BALLOT_REQUEST, BallotRequest.class, acceptor::onRequest);
+        routes.on(Verb.BRIEF_BALLOT_REQUEST, BriefBallotRequest.class, acceptor::onBriefRequest);
         routes.on(Verb.RESERVE_BALLOT, Reserve.Ballot.class, acceptor::onReserveRequest);
         routes.on(Verb.BALLOT_REPLY, BallotReply.class, (from, reply) -> {
             // Late replies count too, because in a flood of large ones nearly all are late.
@@ -125,7 +127,7 @@ public final class Consensus {
                         key,
                         any -> new Proposer(
                                 node,
-                                versioning,
+                                votes,
                                 ballots,
                                 keyspace,
                                 command.key(),

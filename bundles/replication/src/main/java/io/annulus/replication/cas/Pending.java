@@ -70,7 +70,7 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
     }
 
     /** The proposal that it last contributed to is decided. */
-    void decided(Receipt receipt) {
+    void decided(KeyValue value, Receipt receipt) {
         if (seen.isEmpty()) {
             fail(new OutcomeUnknownException(
                     "The write may have been applied earlier, and " + RecentWrites.MOST
@@ -79,7 +79,8 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
                     receipt.promisingNothing(),
                     command.writeId()));
         } else if (end()) {
-            completion.onResult(new KeyOutcome(applied, seen.get(), receipt));
+            Optional<KeyValue> written = Optional.of(value).filter(any -> applied.orElse(0) == value.version());
+            completion.onResult(new KeyOutcome(applied, seen.get(), written, receipt));
         }
     }
 

@@ -89,12 +89,12 @@ final class PendingFunction extends Pending {
     }
 
     @Override
-    void decided(Receipt receipt) {
+    void decided(KeyValue value, Receipt receipt) {
         if (isProposed() && seen.isPresent() && applied.isEmpty()) {
             // A later ballot has decided a value without its write, so it starts again.
             proposals.clear();
         } else {
-            super.decided(receipt);
+            super.decided(value, receipt);
         }
     }
 

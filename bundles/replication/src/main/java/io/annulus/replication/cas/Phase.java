@@ -15,8 +15,10 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
 import io.annulus.replication.context.Underway;
 import io.annulus.replication.space.FullDisks;
+import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
+import io.annulus.spi.consensus.BriefBallotRequest;
 import io.annulus.spi.storage.Reserve;
 import io.annulus.spi.storage.SpaceClaim;
 import io.annulus.support.peer.Majority;
@@ -25,6 +27,7 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -41,9 +44,13 @@ final class Phase {
     /** A read asks an owner with a slow disk only after this long. Its state lags, and a difference would cost a round of writes. */
     private static final int DEFERRAL_MILLIS = 50;
 
+    /** The least wait for a large value once a majority has voted. */
+    private static final int VALUE_MILLIS = 50;
+
     private final NodeContext node;
     private final Underway proposer;
     private final Placement placement;
+    private final VoteRecords records;
     private final Consumer<Phase> ended;
     private final List<Long> requests = new ArrayList<>();
     private final Map<NodeId, BallotReply> replies = new LinkedHashMap<>();
@@ -53,11 +60,14 @@ final class Phase {
     private final FullDisks full = new FullDisks();
     private long deadlineNanos;
     private long highestRefusal;
-    private boolean isGranted;
+    private long beganNanos;
+    private Optional<RingMember> source = Optional.empty();
+    private Optional<List<AcceptorState>> states = Optional.empty();
     private Cancellable timer = () -> {};
 
     /** @param ended is called once and never before {@link #start} returns, unless the phase is closed */
-    Phase(NodeContext node, Underway proposer, Placement placement, Consumer<Phase> ended) {
+    Phase(NodeContext node, Underway proposer, Placement placement, VoteRecords records, Consumer<Phase> ended) {
+        this.records = records;
         this.proposer = proposer;
         this.node = node;
         this.placement = placement;
@@ -69,15 +79,23 @@ final class Phase {
         return isMajority(placement, node::isReachable);
     }
 
-    void start(String keyspace, byte[] key, byte[] record, SpaceClaim claim, long timeoutMillis) {
-        deadlineNanos = node.now() + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
+    /** @param mayBeBrief whether one owner's copy of a large value is enough */
+    void start(String keyspace, byte[] key, byte[] record, SpaceClaim claim, boolean mayBeBrief, long timeoutMillis) {
+        source = mayBeBrief && claim == SpaceClaim.ORDINARY ? records.sourceIn(keyspace, placement) : Optional.empty();
+        beganNanos = node.now();
+        deadlineNanos = beganNanos + TimeUnit.MILLISECONDS.toNanos(timeoutMillis);
         TimeLeft left = TimeLeft.until(deadlineNanos, node.now());
         Consumer<RingMember> ask = owner -> {
-            long id = node.requests().register(owner.node(), reply -> onReply(owner, voteIn(owner, reply)));
+            long id = node.requests().register(owner.node(), reply -> onReply(keyspace, owner, voteIn(owner, reply)));
             requests.add(id);
-            Message request = claim == SpaceClaim.ORDINARY
-                    ? new BallotRequest(id, placement.epoch(), left, keyspace, key, record)
-                    : new Reserve.Ballot(id, placement.epoch(), left, keyspace, key, record);
+            Message request;
+            if (claim != SpaceClaim.ORDINARY) {
+                request = new Reserve.Ballot(id, placement.epoch(), left, keyspace, key, record);
+            } else if (source.isPresent() && !source.get().node().equals(owner.node())) {
+                request = new BriefBallotRequest(id, placement.epoch(), left, keyspace, key, record);
+            } else {
+                request = new BallotRequest(id, placement.epoch(), left, keyspace, key, record);
+            }
             if (node.send(owner, request)) {
                 asked.add(owner.node());
             }
@@ -103,10 +121,6 @@ final class Phase {
         timer = node.after(isMajority(placement, this::mayStillVote) ? timeoutMillis : 0, this::end);
     }
 
-    boolean isGranted() {
-        return isGranted;
-    }
-
     FullDisks full() {
         return full;
     }
@@ -127,12 +141,9 @@ final class Phase {
         return highestRefusal;
     }
 
-    /** The records in the votes that count; empty ones stand for no record. */
-    List<byte[]> states() {
-        return replies.values().stream()
-                .filter(Phase::isVote)
-                .map(BallotReply::record)
-                .toList();
+    /** The states of a majority that has voted; empty if the phase has failed. */
+    Optional<List<AcceptorState>> states() {
+        return states;
     }
 
     Receipt receipt(Guarantee guarantee) {
@@ -173,7 +184,8 @@ final class Phase {
         return (BallotReply) reply;
     }
 
-    private void onReply(RingMember owner, BallotReply reply) {
+    private void onReply(String keyspace, RingMember owner, BallotReply reply) {
+        records.note(keyspace, reply.record());
         // A late vote must not count even if the timer is later still: repair relies on the limit of a phase.
         // Without memory for its record, the round is tried again after a pause.
         if (node.now() - deadlineNanos > 0 || !node.mayKeep(proposer, reply.record().length)) {
@@ -186,13 +198,32 @@ final class Phase {
         }
         boolean isFirstRefusal = highestRefusal == 0 && reply.promised() != 0;
         highestRefusal = Math.max(highestRefusal, reply.promised());
-        isGranted = isMajority(placement, this::hasVoted);
+
         boolean mayBeRefusedByAll = replies.size() < asked.size() && full.haveRefusedAll(replies.size());
-        if (isGranted || !isMajority(placement, this::mayStillVote) && !mayBeRefusedByAll) {
+        if (isMajority(placement, this::hasVoted)) {
+            onMajority();
+        } else if (!isMajority(placement, this::mayStillVote) && !mayBeRefusedByAll) {
             end();
         } else if (isFirstRefusal) {
             timer.cancel();
             timer = node.after(PATIENCE_MILLIS, this::end);
+        }
+    }
+
+    private void onMajority() {
+        Map<NodeId, byte[]> votes = new LinkedHashMap<>();
+        replies.forEach((owner, reply) -> {
+            if (isVote(reply)) {
+                votes.put(owner, reply.record());
+            }
+        });
+        states = records.statesOf(votes, source);
+        if (states.isPresent()
+                || source.filter(owner -> !replies.containsKey(owner.node())).isEmpty()) {
+            end();
+        } else {
+            timer.cancel();
+            timer = node.after(Math.max(VALUE_MILLIS, node.millisSince(beganNanos)), this::end);
         }
     }
 

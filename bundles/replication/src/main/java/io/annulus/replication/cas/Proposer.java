@@ -5,7 +5,6 @@ import io.annulus.api.Guarantee;
 import io.annulus.api.Receipt;
 import io.annulus.api.ring.Token;
 import io.annulus.api.runtime.Cancellable;
-import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.context.KeyspaceState;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
@@ -18,7 +17,6 @@ import io.annulus.spi.consensus.LostArcs;
 import io.annulus.spi.consensus.RecentWrites;
 import io.annulus.spi.consensus.Votes;
 import io.annulus.spi.time.ClockTrust;
-import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.MachineState;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -86,7 +84,7 @@ final class Proposer extends Underway {
     }
 
     private final NodeContext node;
-    private final RecordFormat records;
+    private final VoteRecords records;
     private final Ballots ballots;
     private final KeyspaceState keyspace;
     private final byte[] key;
@@ -108,7 +106,7 @@ final class Proposer extends Underway {
     /** @param idle runs when no command is left */
     Proposer(
             NodeContext node,
-            RecordFormat records,
+            VoteRecords records,
             Ballots ballots,
             KeyspaceState keyspace,
             byte[] key,
@@ -361,30 +359,21 @@ final class Proposer extends Underway {
 
     /** Promises say nothing about the owners of another ring, so a round does not outlast its ring. */
     private void ask(byte[] record, long timeoutMillis, Consumer<List<AcceptorState>> granted, Runnable failed) {
-        Phase next = new Phase(node, this, placement, ended -> {
+        Phase next = new Phase(node, this, placement, records, ended -> {
             ballots.saw(ended.highestRefusal());
-            if (!ended.isGranted()) {
+            if (ended.states().isEmpty()) {
                 shortage.onFailed(ended, batch);
             }
-            Optional<List<AcceptorState>> states =
-                    ended.isGranted() && node.ring().epoch() == placement.epoch() ? statesOf(ended) : Optional.empty();
+
             // A proposal was built with a confirmed time if it needed one.
-            states.filter(found -> state == State.PROPOSING || time.mayJudge(found, waiting))
+            ended.states()
+                    .filter(any -> node.ring().epoch() == placement.epoch())
+                    .filter(found -> state == State.PROPOSING || time.mayJudge(found, waiting))
                     .ifPresentOrElse(granted, failed);
         });
         phase = Optional.of(next);
-        next.start(keyspace.wireName(), key, record, shortage.claim(), timeoutMillis);
-    }
-
-    /** Empty if one arrived corrupt. */
-    private Optional<List<AcceptorState>> statesOf(Phase ended) {
-        try {
-            return Optional.of(ended.states().stream()
-                    .map(record -> record.length == 0 ? AcceptorState.NONE : records.decode(record))
-                    .toList());
-        } catch (CorruptRecordException e) {
-            return Optional.empty();
-        }
+        boolean mayBeBrief = state != State.PROPOSING && pace.failures() == 0;
+        next.start(keyspace.wireName(), key, record, shortage.claim(), mayBeBrief, timeoutMillis);
     }
 
     private void finish() {

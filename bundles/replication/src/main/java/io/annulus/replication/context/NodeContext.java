@@ -62,6 +62,7 @@ public final class NodeContext implements Peers {
             Verb.WRITE_BATCH,
             Verb.COORDINATE_REQUEST,
             Verb.BALLOT_REQUEST,
+            Verb.BRIEF_BALLOT_REQUEST,
             Verb.RESERVE_WRITE,
             Verb.RESERVE_BALLOT,
             Verb.FENCE_REQUEST,

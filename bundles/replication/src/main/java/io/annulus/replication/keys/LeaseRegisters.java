@@ -66,7 +66,9 @@ final class LeaseRegisters implements KeyRegisters {
                 && isDraining.getAsBoolean()
                 && node.keyspaces().configured(keyspace).isEmpty();
         Completion<KeyOutcome> later = Completion.of(
-                outcome -> node.loop().execute(() -> done.onResult(new Decided(outcome.seen(), outcome.applied()))),
+                outcome -> node.loop()
+                        .execute(
+                                () -> done.onResult(new Decided(outcome.seen(), outcome.applied(), outcome.written()))),
                 failure -> node.loop().execute(() -> done.onFailure(failure)));
         (mayBeClosed ? lastServed : served)
                 .ifPresentOrElse(

@@ -67,7 +67,12 @@ final class Acquisition extends Underway {
         faults = node.loop()
                 .onFault(fault -> stage.deliverFailure(new StoreClosedException(
                         "The node's event loop has stopped or is stuck. Use another node.", Receipt.none(0))));
-        look();
+        key.record().adopt(key.leases().moved().of(key));
+        if (key.leases().isLikelyFree(key, claim)) {
+            take(key.record().free());
+        } else {
+            look();
+        }
     }
 
     @Override
@@ -142,11 +147,13 @@ final class Acquisition extends Underway {
                 Optional.of(claim),
                 Completion.of(
                         stored -> {
-                            if (stored.isWritten()) {
-                                // Only the stored claim has the token.
-                                key.read(Completion.of(written -> hold(written, permit), this::failed));
-                            } else {
+                            if (!stored.isWritten()) {
                                 saw(stored);
+                            } else if (stored.claim().filter(Claim::isNew).isPresent()) {
+                                // A later write of the same round hides the token.
+                                look();
+                            } else {
+                                hold(stored, permit);
                             }
                         },
                         this::failed));
@@ -177,10 +184,7 @@ final class Acquisition extends Underway {
     }
 
     private void hold(Stored stored, Permit permit) {
-        if (!stored.isOf(claim)) {
-            saw(stored);
-            return;
-        }
+
         HeldLease lease = new HeldLease(key, stored, permit.epoch());
         if (!key.leases().add(lease)) {
             saw(stored);

@@ -10,8 +10,9 @@ public interface KeyRegisters {
     /**
      * @param seen the key as the request found it
      * @param applied the version of the request's write, if it was applied
+     * @param written the key after that write, if no later one has replaced it
      */
-    record Decided(KeyValue seen, OptionalLong applied) {}
+    record Decided(KeyValue seen, OptionalLong applied, Optional<KeyValue> written) {}
 
     void read(byte[] key, Completion<Decided> done);
 

@@ -5,6 +5,7 @@ import io.annulus.api.WrongTypeException;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.context.NodeContext;
+import io.annulus.replication.lease.MovedLeases.Move;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LeaseKeys;
 import io.annulus.support.loop.Completions;
@@ -40,11 +41,7 @@ public final class LeaseRecord {
     private final byte[] shared;
     private final byte[] reserved;
 
-    /** The ring under which the shared key was seen without a claim. A later one may come from a restore, which brings claims back. */
-    private long movedEpoch = -1;
-
-    /** No token that was granted under the shared key is later. */
-    private long sharedTimestamp;
+    private Move lastMove = Move.NONE;
 
     public LeaseRecord(NodeContext node, KeyRegisters registers, byte[] sharedKey) {
         this.node = node;
@@ -69,12 +66,25 @@ public final class LeaseRecord {
                                 copied -> registers.replace(shared, seen.version(), Optional.empty(), deleted),
                                 failed));
             } else {
-                movedEpoch = epoch;
-                sharedTimestamp = seen.timestamp();
+                lastMove = new Move(epoch, seen.timestamp());
                 moved.run();
             }
         };
         registers.read(shared, Completion.of(read -> saw.accept(read.seen()), failed));
+    }
+
+    Move lastMove() {
+        return lastMove;
+    }
+
+    /** Takes over what an earlier acquisition has seen of the shared key. */
+    void adopt(Move earlier) {
+        lastMove = earlier.epoch() > lastMove.epoch() ? earlier : lastMove;
+    }
+
+    /** What a read of a free lease would return. */
+    Stored free() {
+        return new Stored(Optional.empty(), 0, usesReserved(), false);
     }
 
     void read(Completion<Stored> done) {
@@ -90,13 +100,15 @@ public final class LeaseRecord {
     /** Writes a claim, or deletes it, if nothing has changed since an earlier result. It may also only return the current state. */
     void replace(Stored seen, Optional<Claim> claim, Completion<Stored> done) {
         boolean isAcquisition = claim.filter(Claim::isNew).isPresent();
-        if (seen.isReserved() != usesReserved() || seen.isReserved() && isAcquisition && !isMoved()) {
+        if (seen.isReserved() != usesReserved()) {
             read(done);
+        } else if (seen.isReserved() && isAcquisition && !isMoved()) {
+            move(() -> replace(seen, claim, done), done::onFailure);
         } else {
             registers.replace(
                     seen.isReserved() ? reserved : shared,
                     seen.version(),
-                    claim.map(own -> own.after(sharedTimestamp).encode()),
+                    claim.map(own -> own.after(lastMove.timestamp()).encode()),
                     answering(seen.isReserved(), claim, done));
         }
     }
@@ -109,7 +121,9 @@ public final class LeaseRecord {
                 boolean isDeleted = decided.applied().isPresent() && written.isEmpty();
                 read(Completions.then(done, now -> done.onResult(isDeleted ? now.asWritten() : now)));
             } else if (decided.applied().isPresent()) {
-                done.onResult(new Stored(written, decided.applied().getAsLong(), isReserved, true));
+                Optional<Claim> stamped =
+                        decided.written().flatMap(Claims::claimOf).or(() -> written);
+                done.onResult(new Stored(stamped, decided.applied().getAsLong(), isReserved, true));
             } else if (found.isEmpty() && decided.seen().value().isPresent()) {
                 done.onFailure(taken());
             } else {
@@ -132,6 +146,6 @@ public final class LeaseRecord {
     }
 
     private boolean isMoved() {
-        return movedEpoch == node.ring().epoch();
+        return lastMove.epoch() == node.ring().epoch();
     }
 }

@@ -73,6 +73,7 @@ public final class NodeLeases {
     private final GoneHolders goneHolders;
     private final ClockTokens clockTokens;
     private final Observations observations = new Observations();
+    private final MovedLeases moved = new MovedLeases();
     private final LeaseCalls calls;
     private final Singletons singletons;
     private final Set<HeldLease> held = new LinkedHashSet<>();
@@ -210,6 +211,18 @@ public final class NodeLeases {
         return calls;
     }
 
+    MovedLeases moved() {
+        return moved;
+    }
+
+    /** Whether to write a claim without a read first: this node has held leases, and knows of no holder of this one. */
+    boolean isLikelyFree(LeaseKey key, Claim claim) {
+        return hasContactWithin(FRESH_NANOS)
+                && !observations.has(key)
+                && doubt(key).isEmpty()
+                && obstacle(key, claim).isEmpty();
+    }
+
     Observations observations() {
         return observations;
     }
@@ -255,6 +268,7 @@ public final class NodeLeases {
         }
         held.add(lease);
         observations.forget(lease.key());
+        moved.note(lease.key(), lease.key().record().lastMove());
         tokens.saw(lease.token());
         return true;
     }

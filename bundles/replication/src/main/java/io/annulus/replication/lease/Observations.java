@@ -30,6 +30,10 @@ final class Observations {
         return first.sinceNanos();
     }
 
+    boolean has(LeaseKey key) {
+        return seen.containsKey(new Name(key.keyspaceName(), key.name()));
+    }
+
     void forget(LeaseKey key) {
         seen.remove(new Name(key.keyspaceName(), key.name()));
     }

@@ -32,6 +32,7 @@ final class Registers implements Workload {
     private static final int KEYS = 2;
     private static final int QUEUED_UPDATES = 3;
     private static final int SLICE_BITS = 8;
+    private static final int LARGE_BYTES = 2_048;
 
     /** Bounds the search for an order. */
     private static final int MOST_CALLS = 150;
@@ -257,8 +258,11 @@ final class Registers implements Workload {
                 });
     }
 
+    /** Some values are so large that only one owner sends them. */
     private static Optional<byte[]> bytesOf(long value) {
-        return Optional.of(ByteBuffer.allocate(Long.BYTES).putLong(value).array())
+        return Optional.of(ByteBuffer.allocate(value % 3 == 0 ? LARGE_BYTES : Long.BYTES)
+                        .putLong(value)
+                        .array())
                 .filter(any -> value != ConditionalHistory.ABSENT);
     }
 
