@@ -1,6 +1,7 @@
 package io.annulus.transport.codec;
 
 import io.annulus.api.message.TimeLeft;
+import io.annulus.api.message.Verb;
 import io.annulus.spi.consensus.BallotReply;
 import io.annulus.spi.consensus.BallotRequest;
 import io.annulus.spi.consensus.BriefBallotRequest;
@@ -15,6 +16,15 @@ import org.agrona.MutableDirectBuffer;
 /** Consensus on a key. */
 final class BallotCodec {
     private BallotCodec() {}
+
+    static Codec<?> of(Verb verb) {
+        return switch (verb) {
+            case BALLOT_REQUEST -> new OfBallotRequest();
+            case BRIEF_BALLOT_REQUEST -> new OfBriefBallotRequest();
+            case BALLOT_REPLY -> new OfBallotReply();
+            default -> throw new IllegalArgumentException(verb + " has another codec.");
+        };
+    }
 
     static final class OfBallotRequest extends Codec<BallotRequest> {
         private final BallotRequestEncoder encoder = new BallotRequestEncoder();

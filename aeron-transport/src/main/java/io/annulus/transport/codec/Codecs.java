@@ -67,9 +67,7 @@ final class Codecs {
             case HINT_CHECK_REPLY -> new HintCodec.OfHintCheckReply();
             case DEFINITIONS_REQUEST -> new DefinitionsCodec.OfRequest();
             case DEFINITIONS_REPLY -> new DefinitionsCodec.OfReply();
-            case BALLOT_REQUEST -> new BallotCodec.OfBallotRequest();
-            case BRIEF_BALLOT_REQUEST -> new BallotCodec.OfBriefBallotRequest();
-            case BALLOT_REPLY -> new BallotCodec.OfBallotReply();
+            case BALLOT_REQUEST, BRIEF_BALLOT_REQUEST, BALLOT_REPLY -> BallotCodec.of(verb);
             case RESERVE_WRITE, RESERVE_BALLOT, RESERVE_REFUSAL -> ReserveCodec.of(verb);
             case BACKUP_ORDERS, BACKUP_REPORT, HASH_REQUEST, HASH_REPLY -> BackupCodec.of(verb);
             case OUTLINE_REQUEST -> new ScanCodec.OfOutlineRequest();
