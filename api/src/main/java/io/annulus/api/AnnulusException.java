@@ -31,7 +31,11 @@ public abstract sealed class AnnulusException extends RuntimeException
     private final transient Receipt receipt;
 
     AnnulusException(String message, Effect effect, Receipt receipt, Throwable cause) {
-        super(message, cause);
+        this(message, effect, receipt, cause, true);
+    }
+
+    AnnulusException(String message, Effect effect, Receipt receipt, Throwable cause, boolean hasTrace) {
+        super(message, cause, true, hasTrace);
         this.effect = Objects.requireNonNull(effect, "effect");
         this.receipt = Objects.requireNonNull(receipt, "receipt");
     }

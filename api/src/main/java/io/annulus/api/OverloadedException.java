@@ -1,6 +1,9 @@
 package io.annulus.api;
 
-/** A queue, memory or the disk is full. The operation was not applied; retry after {@link #retryAfterMillis()}. */
+/**
+ * A queue, memory or the disk is full. The operation was not applied; retry after {@link #retryAfterMillis()}. It has no stack trace, because
+ * rejections must be cheap.
+ */
 public final class OverloadedException extends AnnulusException {
 
     private static final long serialVersionUID = 2L;
@@ -16,7 +19,7 @@ public final class OverloadedException extends AnnulusException {
 
     /** @param retryAfterMillis the time after which a retry may succeed */
     public OverloadedException(String message, Receipt receipt, long retryAfterMillis) {
-        super(message, Effect.NOT_APPLIED, receipt, null);
+        super(message, Effect.NOT_APPLIED, receipt, null, false);
         this.retryAfterMillis = retryAfterMillis;
     }
 

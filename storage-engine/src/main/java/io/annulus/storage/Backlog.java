@@ -1,6 +1,7 @@
 package io.annulus.storage;
 
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.spi.loop.Budget;
 
 /**
  * Tells whether calls wait long, without a clock and at the cost of two counts: they do when fewer of them end within a time than were
@@ -11,6 +12,7 @@ final class Backlog {
     private static final long LATE_NANOS = 20_000_000;
 
     private final EventLoop loop;
+    private final Budget budget;
     private long begun;
     private long ended;
     private boolean isWatching;
@@ -18,10 +20,14 @@ final class Backlog {
 
     Backlog(EventLoop loop) {
         this.loop = loop;
+        this.budget = loop.background();
     }
 
     void begin() {
         begun++;
+        if (!isWatching && budget.isContended()) {
+            watch();
+        }
     }
 
     void end() {
@@ -43,6 +49,7 @@ final class Backlog {
             isWatching = false;
             isLate = ended < due;
             if (isLate) {
+                budget.noteLateDisk();
                 watch();
             }
         });

@@ -1,12 +1,13 @@
 package io.annulus.storage;
 
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.spi.loop.Budget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.function.BooleanSupplier;
 
 /**
- * Lets merges go on step by step: no faster than a rate, and more slowly while writes or reads wait long or in long queues, or memtables
+ * Lets merges go on step by step: within a rate limit and the node's {@link Budget}, and more slowly while writes or reads wait long or in long queues, or memtables
  * are written out. Owned by the loop.
  *
  * <p>One step of all merges is let go after the other, each after the time that the step before it takes at the rate, so that no
@@ -38,9 +39,16 @@ final class CompactionPacing {
         this.isPressed = isPressed;
     }
 
-    /** Runs what comes after a step that took in so many bytes, in time; at most one call for each merge. */
-    void after(long bytes, boolean isUrgent, Runnable next) {
-        waiting.add(new Step(bytes, isUrgent, next));
+    /**
+     * Runs what comes after a step that took in so many bytes, in time; at most one call for each merge.
+     *
+     * @param urgency 0 if the merge may yield; above 1, runs have piled up although it does not, and each further one delays writes a little more
+     */
+    void after(long bytes, int urgency, Runnable next) {
+        if (urgency > 1) {
+            loop.background().slowWriters(Math.min(WritePacing.LONGEST_NANOS, (urgency - 1) * LEAST_PAUSE_NANOS));
+        }
+        waiting.add(new Step(bytes, urgency > 0, next));
         if (!isPausing) {
             letGo();
         }
@@ -73,6 +81,7 @@ final class CompactionPacing {
             pauseNanos = 0;
         }
         long atRate = bytesPerSecond == 0 ? 0 : (long) (step.bytes * NANOS_PER_SECOND / bytesPerSecond);
-        return Math.max(atRate, step.isUrgent ? 0 : pauseNanos);
+        long inBudget = loop.background().restAfter(Budget.Job.COMPACTION, step.bytes);
+        return Math.max(atRate, step.isUrgent ? 0 : Math.max(pauseNanos, inBudget));
     }
 }

@@ -86,13 +86,14 @@ final class Compactor {
     /**
      * A running compaction.
      *
+     * @param urgency see {@link CompactionPacing#after}
      * @param canWait whether it is given up when memtables fill, because it may be as large as its table
      * @param loan present if it may use the disk reserve; runs after a success, once the space is back
      */
     private record Merge(
             LsmTable table,
             Compaction compaction,
-            boolean isUrgent,
+            int urgency,
             boolean canWait,
             boolean isPurge,
             Optional<Runnable> loan,
@@ -271,7 +272,8 @@ final class Compactor {
         Compaction compaction = compaction(table, inputs, garbage, Optional::of);
         // Garbage in value files would grow faster than a merge that gives way takes it out.
         boolean isUrgent = choice.get().runs() > strategy.urgentRuns() || !savesSpace && copied > sorted;
-        return Optional.of(merge(table, compaction, isUrgent, canWait, purging.isPresent(), Optional.empty()));
+        int urgency = isUrgent ? 1 + Math.max(0, choice.get().runs() - 2 * strategy.urgentRuns()) : 0;
+        return Optional.of(merge(table, compaction, urgency, canWait, purging.isPresent(), Optional.empty()));
     }
 
     /** Keeps the small flushes of a full disk from piling up. */
@@ -290,13 +292,13 @@ final class Compactor {
 
     private Merge borrowing(LsmTable table, List<SSTable> inputs, Set<Long> garbage, Purge first, Runnable afterwards) {
         isBorrowing = true;
-        return merge(table, compaction(table, inputs, garbage, first), true, false, false, Optional.of(afterwards));
+        return merge(table, compaction(table, inputs, garbage, first), 1, false, false, Optional.of(afterwards));
     }
 
     private Merge merge(
-            LsmTable table, Compaction work, boolean urgent, boolean canWait, boolean purge, Optional<Runnable> loan) {
+            LsmTable table, Compaction work, int urgency, boolean canWait, boolean purge, Optional<Runnable> loan) {
         RunningJob progress = jobs.begin("compaction of " + table.name(), work.inputEntries(), "entries");
-        return new Merge(table, work, urgent, canWait, purge, loan, quarantine.kept(table.number()), progress);
+        return new Merge(table, work, urgency, canWait, purge, loan, quarantine.kept(table.number()), progress);
     }
 
     private Compaction compaction(LsmTable table, List<SSTable> inputs, Set<Long> garbage, Purge first) {
@@ -349,7 +351,7 @@ final class Compactor {
                 merge.progress().pause();
                 Runnable next =
                         () -> EngineThreads.runUnlessEnded(parts.threads().compaction(), () -> step(merge));
-                parts.loop().execute(() -> pacing.after(bytes, merge.isUrgent(), next));
+                parts.loop().execute(() -> pacing.after(bytes, merge.urgency(), next));
             }
         } catch (ScarceException | StorageFullException e) {
             end(merge, () -> givenUp(merge));

@@ -4,7 +4,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 
 /**
- * Where the work that blocks runs. Each but compaction and reads runs its tasks one after the other, in order.
+ * Where the work that blocks runs. Each but compaction, reads and scans runs its tasks one after the other, in order.
  *
  * @param log writes and syncs the commit log, then the memtables
  * @param store writes memtables out, and owns manifest and log segments
@@ -12,13 +12,20 @@ import java.util.concurrent.RejectedExecutionException;
  * @param system writes the values of the node itself
  * @param reads reads sorted tables
  * @param packing packs large records that wait for the log
+ * @param scans reads ranges, so that lookups never queue behind those
  */
 public record EngineThreads(
-        Executor log, Executor store, Executor compaction, Executor system, Executor reads, Executor packing) {
+        Executor log,
+        Executor store,
+        Executor compaction,
+        Executor system,
+        Executor reads,
+        Executor packing,
+        Executor scans) {
 
-    /** Threads whose readers also compress large records. */
+    /** Threads whose readers also scan, and compress large records. */
     public EngineThreads(Executor log, Executor store, Executor compaction, Executor system, Executor reads) {
-        this(log, store, compaction, system, reads, reads);
+        this(log, store, compaction, system, reads, reads, reads);
     }
 
     /** Runs a task on a thread, or, if that has ended already, here. */

@@ -31,6 +31,7 @@ final class Reads {
 
     private final EventLoop loop;
     private final Executor threads;
+    private final Executor scans;
     private final int limit;
     private final BlockLoads loads;
     private final ReadCounts counts = new ReadCounts();
@@ -47,6 +48,7 @@ final class Reads {
     Reads(EngineParts parts) {
         this.loop = parts.loop();
         this.threads = parts.threads().reads();
+        this.scans = parts.threads().scans();
         this.limit = parts.config().queuedReads();
         this.loads = new BlockLoads(loop, threads);
         this.lookups = new Backlog(loop);
@@ -120,11 +122,15 @@ final class Reads {
                     }
                 });
         lookups.begin();
-        submit(List.of(), lookup::record, end);
+        submit(threads, List.of(), lookup::record, end);
     }
 
-    /** Runs work on tables that the caller has retained; they are released in any case. */
+    /** Runs a scan of tables that the caller has retained; they are released in any case. */
     <T> void submit(List<SSTable> retained, Work<T> work, Completion<T> completion) {
+        submit(scans, retained, work, completion);
+    }
+
+    private <T> void submit(Executor pool, List<SSTable> retained, Work<T> work, Completion<T> completion) {
         if (waiting >= limit) {
             refused++;
             retained.forEach(SSTable::release);
@@ -134,7 +140,7 @@ final class Reads {
         }
         waiting++;
         try {
-            threads.execute(() -> run(retained, work, completion));
+            pool.execute(() -> run(retained, work, completion));
         } catch (RejectedExecutionException e) {
             waiting--;
             retained.forEach(SSTable::release);

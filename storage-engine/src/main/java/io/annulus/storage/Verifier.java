@@ -4,6 +4,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Job;
+import io.annulus.spi.loop.Budget;
 import io.annulus.storage.job.Jobs;
 import io.annulus.storage.job.RunningJob;
 import java.nio.ByteBuffer;
@@ -185,7 +186,8 @@ final class Verifier {
                 giveUp(run);
             } else if (!isOver) {
                 run.job().pause();
-                rest(run, Math.max(1, bytes * NANOS / run.bytesPerSecond()));
+                long inBudget = parts.loop().background().restAfter(Budget.Job.SCRUB, bytes);
+                rest(run, Math.max(Math.max(1, inBudget), bytes * NANOS / run.bytesPerSecond()));
             }
         });
         if (isAtEnd) {

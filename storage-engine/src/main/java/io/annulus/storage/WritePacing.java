@@ -1,12 +1,13 @@
 package io.annulus.storage;
 
 import io.annulus.api.runtime.EventLoop;
+import io.annulus.spi.loop.Budget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
  * Holds acknowledgements back while memtables are written out more slowly than they fill, so that who waits for them writes as
- * fast as the store does, before anyone is refused. Owned by the loop.
+ * fast as the store does, before anyone is refused. It also applies the delay for compaction's debt. Owned by the loop.
  *
  * <p>With writing out in step, an active memtable and one that is being written out are all there is. Half a memtable more is let pass,
  * for a flush that ends a little late. From there to the bound of memory the time grows in proportion, from some milliseconds on, since a
@@ -24,6 +25,7 @@ final class WritePacing {
 
     private final EventLoop loop;
     private final EngineConfig config;
+    private final Budget budget;
     private final Deque<Held> held = new ArrayDeque<>();
 
     /** Ends that wait for their turn on the loop. */
@@ -31,6 +33,7 @@ final class WritePacing {
 
     WritePacing(EventLoop loop, EngineConfig config) {
         this.loop = loop;
+        this.budget = loop.background();
         this.config = config;
     }
 
@@ -63,7 +66,7 @@ final class WritePacing {
     long holdNanos(long memoryBytes) {
         long inStep = inStepBytes(config);
         if (memoryBytes <= inStep) {
-            return 0;
+            return budget.writeDelayNanos();
         }
         double fill = (double) (memoryBytes - inStep) / (config.memoryBytes() - inStep);
         return SHORTEST_NANOS + (long) (Math.min(1, fill) * (LONGEST_NANOS - SHORTEST_NANOS));

@@ -23,8 +23,17 @@ class CompactionPacingTest {
     private long merged;
 
     @Test
+    void runsThatPileUpDelayWritesForAWhile() {
+        node.run(() -> pacing.after(MIB, 1, () -> merged += MIB));
+        assertEquals(0, loop.background().writeDelayNanos());
+
+        node.run(() -> pacing.after(MIB, 4, () -> merged += MIB));
+        assertEquals(3_000_000, loop.background().writeDelayNanos());
+    }
+
+    @Test
     void withoutABoundNothingWaits() {
-        node.run(() -> pacing.after(MIB, false, () -> merged += MIB));
+        node.run(() -> pacing.after(MIB, 0, () -> merged += MIB));
         assertEquals(MIB, merged);
         assertEquals(0, world.nanos());
     }
@@ -68,7 +77,7 @@ class CompactionPacingTest {
 
     private void goOn(boolean isUrgent, int steps) {
         if (steps > 0) {
-            pacing.after(MIB, isUrgent, () -> {
+            pacing.after(MIB, isUrgent ? 1 : 0, () -> {
                 merged += MIB;
                 loop.execute(() -> goOn(isUrgent, steps - 1));
             });

@@ -30,7 +30,13 @@ class PackedAheadWritesTest extends EngineFixture {
     void allAreAcknowledgedAndOutliveAPowerCut(Compression compression, int packed) throws IOException {
         TableSpec spec = new TableSpec("data", new VersionedRecords(), TableOptions.DEFAULT.with(compression));
         EngineThreads threads = new EngineThreads(
-                world::execute, world::execute, world::execute, world::execute, world::execute, packing::add);
+                world::execute,
+                world::execute,
+                world::execute,
+                world::execute,
+                world::execute,
+                packing::add,
+                world::execute);
         Table table = PipelineFixture.open(disk, world, threads, PipelineFixture.config(1 << 20))
                 .openTable(spec);
 

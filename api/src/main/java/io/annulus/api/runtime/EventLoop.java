@@ -1,6 +1,7 @@
 package io.annulus.api.runtime;
 
 import io.annulus.spi.health.LoopFault;
+import io.annulus.spi.loop.Budget;
 import java.util.Optional;
 import java.util.function.Consumer;
 import org.osgi.annotation.versioning.ProviderType;
@@ -46,5 +47,10 @@ public interface EventLoop {
     /** Calls a listener on another thread, many times a second while there is a {@link #fault}; it must not block. Any thread. */
     default Cancellable onFault(Consumer<LoopFault> listener) {
         return () -> {};
+    }
+
+    /** What background work may take from the clients; a loop without a budget of its own sets no limit. Use the result on the loop only. */
+    default Budget background() {
+        return new Budget(() -> 0);
     }
 }

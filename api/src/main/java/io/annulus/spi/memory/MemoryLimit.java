@@ -10,7 +10,7 @@ package io.annulus.spi.memory;
 public enum MemoryLimit {
     /** Three memtables may be in memory; writes that wait for the commit log count toward them. */
     MEMTABLE("annulus.storage", "memtable.bytes", 1, 8, 64, 1024, 3),
-    /** The block cache. */
+    /** The block cache, which also gets an eighth of the heap above 1 GiB, up to a heap of 64 GiB. */
     BLOCK_CACHE("annulus.storage", "block.cache.bytes", 0, 8, 64, 1024, 1),
     /**
      * Operations in flight: fair admission allows twice the limit, answered writes that await replicas take it once more, and
@@ -61,7 +61,8 @@ public enum MemoryLimit {
             return Math.max(leastBytes, smallBytes * heapBytes / SMALL_HEAP_BYTES);
         }
         long above = Math.min(heapBytes, largeHeapBytes) - SMALL_HEAP_BYTES;
-        return smallBytes + (largeBytes - smallBytes) * above / (largeHeapBytes - SMALL_HEAP_BYTES);
+        long spare = this == BLOCK_CACHE ? Math.max(0, Math.min(heapBytes, 64 * largeHeapBytes) - largeHeapBytes) : 0;
+        return spare / 8 + smallBytes + (largeBytes - smallBytes) * above / (largeHeapBytes - SMALL_HEAP_BYTES);
     }
 
     /** How much heap the node may use under this limit when the key has that value. */

@@ -22,9 +22,6 @@ public interface RegionHost {
     /** Whether this node is an owner whose data directory is checked and current. */
     boolean hasCurrentData();
 
-    /** Whether operations have been slow on this node in the last second, so that links should send less. */
-    boolean isBusy();
-
     /** The minimum age of a tombstone that is purged; 0 if none is. */
     long keepMillis();
 

@@ -61,11 +61,6 @@ public final class TestHost implements RegionHost, LinkedKeyspace, Backlog {
     }
 
     @Override
-    public boolean isBusy() {
-        return false;
-    }
-
-    @Override
     public long keepMillis() {
         return keepMillis;
     }

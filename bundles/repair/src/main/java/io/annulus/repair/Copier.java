@@ -95,7 +95,7 @@ final class Copier {
 
     /** Charges a page that is about to be asked for; gives how large it may be: no more than comes in a second. */
     int chargePage() {
-        long most = Math.max(LEAST_PAGE_BYTES, pacer.bytesPerSecond());
+        long most = Math.min(pacer.sliceBytes(Integer.MAX_VALUE), Math.max(LEAST_PAGE_BYTES, pacer.bytesPerSecond()));
         int page = (int)
                 Math.min(Math.min(environment.config().pageBytes(), most), epoch == UPKEEP ? SMALL_PAGE_BYTES : most);
         pacer.charge(page);
@@ -105,6 +105,7 @@ final class Copier {
     /** Counts bytes that were read from this node's own tables. */
     void read(long ownBytes) {
         bytesRead += ownBytes;
+        pacer.spend(ownBytes);
     }
 
     /** What was read from this node's own tables since it started. */

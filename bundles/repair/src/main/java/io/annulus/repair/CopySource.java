@@ -15,6 +15,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.storage.StorageFullException;
 import io.annulus.api.storage.Table;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.support.scan.Pacer;
@@ -52,7 +53,8 @@ final class CopySource {
     CopySource(RepairEnvironment environment, ServedKeyspaces keyspaces) {
         this.environment = environment;
         this.keyspaces = keyspaces;
-        this.pacer = new Pacer(environment.loop(), environment.runtime().time(), Long.MAX_VALUE, false);
+        this.pacer = new Pacer(
+                environment.loop(), environment.runtime().time(), Budget.Job.STREAMING, Long.MAX_VALUE, false);
     }
 
     void onRequest(Sender from, CopyRequest request) {
@@ -162,7 +164,9 @@ final class CopySource {
     }
 
     private void read(CopyRequest request, PageReader.Scan scan, Completion<Page> completion) {
-        PageReader.read(environment.loop(), scan, Span.of(request), bytesOf(request), completion);
+        // A page that is to be compared must be as long as that of the other node.
+        int most = request.held().count() == 0 ? pacer.sliceBytes(bytesOf(request)) : bytesOf(request);
+        PageReader.read(environment.loop(), scan, Span.of(request), most, completion);
     }
 
     private boolean hasAll(CopyRequest request) {
@@ -188,6 +192,7 @@ final class CopySource {
 
     private void answer(Sender to, CopyRequest request, ReplicaStatus whenRead, Page page) {
         bytesRead += Page.bytesOf(page.entries());
+        pacer.spend((long) Budget.RECORD_BYTES * page.entries().size());
         boolean isSound = page.entries().stream().allMatch(environment::isSound);
         ReplicaStatus status = whenRead;
         if (!isSound) {
@@ -203,6 +208,7 @@ final class CopySource {
                 && held.count() == page.entries().size()
                 && held.digest() == page.digest(environment.versioning());
         if (same || held.count() > 0 && held.hashes().isEmpty()) {
+            pacer.spend(Page.bytesOf(page.entries()));
             reply(to, request, new CopyReply(request.requestId(), status, same, false, List.of()));
         } else {
             List<Entry> sent = page.without(held.hashes(), environment.versioning());

@@ -11,6 +11,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.region.LateCopies;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.repair.Span;
@@ -99,7 +100,8 @@ final class HandoverHandler {
         if (!environment.isStopping(from.node(), from.storeId())) {
             return upkeep.under(epoch);
         }
-        Pacer unlimited = new Pacer(environment.loop(), environment.runtime().time(), Long.MAX_VALUE, false);
+        Pacer unlimited = new Pacer(
+                environment.loop(), environment.runtime().time(), Budget.Job.STREAMING, Long.MAX_VALUE, false);
         return new Copier(environment, upkeep.asking(), unlimited, epoch, 0);
     }
 

@@ -5,6 +5,7 @@ import io.annulus.api.ring.RangeCopy;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.repair.ServedKeyspaces.Served;
+import io.annulus.spi.loop.Budget;
 import io.annulus.support.scan.Pacer;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
@@ -43,7 +44,11 @@ final class Intake {
         Optional<Progress> kept = store.read(movement.id());
         this.copied = new TreeMap<>(kept.map(Progress::keyspaces).orElse(Map.of()));
         Pacer pacer = new Pacer(
-                environment.loop(), environment.runtime().time(), movement.bytesPerSecond(), movement.paused());
+                environment.loop(),
+                environment.runtime().time(),
+                Budget.Job.STREAMING,
+                movement.bytesPerSecond(),
+                movement.paused());
         long bytes = kept.map(Progress::bytes).orElse(0L);
         this.copier = new Copier(environment, upkeep.asking(), pacer, movement.id(), bytes);
     }

@@ -11,6 +11,7 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.storage.Entry;
 import io.annulus.repair.ServedKeyspaces.Served;
 import io.annulus.repair.SourceCopy.Flaw;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.support.scan.PageReader;
@@ -186,6 +187,7 @@ final class RangePass {
         } else {
             boolean isCurrent = reply.status() == ReplicaStatus.DONE || reply.status() == ReplicaStatus.IN_DOUBT;
             records += reply.entries().size();
+            copier.pacer().spend((long) Budget.RECORD_BYTES * reply.entries().size());
             List<Entry> usable = reply.entries().stream()
                     .filter(environment::isSound)
                     .filter(entry -> isCurrent || !environment.hasSuspects(entry.record()))

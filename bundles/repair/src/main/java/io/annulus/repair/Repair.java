@@ -21,6 +21,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.runtime.Stage;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.repair.UnreadableRequest;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
@@ -68,6 +69,7 @@ public final class Repair implements Repairs {
         this.pacer = new Pacer(
                 environment.loop(),
                 environment.runtime().time(),
+                Budget.Job.ANTI_ENTROPY,
                 environment.config().bytesPerSecond(),
                 false);
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.simulator.SimulatedWorld;
+import io.annulus.spi.loop.Budget;
 import io.annulus.support.scan.Pacer;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
@@ -74,7 +75,7 @@ class PacerTest {
 
     private void begin(long bytesPerSecond, boolean paused) {
         node.run(() -> {
-            pacer = new Pacer(node.loop(), node.time(), bytesPerSecond, paused);
+            pacer = new Pacer(node.loop(), node.time(), Budget.Job.STREAMING, bytesPerSecond, paused);
             next();
         });
     }

@@ -60,6 +60,7 @@ import io.annulus.replication.keyspace.StoreKeyspace;
 import io.annulus.replication.keyspace.TypedKeys;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.load.Admission;
+import io.annulus.replication.load.CompactionDebt;
 import io.annulus.replication.load.LoadConfig;
 import io.annulus.replication.load.RecentReads;
 import io.annulus.replication.load.ReplyMemory;
@@ -161,7 +162,7 @@ final class RequestPath {
                 node, storage.system(), used, config.tombstones().periods());
         Retention retention = agreedRetention.retention();
         maintenance = new Maintenance(node);
-        admission = new Admission(load.maxInFlight(), load.maxInFlightBytes());
+        admission = new Admission(node.runtime(), load.maxInFlight(), load.maxInFlightBytes());
         clients = new Clients(runtime, admission);
 
         hints = openHints(HintStore.TABLE, config.maxHintHours() * 3_600_000L);
@@ -332,6 +333,7 @@ final class RequestPath {
         routes.add(node.runtime().problems().add(cutoffs::problems));
         routes.add(node.runtime().problems().add(agreedRetention::problems));
         routes.add(node.runtime().problems().add(regionHost::problems));
+        routes.add(node.runtime().problems().add(new CompactionDebt(node.loop().background())::problems));
         onRing(node.ring().state());
         handoff.start();
         catchUp.start();

@@ -116,14 +116,28 @@ final class OverloadTest {
         List<CompletionStage<ReadResult>> second =
                 keys.stream().map(reader::get).toList();
 
-        for (List<CompletionStage<ReadResult>> burst : List.of(first, second)) {
-            List<CompletionStage<ReadResult>> refused = burst.stream()
-                    .filter(get -> get.toCompletableFuture().isCompletedExceptionally())
-                    .toList();
-            assertTrue(!refused.isEmpty() && refused.size() < keys.size(), refused.size() + " were refused");
-            refused.forEach(get -> cluster.failure(OverloadedException.class, get));
-        }
+        List<CompletionStage<ReadResult>> refused = first.stream()
+                .filter(get -> get.toCompletableFuture().isCompletedExceptionally())
+                .toList();
+        assertTrue(!refused.isEmpty() && refused.size() < keys.size(), refused.size() + " were refused");
+        refused.forEach(get -> cluster.failure(OverloadedException.class, get));
+        second.forEach(get -> assertEquals(1, cluster.await(get).values().size()));
         cluster.settle();
+    }
+
+    @Test
+    void readsAfterLargeOnesTakeTheirTurn() {
+        Cluster cluster = cluster(1_000);
+        Keyspace keyspace = cluster.owner(KEY, 0).keyspace();
+        cluster.await(keyspace.put(KEY, new byte[1 << 20]));
+        for (int i = 0; i < 64; i++) {
+            cluster.await(keyspace.get(KEY));
+        }
+
+        List<CompletionStage<ReadResult>> gets =
+                Stream.generate(() -> keyspace.get(KEY)).limit(100).toList();
+
+        gets.forEach(get -> assertEquals(1, cluster.await(get).values().size()));
     }
 
     @Test

@@ -34,6 +34,9 @@ public record DiskStorageConfig(
         int separateBytes,
         CompactionConfig compaction) {
 
+    private static final int MOST_CORES = 32;
+    private static final long HEAP_BYTES_PER_CORE = 64 << 20;
+
     public DiskStorageConfig {
         Objects.requireNonNull(directory, "directory");
         Objects.requireNonNull(queues, "queues");
@@ -54,7 +57,15 @@ public record DiskStorageConfig(
 
     /** Reads {@code annulus.storage}. */
     public static DiskStorageConfig of(Values values, Path directory) {
-        long heapBytes = Runtime.getRuntime().maxMemory();
+        return of(
+                values,
+                directory,
+                Runtime.getRuntime().maxMemory(),
+                Runtime.getRuntime().availableProcessors());
+    }
+
+    static DiskStorageConfig of(Values values, Path directory, long heapBytes, int cores) {
+        int usableCores = (int) Math.min(Math.min(cores, MOST_CORES), heapBytes / HEAP_BYTES_PER_CORE);
         return new DiskStorageConfig(
                 directory,
                 values.get(StorageKeys.MEMTABLE_BYTES).orElse(MemoryLimit.MEMTABLE.defaultBytes(heapBytes)),
@@ -63,12 +74,12 @@ public record DiskStorageConfig(
                         values.get(StorageKeys.QUEUED_BYTES),
                         values.get(StorageKeys.QUEUED_WRITES),
                         values.get(StorageKeys.QUEUED_READS)),
-                values.get(StorageKeys.READ_THREADS),
+                values.get(StorageKeys.READ_THREADS).orElse(Math.max(2, usableCores)),
                 values.get(StorageKeys.BLOCK_CACHE_BYTES).orElse(MemoryLimit.BLOCK_CACHE.defaultBytes(heapBytes)),
                 values.get(StorageKeys.RESERVE_BYTES),
                 values.get(StorageKeys.SEPARATE_BYTES),
                 new CompactionConfig(
-                        values.get(StorageKeys.COMPACTION_THREADS),
+                        values.get(StorageKeys.COMPACTION_THREADS).orElse(Math.max(2, usableCores / 4)),
                         values.get(StorageKeys.SHARD_BYTES),
                         values.get(StorageKeys.COMPACTION_BYTES_PER_SECOND)));
     }

@@ -20,18 +20,20 @@ final class StorageThreads {
     private final ExecutorService system = Executors.newSingleThreadExecutor(named("kv-store-system"));
     private final ExecutorService packing = Executors.newSingleThreadExecutor(named("kv-log-packing"));
     private final ExecutorService reads;
+    private final ExecutorService scans;
     /** In the order in which they end. */
     private final List<ExecutorService> ended;
 
     /** All threads, with so many for reads and for compaction. */
     StorageThreads(int readThreads, int compactionThreads) {
         this.reads = pool("kv-store-read-", readThreads);
+        this.scans = pool("kv-store-scan-", Math.max(2, readThreads / 4));
         this.compaction = pool("kv-store-compaction-", compactionThreads);
-        this.ended = List.of(log, packing, compaction, store, system, reads);
+        this.ended = List.of(log, packing, compaction, store, system, scans, reads);
     }
 
     EngineThreads engineThreads() {
-        return new EngineThreads(log, store, compaction, system, reads, packing);
+        return new EngineThreads(log, store, compaction, system, reads, packing, scans);
     }
 
     /**

@@ -6,6 +6,6 @@
  *
  * <p>Chronicle only writes. Segments of former lives are read as plain files ({@link
  * io.annulus.storage.log.SegmentReader}) and never opened by Chronicle again, which would repair, overwrite or wait for locks
- * in a damaged queue. Threads: kv-log, kv-log-packing, kv-store, kv-store-compaction, kv-store-system, kv-store-read-N.
+ * in a damaged queue. Threads: kv-log, kv-log-packing, kv-store, kv-store-compaction, kv-store-scan, kv-store-system, kv-store-read-N.
  */
 package io.annulus.storage.disk;

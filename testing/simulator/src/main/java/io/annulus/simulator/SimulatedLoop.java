@@ -3,6 +3,7 @@ package io.annulus.simulator;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.Pollable;
+import io.annulus.spi.loop.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -22,6 +23,7 @@ public final class SimulatedLoop implements EventLoop {
     private final SimulatedWorld world;
     private final SimulatedNode node;
     private final long hash;
+    private final Budget background;
     private final List<Event> held = new ArrayList<>();
     private List<Pollable> pollables = List.of();
     private boolean running = true;
@@ -33,7 +35,13 @@ public final class SimulatedLoop implements EventLoop {
     SimulatedLoop(SimulatedWorld world, SimulatedNode node) {
         this.world = world;
         this.node = node;
+        this.background = new Budget(() -> node.time().nanos());
         this.hash = TraceHash.of(node.toString());
+    }
+
+    @Override
+    public Budget background() {
+        return background;
     }
 
     @Override

@@ -38,6 +38,7 @@ import io.annulus.regions.send.Outlet;
 import io.annulus.regions.send.Shipper;
 import io.annulus.regions.send.SyncSchedule;
 import io.annulus.regions.send.UnloggedWrites;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.Links;
 import io.annulus.spi.region.Links.Link;
@@ -98,7 +99,7 @@ public final class RegionNode {
         this.host = environment.host();
         this.members = new Members(local);
         this.surveys = new Surveys(local, members);
-        this.sums = new Sums(local, new Pacer(runtime.loop(), runtime.time(), syncRate, false));
+        this.sums = new Sums(local, new Pacer(runtime.loop(), runtime.time(), Budget.Job.LINKS, syncRate, false));
         this.roll = new Roll(local, members);
         this.departures = new Departures(local, environment.system(), members);
         this.purges = new JointPurges(local, host, this::channel, (region, keyspace) -> link(region)
@@ -256,6 +257,11 @@ public final class RegionNode {
             }
         }
         statuses = now;
+        long owed = now.stream()
+                .filter(status -> status.state().compareTo(LinkStatus.State.DOWN) < 0)
+                .mapToLong(LinkStatus::lagBytes)
+                .sum();
+        local.loop().background().noteDebt(Budget.Job.LINKS, owed);
         problems = now.stream()
                 .flatMap(status -> links.get(status.link().region()).problem(status).stream())
                 .toList();

@@ -7,6 +7,7 @@ import io.annulus.api.version.Versioning;
 import io.annulus.regions.local.Sums;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionHost;
 import io.annulus.spi.repair.RecordHash;
@@ -83,7 +84,7 @@ public final class MemberHandler {
             }
         };
         Completion<Integer> read = Completion.of(count -> done.accept(new Reply.Hashes(hashes)), failed);
-        RecordReads.read(peers.loop(), keyspace.table(), keys, reader, read);
+        RecordReads.read(peers.loop(), Budget.Job.LINKS, keyspace.table(), keys, reader, read);
     }
 
     private Reply refusal(String why) {

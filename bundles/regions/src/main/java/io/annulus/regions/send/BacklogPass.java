@@ -9,6 +9,7 @@ import io.annulus.regions.link.Channel;
 import io.annulus.regions.local.LocalRing;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.send.Outlet.Transfer;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.region.Backlog;
 import io.annulus.spi.region.LinkedKeyspace;
 import io.annulus.spi.region.RegionHost;
@@ -189,12 +190,14 @@ final class BacklogPass {
             });
             RecordReads.read(
                     local.loop(),
+                    Budget.Job.LINKS,
                     keyspace.table(),
                     included,
                     page,
                     Completion.of(
                             count -> {
                                 page.count = count;
+
                                 transfer.startFromTable(page.entries, offers);
                             },
                             transfer::fail));

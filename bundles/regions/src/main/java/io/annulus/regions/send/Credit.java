@@ -1,6 +1,6 @@
 package io.annulus.regions.send;
 
-import io.annulus.spi.region.RegionHost;
+import io.annulus.spi.loop.Budget;
 import io.annulus.support.peer.Peers;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayDeque;
@@ -9,27 +9,18 @@ import java.util.function.Consumer;
 
 /**
  * Limits the bytes in flight on a link, and their rate. A step reserves a page before it reads any record, so nothing that was read waits here. The
- * window grows while steps are quick, and halves when one is slow or the node's clients have to wait; then no step begins for some seconds either.
- * A step that sends nothing, as while the
- * link is cut, does not widen it. Owned by the event loop.
+ * window grows while steps are quick, and halves when one is slow. A step that sends nothing, as while the link is cut,
+ * does not widen it. Owned by the event loop.
  */
 final class Credit {
     private static final int PAGE_BYTES = 256 << 10;
     private static final int FIRST_PAGES = 4;
 
-    /** What the link keeps on a busy node: a page for each pass of the backlog. */
-    private static final int BUSY_PAGES = 2;
-
     private static final int MOST_PAGES = 32;
     private static final long SLOW_MILLIS = 3_000;
 
-    /** If clients still wait after the link has paused for so long, it is not the cause. */
-    private static final long MOST_PAUSE_MILLIS = 5_000;
-
-    private static final long LOOK_MILLIS = 100;
-
     private final Peers peers;
-    private final RegionHost host;
+
     private final Pacer pacer;
 
     /** Bounded by the steps that the passes and the full sync begin at a time. */
@@ -37,17 +28,17 @@ final class Credit {
 
     private final Deque<Consumer<Runnable>> sync = new ArrayDeque<>();
     private double window = FIRST_PAGES;
-    private boolean hasYielded;
+
     private int inFlight;
     private long charged;
-    private long pausedMillis;
+
     private boolean isWaiting;
     private boolean isTurnOfSync;
 
-    Credit(Peers peers, RegionHost host) {
+    Credit(Peers peers) {
         this.peers = peers;
-        this.host = host;
-        this.pacer = new Pacer(peers.loop(), peers.runtime().time(), Long.MAX_VALUE, false);
+
+        this.pacer = new Pacer(peers.loop(), peers.runtime().time(), Budget.Job.LINKS, Long.MAX_VALUE, false);
     }
 
     /** @param bytesPerSecond 0 for no limit */
@@ -60,7 +51,7 @@ final class Credit {
 
     /** How much one step should read. */
     int pageBytes() {
-        return (int) Math.min(PAGE_BYTES, pacer.bytesPerSecond() / FIRST_PAGES + 1);
+        return (int) Math.min(pacer.sliceBytes(PAGE_BYTES), pacer.bytesPerSecond() / FIRST_PAGES + 1);
     }
 
     /** Runs a step in a later turn of the loop, and hands it what ends it. The backlog and the full sync take turns. */
@@ -86,13 +77,7 @@ final class Credit {
     }
 
     private void begin() {
-        if (!host.isBusy()) {
-            pausedMillis = 0;
-        } else if (pausedMillis < MOST_PAUSE_MILLIS) {
-            pausedMillis += LOOK_MILLIS;
-            peers.after(LOOK_MILLIS, () -> pacer.await(this::begin));
-            return;
-        }
+
         long beganNanos = peers.now();
         long chargedBefore = charged;
         isWaiting = false;
@@ -111,13 +96,10 @@ final class Credit {
     private void adapt(long tookMillis, boolean hasSent) {
         if (tookMillis > SLOW_MILLIS) {
             window = Math.max(1, window / 2);
-        } else if (window >= BUSY_PAGES && host.isBusy()) {
-            window = Math.max(BUSY_PAGES, window / 2);
-            hasYielded = true;
+
         } else if (hasSent && 2 * inFlight >= window) {
-            // Clients notice a wide window only some round trips later, so only a full sync on a calm node doubles it.
-            boolean isCautious = hasYielded || sync.isEmpty();
-            window = Math.min(MOST_PAGES, window + (isCautious ? 1 / window : 1));
+
+            window = Math.min(MOST_PAGES, window + (sync.isEmpty() ? 1 / window : 1));
         }
     }
 }

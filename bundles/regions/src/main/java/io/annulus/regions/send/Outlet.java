@@ -24,7 +24,7 @@ import java.util.function.Consumer;
 public record Outlet(Peers peers, RegionHost host, RecordFormat versioning, Channel channel, Credit credit) {
 
     public Outlet(Peers peers, RegionHost host, RecordFormat versioning, Channel channel) {
-        this(peers, host, versioning, channel, new Credit(peers, host));
+        this(peers, host, versioning, channel, new Credit(peers));
     }
 
     /** Why this node cannot send its records now. Those of a stale or isolated node could bring back what was deleted and purged. */

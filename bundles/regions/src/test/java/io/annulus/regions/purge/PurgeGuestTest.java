@@ -16,6 +16,7 @@ import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Reply.Lag;
 import io.annulus.regions.message.Request;
 import io.annulus.simulator.fake.TestRing;
+import io.annulus.spi.loop.Budget;
 import io.annulus.support.scan.Pacer;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -170,7 +171,7 @@ class PurgeGuestTest {
     }
 
     private PurgeGuest guest() {
-        Sums sums = new Sums(east.local, new Pacer(east.node.loop(), east.node.time(), 1, false));
+        Sums sums = new Sums(east.local, new Pacer(east.node.loop(), east.node.time(), Budget.Job.LINKS, 1, false));
         return new PurgeGuest(east.local, east.host, new Holdings(east.local, east.members, sums), east.purges, pins);
     }
 

@@ -13,6 +13,7 @@ import io.annulus.regions.TestRegion;
 import io.annulus.regions.local.Sums;
 import io.annulus.regions.message.Reply;
 import io.annulus.regions.message.Request;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
@@ -33,8 +34,8 @@ class FullSyncTest {
     private final List<Entry> missing = new ArrayList<>();
     private final List<Entry> shipped = new ArrayList<>();
     private final SortedMap<Token, Long> west = new TreeMap<>();
-    private final Sums sums =
-            new Sums(east.local, new Pacer(east.node.loop(), east.node.time(), Long.MAX_VALUE, false));
+    private final Sums sums = new Sums(
+            east.local, new Pacer(east.node.loop(), east.node.time(), Budget.Job.LINKS, Long.MAX_VALUE, false));
     private final Outlet outlet = new Outlet(east.local, east.host, east.versioning, east.channel);
     private final FullSync sync = new FullSync(east.local, outlet, sums, List.of(east.host), (keyspace, why) -> {});
     private Optional<Token> refused = Optional.empty();

@@ -35,7 +35,7 @@ public final class Consensus {
     private record Key(String keyspace, ByteBuffer key) {}
 
     private final NodeContext node;
-    private final VoteRecords votes;
+    private final Proposer.Shared shared;
     private final Acceptor acceptor;
     private final Retention retention;
     private final NodeLeases leases;
@@ -55,11 +55,12 @@ public final class Consensus {
         this.admission = admission;
         this.leases = leases;
         this.node = node;
-        this.votes = new VoteRecords(node, versioning);
+        VoteRecords votes = new VoteRecords(node, versioning);
         this.acceptor = new Acceptor(node, local, versioning, votes, cutoffs, leases);
         this.floors = cutoffs.floors();
         this.retention = retention;
         this.ballots = new Ballots(node.runtime().random());
+        this.shared = new Proposer.Shared(votes, ballots, new PhaseTimes());
     }
 
     public void register(Routes routes) {
@@ -126,13 +127,7 @@ public final class Consensus {
                 .computeIfAbsent(
                         key,
                         any -> new Proposer(
-                                node,
-                                votes,
-                                ballots,
-                                keyspace,
-                                command.key(),
-                                this::overload,
-                                () -> proposers.remove(key)))
+                                node, shared, keyspace, command.key(), this::overload, () -> proposers.remove(key)))
                 .add(
                         command.function().isPresent()
                                 ? new PendingFunction(node, command, deadline, completion)

@@ -9,11 +9,16 @@ final class Pace {
     private static final Backoff TIMEOUT = new Backoff(250, Votes.PHASE_MILLIS);
     private static final Backoff PAUSE = new Backoff(1, 64);
 
+    private final PhaseTimes accepts;
     private int failures;
     private int queueings;
     private int prepareTimeouts;
     private long turnWaitMillis;
     private long callMillis;
+
+    Pace(PhaseTimes accepts) {
+        this.accepts = accepts;
+    }
 
     /** The rounds that have failed since the last decision. */
     int failures() {
@@ -22,14 +27,22 @@ final class Pace {
 
     /** The timeout of a read or an accept. */
     long phaseMillis() {
-        return TIMEOUT.millis(failures - queueings);
+        return timeoutMillis(failures - queueings);
     }
 
     /** The timeout of a prepare, which is also the length of the turn that it asks for. Lost accepts do not lengthen it. */
     long turnMillis(long slowestCallMillis) {
         return Math.min(
                 Votes.PHASE_MILLIS,
-                Math.max(TIMEOUT.millis(prepareTimeouts), Math.max(expectedMillis(), 2 * slowestCallMillis)));
+                Math.max(timeoutMillis(prepareTimeouts), Math.max(expectedMillis(), 2 * slowestCallMillis)));
+    }
+
+    private long timeoutMillis(int timeouts) {
+        return Math.max(accepts.timeoutMillis(), TIMEOUT.millis(timeouts));
+    }
+
+    void accepted(long afterMillis) {
+        accepts.took(afterMillis);
     }
 
     /** A generous estimate for the next round. */

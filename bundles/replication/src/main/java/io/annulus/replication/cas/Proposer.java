@@ -83,6 +83,9 @@ final class Proposer extends Underway {
         }
     }
 
+    /** What all proposers of a node use. */
+    record Shared(VoteRecords records, Ballots ballots, PhaseTimes accepts) {}
+
     private final NodeContext node;
     private final VoteRecords records;
     private final Ballots ballots;
@@ -93,7 +96,7 @@ final class Proposer extends Underway {
     private final Supplier<Optional<AnnulusException>> overload;
     private final Runnable idle;
     private final Deque<Pending> waiting = new ArrayDeque<>();
-    private final Pace pace = new Pace();
+    private final Pace pace;
 
     private final Shortage shortage = new Shortage(waiting);
     private Batch batch;
@@ -106,16 +109,16 @@ final class Proposer extends Underway {
     /** @param idle runs when no command is left */
     Proposer(
             NodeContext node,
-            VoteRecords records,
-            Ballots ballots,
+            Shared shared,
             KeyspaceState keyspace,
             byte[] key,
             Supplier<Optional<AnnulusException>> overload,
             Runnable idle) {
         this.overload = overload;
         this.node = node;
-        this.records = records;
-        this.ballots = ballots;
+        this.records = shared.records();
+        this.ballots = shared.ballots();
+        this.pace = new Pace(shared.accepts());
         this.keyspace = keyspace;
         this.key = key;
         this.token = Token.of(key);
@@ -348,7 +351,11 @@ final class Proposer extends Underway {
             } else {
                 state = state.to(State.PROPOSING);
                 AcceptorState proposal = new AcceptorState(ballot, ballot, shortage.propose(batch, stored, ballot));
-                ask(records.encode(proposal), states -> finish());
+                long askedNanos = node.now();
+                ask(records.encode(proposal), states -> {
+                    pace.accepted(node.millisSince(askedNanos));
+                    finish();
+                });
             }
         }
     }

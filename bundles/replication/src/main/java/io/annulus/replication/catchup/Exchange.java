@@ -15,6 +15,7 @@ import io.annulus.spi.journal.JournalOffer.Backlog;
 import io.annulus.spi.journal.JournalOffer.Detail;
 import io.annulus.spi.journal.JournalOffer.Item;
 import io.annulus.spi.journal.JournalReply;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.support.scan.RecordReads;
 import java.nio.ByteBuffer;
@@ -137,6 +138,7 @@ record Exchange(
         }
         RecordReads.read(
                 node.loop(),
+                Budget.Job.JOURNAL,
                 keyspace.table(),
                 keys,
                 reader,

@@ -21,6 +21,7 @@ import io.annulus.spi.journal.JournalOffer.Backlog;
 import io.annulus.spi.journal.JournalOffer.Detail;
 import io.annulus.spi.journal.JournalOffer.Item;
 import io.annulus.spi.journal.JournalReply;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.repair.MissedWrites;
 import io.annulus.spi.repair.RecordHash;
 import io.annulus.spi.storage.SpaceClaim;
@@ -139,6 +140,7 @@ final class JournalReceiver {
         };
         RecordReads.read(
                 node.loop(),
+                Budget.Job.JOURNAL,
                 keyspace.table(),
                 offer.items().stream().map(Item::key).toList(),
                 comparing,

@@ -13,7 +13,7 @@ import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.OperationTimes;
-import io.annulus.replication.load.WriteWindow;
+import io.annulus.replication.load.Window;
 import io.annulus.spi.health.Callbacks;
 import java.util.Optional;
 import java.util.concurrent.atomic.LongAdder;
@@ -40,7 +40,7 @@ public final class Access {
     private final Callbacks callbacks;
     private final boolean isOfRestore;
     private final OperationTimes times = new OperationTimes();
-    private final WriteWindow window = new WriteWindow();
+    private final Window window;
     private final long sinceMillis;
 
     /** Added to by the client's threads, and moved to the other counters by the event loop. */
@@ -87,6 +87,7 @@ public final class Access {
         this.allowance = allowance;
         this.sinceMillis = clients.runtime().time().wallMillis();
         this.measuredNanos = clients.runtime().time().nanos();
+        this.window = Window.ofWrites(measuredNanos);
     }
 
     /** Whether it is that of the restore of a backup. Any thread. */
@@ -216,8 +217,13 @@ public final class Access {
         }
     }
 
+    /** Whether an operation that has waited for so long without a start should be rejected. */
+    public boolean sheds(long waitedNanos) {
+        return share.sheds(waitedNanos);
+    }
+
     /** Limits its writes that run at a time. */
-    public WriteWindow window() {
+    public Window window() {
         return window;
     }
 

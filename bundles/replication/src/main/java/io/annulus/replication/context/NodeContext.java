@@ -18,7 +18,6 @@ import io.annulus.api.runtime.Messenger;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Sender;
 import io.annulus.api.storage.Durability;
-import io.annulus.replication.load.Pressure;
 import io.annulus.replication.load.ReplyMemory;
 import io.annulus.replication.load.RequestAges;
 import io.annulus.replication.load.SlowDisks;
@@ -77,7 +76,7 @@ public final class NodeContext implements Peers {
     private final Calls<Message> requests;
     private final ServedKeyspaces keyspaces = new ServedKeyspaces();
     private final RequestAges ages = new RequestAges();
-    private final Pressure pressure = new Pressure();
+
     private final SlowDisks slowDisks = new SlowDisks();
     private final UnderwayList underway = new UnderwayList();
     private final List<Outbox<?, ?>> outboxes = new ArrayList<>();
@@ -318,15 +317,10 @@ public final class NodeContext implements Peers {
     public long leftMillis(Sender from, long requestId, TimeLeft left, int count) {
         long now = now();
         long leftMillis = ages.leftMillis(from.node(), requestId, left, now);
-        for (int i = 0; i < count; i++) {
-            pressure.note(now, (left.millis() - leftMillis) * 1_000_000L, left.millis() * 1_000_000L);
+        if (left.isLimited()) {
+            loop().background().noteClients(now, (left.millis() - leftMillis) * 1_000_000L, count);
         }
         return leftMillis;
-    }
-
-    /** Whether this node's clients, or the requests of other nodes, have recently had to wait. */
-    public Pressure pressure() {
-        return pressure;
     }
 
     public SlowDisks slowDisks() {

@@ -4,6 +4,7 @@ import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.loop.Budget;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -24,6 +25,7 @@ public final class HintIntake {
 
     private final EventLoop loop;
     private final TimeSource time;
+    private final Budget budget;
     private final long bytesPerSecond;
     private final List<Offer> waiting = new ArrayList<>();
     private OptionalLong offeredNanos = OptionalLong.empty();
@@ -33,6 +35,7 @@ public final class HintIntake {
 
     public HintIntake(EventLoop loop, TimeSource time, long bytesPerSecond) {
         this.loop = loop;
+        this.budget = loop.background();
         this.time = time;
         this.bytesPerSecond = bytesPerSecond;
         this.room = burst();
@@ -71,7 +74,7 @@ public final class HintIntake {
     public long charge(int bytes) {
         grant();
         room -= bytes;
-        return room > 0 ? 0 : (long) (-room / bytesPerSecond * 1e9);
+        return Math.max(limitNanos(), budget.restAfter(Budget.Job.JOURNAL, bytes));
     }
 
     /** Whether another node has offered hints in the last few seconds. */
@@ -85,14 +88,19 @@ public final class HintIntake {
         long now = time.nanos();
         room = Math.min(burst(), room + (now - filledNanos) * 1e-9 * bytesPerSecond);
         filledNanos = now;
-        while (room > 0 && !waiting.isEmpty()) {
+        while (room > 0 && !waiting.isEmpty() && budget.restNanos(Budget.Job.HINTS) == 0) {
             Offer offer = waiting.remove(0);
             room -= offer.bytes();
+            budget.spend(Budget.Job.HINTS, offer.from().isPresent() ? offer.bytes() : 0);
             offer.granted().run();
         }
         if (!waiting.isEmpty()) {
-            next = loop.schedule(1 + (long) (-room / bytesPerSecond * 1e9), this::grant);
+            next = loop.schedule(1 + Math.max(limitNanos(), budget.restNanos(Budget.Job.HINTS)), this::grant);
         }
+    }
+
+    private long limitNanos() {
+        return room > 0 ? 0 : (long) (-room / bytesPerSecond * 1e9);
     }
 
     private double burst() {

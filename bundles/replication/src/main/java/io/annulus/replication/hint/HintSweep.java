@@ -6,6 +6,7 @@ import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.TimeSource;
 import io.annulus.api.storage.Durability;
 import io.annulus.api.storage.Entry;
+import io.annulus.spi.loop.Budget;
 import io.annulus.support.loop.Steps;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -19,6 +20,7 @@ import java.util.Optional;
 final class HintSweep {
 
     private static final int BATCH_BYTES = 256 << 10;
+    private static final int AT_ONCE = 64;
 
     /** What is refused is answered sooner. */
     private static final long SILENCE_NANOS = 1_000_000_000;
@@ -27,7 +29,7 @@ final class HintSweep {
 
     private final EventLoop loop;
     private final TimeSource time;
-    private final HintPace pace = new HintPace();
+    private final Budget budget;
     private final NodeId owner;
     private final HintStore store;
     private final HintTransport transport;
@@ -46,6 +48,7 @@ final class HintSweep {
 
     HintSweep(EventLoop loop, NodeId owner, HintStore store, HintTransport transport) {
         this.loop = loop;
+        this.budget = loop.background();
         this.time = store.time();
         this.owner = owner;
         this.store = store;
@@ -74,7 +77,15 @@ final class HintSweep {
             busy = false;
             return;
         }
-        limit = store.entriesOf(owner, BATCH_BYTES);
+        long restNanos = budget.restNanos(Budget.Job.HINTS);
+        if (restNanos > 0) {
+            loop.schedule(restNanos, () -> {
+                busy = false;
+                resume();
+            });
+            return;
+        }
+        limit = store.entriesOf(owner, budget.sliceBytes(BATCH_BYTES));
 
         if (after.isEmpty()) {
             beganNanos = store.appendedBefore(owner);
@@ -91,6 +102,7 @@ final class HintSweep {
         } else {
             long offeredNanos = time.nanos();
             long bytes = entries.stream().mapToLong(HintStore::bytesOf).sum();
+            budget.spend(Budget.Job.HINTS, bytes + (long) Budget.LOOKUP_BYTES * entries.size());
             transport.offer(owner, (int) Math.min(Integer.MAX_VALUE, bytes), granted -> {
                 if (granted && !closed) {
                     deliver(entries);
@@ -125,7 +137,7 @@ final class HintSweep {
             return;
         }
         sending = true;
-        while (!unsent.isEmpty() && underWay < pace.atOnce() && !closed) {
+        while (!unsent.isEmpty() && underWay < AT_ONCE && !closed) {
             underWay++;
             Unsent next = unsent.remove();
             deliver(next.entry(), next.ended());
@@ -136,18 +148,11 @@ final class HintSweep {
     private void sentOne(long sentNanos, boolean held) {
         underWay--;
         long tookNanos = time.nanos() - sentNanos;
-        if (held) {
-            pace.took(tookNanos);
-        }
+
         if (!transport.isDue(owner) || !held && tookNanos > SILENCE_NANOS) {
             leaveTheRest();
         }
-        long pause = pace.pauseNanos();
-        if (pause == 0) {
-            sendMore();
-        } else {
-            loop.schedule(pause, this::sendMore);
-        }
+        sendMore();
     }
 
     /** The owner is down, or does not answer: it would be waited for once for each hint. */

@@ -1,11 +1,13 @@
 package io.annulus.replication.load;
 
+import io.annulus.api.runtime.NodeRuntime;
+import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
 
 /**
- * Lets operations in, bounded by their number and bytes; the number falls when they get slow. Consumers share the room: whoever has
+ * Lets operations in, bounded by their number and bytes; the number falls during an {@link Overload}. Consumers share the room: whoever has
  * less than an equal part of it under way is let in although it is full, so that a greedy one cannot keep others out. All of them
  * together hold at most twice the bounds. Any thread: a refusal costs the event loop nothing.
  */
@@ -17,10 +19,16 @@ public final class Admission {
     private static final long BYTES = (1L << COUNT_SHIFT) - 1;
 
     private static final int WEIGHT = 16;
+    private static final int SMALL_ANSWER_BYTES = 2 << 10;
+
+    /** So many large reads are admitted for each that fits in memory. */
+    private static final int QUEUED_READS = 8;
+
     private static final long MAX_RETRY_MILLIS = 10_000;
 
     private final long mostBytes;
-    private final ConcurrencyLimit limit;
+    private final Overload overload;
+    private final Window largeReads;
     private final AtomicLong used = new AtomicLong();
     private final AtomicInteger busy = new AtomicInteger();
     private final LongAdder refused = new LongAdder();
@@ -37,9 +45,10 @@ public final class Admission {
      * @param mostOperations what the limit may rise to
      * @param mostBytes bytes of keys, values and contexts
      */
-    public Admission(int mostOperations, long mostBytes) {
+    public Admission(NodeRuntime runtime, int mostOperations, long mostBytes) {
         this.mostBytes = mostBytes;
-        this.limit = new ConcurrencyLimit(mostOperations);
+        this.overload = new Overload(runtime.loop(), runtime.time(), mostOperations);
+        this.largeReads = Window.of(() -> (int) Math.min(Integer.MAX_VALUE, 1 + mostBytes / (1 + meanAnswerBytes)));
     }
 
     /** What one consumer has under way. Any thread. */
@@ -63,6 +72,7 @@ public final class Admission {
             if (fits(used.addAndGet(unit), 1) || fits(mine, Math.max(1, sharing))) {
                 return true;
             }
+            overload.rejected();
             refuse(bytes);
             return false;
         }
@@ -94,6 +104,11 @@ public final class Admission {
             }
         }
 
+        /** Whether one of its operations that has not started should be rejected, because an overload has begun; on the event loop. */
+        public boolean sheds(long waitedNanos) {
+            return overload.sheds(waitedNanos, operations());
+        }
+
         /** Operations that it has under way. */
         public int operations() {
             return (int) (own.get() >>> COUNT_SHIFT);
@@ -112,7 +127,7 @@ public final class Admission {
         private boolean fits(long taken, int parts) {
             long operations = (taken >>> COUNT_SHIFT) * parts;
             // A lone operation always fits: otherwise very large answers would keep every later read out.
-            return operations <= limit.get() && (operations == 1 || (taken & BYTES) * parts <= mostBytes);
+            return operations <= overload.limit() && (operations == 1 || (taken & BYTES) * parts <= mostBytes);
         }
     }
 
@@ -132,13 +147,24 @@ public final class Admission {
      * @param givenNanos its deadline
      */
     public void ended(long nowNanos, long tookNanos, long givenNanos) {
-        limit.ended(nowNanos, tookNanos, givenNanos, operations());
+        overload.ended(nowNanos, tookNanos, givenNanos, operations());
         meanNanos += (tookNanos - meanNanos) / WEIGHT;
     }
 
     /** A read brings so many bytes; on the event loop. */
     public void answered(int bytes) {
         meanAnswerBytes += (bytes - meanAnswerBytes) / WEIGHT;
+    }
+
+    /** Where a read waits until there is memory for its answer; empty while answers are small. On the event loop. */
+    public Optional<Window> readWindow() {
+        return meanAnswerBytes > SMALL_ANSWER_BYTES ? Optional.of(largeReads) : Optional.empty();
+    }
+
+    /** What a read reserves from its admission on. Most large ones only wait in the {@link #readWindow}. */
+    public int reservedAnswerBytes() {
+        int expected = meanAnswerBytes;
+        return Math.max(Math.min(expected, SMALL_ANSWER_BYTES), expected / QUEUED_READS);
     }
 
     /** What a read is likely to bring. */
@@ -168,7 +194,7 @@ public final class Admission {
 
     /** How many operations are let in at present. */
     public int limit() {
-        return limit.get();
+        return overload.limit();
     }
 
     /** Operations that were refused so far. */

@@ -1,51 +1,46 @@
 package io.annulus.replication.load;
 
 /**
- * How many operations can run before they wait for each other too long. While they take less than a tenth of their timeout on average, each that
- * ends makes room for one more. If they stay slower for a fifth of their timeout, or come close to it, the limit falls by as much as they are too
- * slow, to half of those in flight at most. This is additive increase and multiplicative decrease (Chiu and Jain, 1989) on latency, like AIMDLimit
- * of Netflix's concurrency-limits. After a cut only operations that began under the new limit count. A limit that is not in use returns to its
- * initial value. Written on the event loop, read by any thread.
+ * How many operations can run before they mostly wait for each other. Their latency at a limit of {@value #LEAST} is the base, and what comes on top
+ * is queueing delay. The limit rises while that is tolerable. Otherwise it falls in proportion, by half at most, and then only operations that
+ * began under the new limit count. Owned by the event loop.
  */
 final class ConcurrencyLimit {
-
     /** The usual least limit, because fewer operations would keep no disk busy. */
     static final int LEAST = 128;
 
-    private static final int GOOD_PART = 10;
+    /** Operations that take this part of their timeout on average are close to failing. */
+    static final double CRITICAL_PART = 0.3;
 
-    /** A queue that drains within this part of a timeout comes from a stall and not from overload, as in CoDel (RFC 8289). */
-    private static final int PASSING_PART = 5;
+    private static final int STEP = 32;
 
-    /** The strain from which operations are close to their timeout. */
-    private static final int CRITICAL = 3;
+    private static final double GOOD_PART = 0.1;
 
-    /** Operations of which the average is taken. */
-    private static final int SAMPLE = 32;
+    /** The base fades, so that one from a cold start or another mix of operations is measured again. */
+    private static final double FADING_NANOS = 10e9;
 
+    /**
+     * @param critical the least limit while operations are close to their timeout
+     * @param sample the operations of which the average is taken; after each, the limit rises by {@value #STEP} at most
+     * @param tolerance the multiple of the base that is tolerated, before {@code slackNanos} are added
+     */
+    record Tuning(int critical, int sample, double tolerance, long slackNanos) {}
+
+    private final Tuning tuning;
     private final int most;
-    private final int critical;
-    private final int initial;
+    private double baseNanos;
+    private long sampledNanos;
+    private long sumNanos;
     private double parts;
     private int count;
     private long cutNanos;
-    private boolean wasCut;
-    private boolean isStrained;
-    private long strainedNanos;
+    private int limit;
 
-    private volatile int limit;
-
-    /** A limit that starts at its maximum. */
-    ConcurrencyLimit(int most) {
-        this(Math.min(LEAST, most), most, most);
-    }
-
-    /** @param critical the least limit while operations are close to their timeout */
-    ConcurrencyLimit(int critical, int initial, int most) {
+    ConcurrencyLimit(Tuning tuning, int most, long nowNanos) {
+        this.tuning = tuning;
         this.most = most;
-        this.critical = critical;
-        this.initial = initial;
-        this.limit = initial;
+        this.limit = Math.min(LEAST, most);
+        this.cutNanos = nowNanos;
     }
 
     int get() {
@@ -55,36 +50,41 @@ final class ConcurrencyLimit {
     /**
      * An operation has ended.
      *
-     * @param tookNanos since its caller handed it over
-     * @param givenNanos its deadline
+     * @param givenNanos its timeout
      * @param underway how many there were with it
      */
     void ended(long nowNanos, long tookNanos, long givenNanos, int underway) {
-        if (wasCut && nowNanos - tookNanos - cutNanos < 0) {
+        if (nowNanos - tookNanos - cutNanos < 0) {
             return;
         }
-        parts += (double) tookNanos * GOOD_PART / givenNanos;
-        count++;
-        if (count < SAMPLE) {
-            return;
+        sumNanos += tookNanos;
+        parts += (double) tookNanos / givenNanos;
+        if (++count == tuning.sample) {
+            adapt(nowNanos, (double) sumNanos / count, parts / count, underway);
+            sumNanos = 0;
+            parts = 0;
+            count = 0;
         }
-        double strain = parts / SAMPLE;
-        parts = 0;
-        count = 0;
-        strainedNanos = isStrained ? strainedNanos : nowNanos;
-        isStrained = strain > 1;
-        if (isStrained && strain <= CRITICAL && nowNanos - strainedNanos < givenNanos / PASSING_PART) {
-            return;
-        }
-        if (isStrained) {
-            int least = strain > CRITICAL ? critical : Math.min(LEAST, limit);
-            limit = (int) Math.max(least, Math.min(limit, underway) * Math.max(0.5, 1 / strain));
-            wasCut = true;
-            cutNanos = nowNanos;
-        } else if (2L * underway > limit || limit < initial) {
-            limit = Math.min(most, limit + SAMPLE);
+    }
+
+    private void adapt(long nowNanos, double meanNanos, double part, int underway) {
+        if (limit > LEAST) {
+            baseNanos =
+                    Math.min(baseNanos / (1 + (nowNanos - sampledNanos) / FADING_NANOS), (baseNanos + meanNanos) / 2);
         } else {
-            limit = Math.max(initial, limit - SAMPLE);
+            // One stall must not pass for the base.
+            baseNanos = baseNanos == 0 ? meanNanos : Math.min(meanNanos, 2 * baseNanos);
+        }
+        sampledNanos = nowNanos;
+        double strain = Math.max(meanNanos / (tuning.tolerance * baseNanos + tuning.slackNanos), part / GOOD_PART);
+        if (strain > 1) {
+            int least = Math.min(part > CRITICAL_PART ? tuning.critical : LEAST, limit);
+            limit = (int) Math.max(least, Math.min(limit, underway) * Math.max(0.5, 1 / strain));
+            cutNanos = nowNanos;
+        } else if (2L * underway > limit || limit < LEAST) {
+            limit = Math.min(most, limit + STEP);
+        } else {
+            limit = Math.max(LEAST, limit - STEP);
         }
     }
 }

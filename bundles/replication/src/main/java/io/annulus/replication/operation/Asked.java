@@ -22,7 +22,12 @@ public record Asked(String keyspace, Operation operation, Optional<WriteId> writ
         return operation == Operation.GET || operation == Operation.ENDPOINTS;
     }
 
-    /** Whether it changes one key, and therefore needs a {@link WriteTurn}. */
+    /** Whether it reads one key. */
+    boolean isRead() {
+        return !compound && operation == Operation.GET;
+    }
+
+    /** Whether it changes one key, and therefore needs a {@link WindowTurn}. */
     boolean isWrite() {
         return !compound && !onlyReads() && operation != Operation.OUTCOME;
     }

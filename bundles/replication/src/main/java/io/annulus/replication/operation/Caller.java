@@ -132,7 +132,7 @@ public record Caller(
 
     /** The memory to reserve for a read. The estimate comes from all consumers, so it alone must not exceed this one's limit. */
     public long withAnswer(long requestBytes) {
-        long bytes = requestBytes + operations.answerBytes();
+        long bytes = requestBytes + operations.answerBytes(access);
         long most = access.mostBytes();
         return most == 0 ? bytes : Math.max(requestBytes, Math.min(bytes, most));
     }

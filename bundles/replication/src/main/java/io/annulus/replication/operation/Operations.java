@@ -11,6 +11,8 @@ import io.annulus.api.Sibling;
 import io.annulus.api.TimedRead;
 import io.annulus.api.WriteFate;
 import io.annulus.api.WriteResult;
+import io.annulus.api.cluster.MemberStatus;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.runtime.Completion;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.OpenOperation;
@@ -21,6 +23,7 @@ import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.fence.WriteIds;
 import io.annulus.replication.load.Admission;
 import io.annulus.replication.load.OperationTimes;
+import io.annulus.replication.load.Window;
 import io.annulus.spi.health.LoopFault;
 import java.util.Collection;
 import java.util.List;
@@ -80,8 +83,8 @@ public final class Operations {
     }
 
     /** The memory to reserve for the result of a read. */
-    public long answerBytes() {
-        return admission.answerBytes();
+    public long answerBytes(Access access) {
+        return access.mostBytes() == 0 ? admission.reservedAnswerBytes() : admission.answerBytes();
     }
 
     /** Counts a read that was answered on its caller's thread. */
@@ -152,7 +155,7 @@ public final class Operations {
         private boolean ended;
 
         private boolean isStarted;
-        private Optional<WriteTurn> turn = Optional.empty();
+        private Optional<WindowTurn> turn = Optional.empty();
 
         Task(Asked asked, Access access, long bytes, int timeoutMillis, StoreStage<T> stage, Body<T> body) {
             this.asked = asked;
@@ -169,11 +172,16 @@ public final class Operations {
                 onFailure(node.isClosed() ? Failures.notServed(node, asked.keyspace()) : access.gone());
                 return;
             }
-            long now = node.now();
-            node.pressure().note(now, now - beginNanos, timeoutMillis * 1_000_000L);
+            if (!asked.compound()) {
+                long now = node.now();
+                node.loop().background().noteClients(now, now - beginNanos, 1);
+            }
             access.begin(this);
-            if (asked.isWrite()) {
-                turn = Optional.of(new WriteTurn(node, access.window(), timeoutMillis * 1_000_000L, this::start));
+            Optional<Window> window = asked.isWrite()
+                    ? Optional.of(access.window())
+                    : admission.readWindow().filter(any -> asked.isRead());
+            if (window.isPresent()) {
+                turn = Optional.of(new WindowTurn(node, window.get(), timeoutMillis * 1_000_000L, this::start));
                 turn.get().take(latestNanos());
             } else {
                 start();
@@ -194,7 +202,7 @@ public final class Operations {
             }
             if (state.isEmpty() || node.isClosed()) {
                 onFailure(Failures.notServed(node, asked.keyspace()));
-            } else if (now - latestNanos() >= 0) {
+            } else if (now - latestNanos() >= 0 || access.sheds(now - beginNanos)) {
                 onFailure(new OverloadedException(
                         "The operation was queued for " + (timeoutMillis - leftMillis) + " ms of its timeout of "
                                 + timeoutMillis + " ms. It was not applied; retry later.",
@@ -220,7 +228,7 @@ public final class Operations {
                 return;
             }
             ended = true;
-            turn.ifPresent(WriteTurn::end);
+            turn.ifPresent(own -> own.end(isStarted));
             access.leave(bytes);
             long now = node.now();
             access.times().succeeded(asked.operation(), now - beginNanos);
@@ -244,13 +252,13 @@ public final class Operations {
                 return;
             }
             ended = true;
-            turn.ifPresent(WriteTurn::end);
+            turn.ifPresent(own -> own.end(isStarted));
             access.leave(bytes);
             long now = node.now();
             access.times().failed(asked.operation(), now - beginNanos, cause);
             if (!asked.compound()) {
                 timesOf(asked.keyspace()).failed(asked.operation(), now - beginNanos, cause);
-                if (cause instanceof OverloadedException) {
+                if (cause instanceof OverloadedException || hasTimedOutOnLiveOwners(cause, now)) {
                     measure(now);
                 }
             }
@@ -287,9 +295,17 @@ public final class Operations {
                     || result instanceof WriteResult write && write.receipt().fallbacks() > 0;
         }
 
-        /** What failed for another reason tells nothing of the load: it may have waited for a node that is down. */
+        /** A timeout that has waited for a node that is suspect or down says nothing about the load. */
+        private boolean hasTimedOutOnLiveOwners(Throwable cause, long now) {
+            return now - beginNanos > timeoutMillis * 900_000L
+                    && cause instanceof AnnulusException failure
+                    && failure.receipt().replicas().stream()
+                            .allMatch(
+                                    answer -> node.membership().statusOf(new NodeId(answer.node())) == MemberStatus.UP);
+        }
+
         private void measure(long now) {
-            node.pressure().note(now, now - beginNanos, timeoutMillis * 1_000_000L);
+
             admission.ended(now, now - beginNanos, timeoutMillis * 1_000_000L);
         }
     }

@@ -101,11 +101,6 @@ public final class NodeHost implements RegionHost {
     }
 
     @Override
-    public boolean isBusy() {
-        return node.pressure().isFelt(node.now());
-    }
-
-    @Override
     public long keepMillis() {
         return retention.keepMillis();
     }

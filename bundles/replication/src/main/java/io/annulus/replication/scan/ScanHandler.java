@@ -15,12 +15,15 @@ import io.annulus.replication.expiry.ExpiredValues;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.backup.BackupMessage.HashReply;
 import io.annulus.spi.backup.BackupMessage.HashRequest;
+import io.annulus.spi.loop.Budget;
+import io.annulus.spi.repair.Page;
 import io.annulus.spi.repair.Span;
 import io.annulus.spi.scan.PageReply;
 import io.annulus.spi.scan.ScanRequest;
 import io.annulus.spi.storage.MerkleLeaves;
 import io.annulus.spi.storage.TokenPrefix;
 import io.annulus.spi.version.RecordFormat;
+import io.annulus.support.scan.Pacer;
 import io.annulus.support.scan.PageReader;
 import java.util.List;
 import java.util.Optional;
@@ -38,16 +41,19 @@ public final class ScanHandler {
     private final LocalReplica local;
     private final RecordFormat versioning;
     private final ExpiredValues expired;
+    private final Pacer pacer;
     private int reading;
 
     public ScanHandler(NodeContext node, LocalReplica local, RecordFormat versioning) {
         this.node = node;
+        this.pacer = new Pacer(node.loop(), node.runtime().time(), Budget.Job.SCANS, Long.MAX_VALUE, false);
         this.local = local;
         this.versioning = versioning;
         this.expired = new ExpiredValues(node, local, versioning);
     }
 
     public void register(Routes routes) {
+        routes.add(pacer::close);
         routes.on(Verb.SCAN_REQUEST, ScanRequest.class, this::onRequest);
         routes.replies(Verb.PAGE_REPLY, PageReply.class, PageReply::requestId);
         routes.on(Verb.HASH_REQUEST, HashRequest.class, this::onHashRequest);
@@ -58,9 +64,25 @@ public final class ScanHandler {
         Optional<KeyspaceState> keyspace = node.keyspaces().findOnWire(request.keyspace());
         if (keyspace.isEmpty()) {
             reply(from, request, ReplicaStatus.UNKNOWN_KEYSPACE, false, List.of());
-        } else if (reading >= MOST_READING || !local.whenChecked(() -> read(from, request, keyspace.get()))) {
-            reply(from, request, ReplicaStatus.OVERLOADED, false, List.of());
+        } else {
+            inTurn(
+                    () -> read(from, request, keyspace.get()),
+                    () -> reply(from, request, ReplicaStatus.OVERLOADED, false, List.of()));
         }
+    }
+
+    private void inTurn(Runnable task, Runnable refused) {
+        if (reading >= MOST_READING) {
+            refused.run();
+            return;
+        }
+        reading++;
+        pacer.await(() -> {
+            reading--;
+            if (!local.whenChecked(task)) {
+                refused.run();
+            }
+        });
     }
 
     /** The status is checked before and after, because the range may be filled or dropped during the scan. */
@@ -77,14 +99,18 @@ public final class ScanHandler {
                 Optional.of(request.afterKey()).filter(key -> key.length > 0),
                 request.last(),
                 Optional.empty());
+        int sliceBytes = pacer.sliceBytes(PAGE_BYTES);
+        pacer.charge(sliceBytes);
         PageReader.read(
                 node.loop(),
                 keyspace.table()::scan,
                 span,
-                PAGE_BYTES,
+                sliceBytes,
                 Completion.of(
                         page -> expired.drop(keyspace, page.entries(), dropMillis, entries -> {
                             reading--;
+                            pacer.charge(
+                                    Page.bytesOf(entries) + (long) Budget.RECORD_BYTES * entries.size() - sliceBytes);
                             ReplicaStatus after = status(from, request, keyspace);
                             if (entries.stream().allMatch(entry -> local.isSound(entry.record()))) {
                                 reply(
@@ -140,8 +166,10 @@ public final class ScanHandler {
         } else if (!TokenPrefix.isValid(request.bits(), request.index())
                 || request.bits() > arcBits + MerkleLeaves.PART_BITS) {
             reply(from, request, ReplicaStatus.FAILED, 0);
-        } else if (reading >= MOST_READING || !local.whenChecked(() -> hash(from, request, keyspace.get(), arcBits))) {
-            reply(from, request, ReplicaStatus.OVERLOADED, 0);
+        } else {
+            inTurn(
+                    () -> hash(from, request, keyspace.get(), arcBits),
+                    () -> reply(from, request, ReplicaStatus.OVERLOADED, 0));
         }
     }
 
@@ -165,6 +193,7 @@ public final class ScanHandler {
                 Completion.of(
                         parts -> {
                             reading--;
+                            pacer.spend(parts.bytesRead());
                             reply(
                                     from,
                                     request,

@@ -14,6 +14,7 @@ import io.annulus.replication.journal.KeyLog;
 import io.annulus.replication.journal.LoggedKey;
 import io.annulus.replication.lease.PurgedTokens;
 import io.annulus.replication.replica.PurgeHorizon;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.ring.SettledArcs;
 import io.annulus.spi.version.RecordFormat;
 import io.annulus.support.loop.Steps;
@@ -291,7 +292,12 @@ final class ForgetRound implements PurgeScan.Round {
             if (!closed) {
                 waiting -= isLive ? 0 : page.size();
                 teller.tell(isLive ? 0 : gone, waiting, problem);
-                timer = node.loop().schedule(pauseNanos(node.now() - began, page.size()), () -> purge(group, left));
+                long inBudget =
+                        node.loop().background().restAfter(Budget.Job.PURGE, (long) Budget.RECORD_BYTES * page.size());
+                timer = node.loop()
+                        .schedule(
+                                Math.max(inBudget, pauseNanos(node.now() - began, page.size())),
+                                () -> purge(group, left));
             }
         };
         Optional<KeyspaceState> keyspace = node.keyspaces().find(isLive ? name.substring(LIVE.length()) : name);

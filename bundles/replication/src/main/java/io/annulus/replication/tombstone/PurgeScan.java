@@ -15,6 +15,8 @@ import io.annulus.replication.context.Retention;
 import io.annulus.replication.fence.Intake;
 import io.annulus.replication.lease.Claims;
 import io.annulus.replication.lease.PurgedTokens;
+import io.annulus.spi.loop.Budget;
+import io.annulus.spi.repair.Page;
 import io.annulus.spi.ring.RingKeyspaces;
 import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayDeque;
@@ -177,6 +179,7 @@ final class PurgeScan {
             after = Optional.of(entries.get(entries.size() - 1));
         }
         limit = fitting(entries);
+        node.loop().background().spend(Budget.Job.PURGE, Page.bytesOf(entries));
         List<Entry> read =
                 entries.stream().filter(entry -> entry.record().length > 0).toList();
         List<Tombstone> old = new ArrayList<>();
@@ -237,7 +240,8 @@ final class PurgeScan {
 
     private void later(long nanos) {
         if (!closed) {
-            timer = node.loop().schedule(nanos, this::next);
+            timer = node.loop()
+                    .schedule(Math.max(nanos, node.loop().background().restNanos(Budget.Job.PURGE)), this::next);
         }
     }
 
@@ -247,7 +251,11 @@ final class PurgeScan {
                 .mapToLong(entry -> Math.max(1, entry.record().length))
                 .max()
                 .orElse(PAGE_BYTES / limit);
-        return (int) Math.max(1, Math.min(Math.min(ForgetRequest.MOST, 4L * limit), PAGE_BYTES / largest));
+        return (int) Math.max(
+                1,
+                Math.min(
+                        Math.min(ForgetRequest.MOST, 4L * limit),
+                        node.loop().background().sliceBytes(PAGE_BYTES) / largest));
     }
 
     private long youngestTombstoneMillis(List<Entry> entries) {

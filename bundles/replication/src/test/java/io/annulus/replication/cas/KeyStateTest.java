@@ -104,7 +104,7 @@ class KeyStateTest {
 
     @Test
     void prepareThatFailsInItsFirstHalfLengthensNoTurn() {
-        Pace pace = new Pace();
+        Pace pace = new Pace(new PhaseTimes());
         pace.prepareFailed(125, 250);
         assertEquals(250, pace.turnMillis(0));
         pace.prepareFailed(126, 250);

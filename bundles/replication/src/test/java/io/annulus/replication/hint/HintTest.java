@@ -177,7 +177,7 @@ final class HintTest extends HintFixture {
         owners.hold = true;
         node.run(owners::grantLate);
         run(2_000);
-        assertEquals(1, owners.delivered.size());
+        assertEquals(8, owners.delivered.size(), "one batch");
         owners.hold = false;
         node.run(owners::release);
         run(3_000);
@@ -311,8 +311,8 @@ final class HintTest extends HintFixture {
         owners.up.remove(OWNER);
         node.run(owners::release);
         run(5_000);
-        assertEquals(1, owners.delivered.size());
-        assertEquals(39, store.count());
+        assertEquals(8, owners.delivered.size(), "one batch");
+        assertEquals(32, store.count());
     }
 
     @Test

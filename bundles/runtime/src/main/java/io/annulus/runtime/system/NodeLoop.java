@@ -8,6 +8,7 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.runtime.ReportLimit;
 import io.annulus.runtime.TimerWheel;
 import io.annulus.spi.health.LoopFault;
+import io.annulus.spi.loop.Budget;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,6 +62,7 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
     private final MpscArrayQueue<Runnable> outside;
     private final LongAdder refused = new LongAdder();
     private final TimerWheel timers;
+    private final Budget background;
     private final ReportLimit reports;
     private final LoopSleep sleep = new LoopSleep(thread);
     private final BooleanSupplier hasWork = this::hasWork;
@@ -85,12 +87,18 @@ public final class NodeLoop implements EventLoop, AutoCloseable {
         outside = new MpscArrayQueue<>(queueCapacity);
         long now = time.nanos();
         timers = new TimerWheel(now);
+        background = new Budget(time::nanos);
         reports = new ReportLimit(REPORTS_PER_PERIOD, REPORT_PERIOD_NANOS, now);
     }
 
     /** Starts the thread; once. */
     public void start() {
         thread.start();
+    }
+
+    @Override
+    public Budget background() {
+        return background;
     }
 
     @Override

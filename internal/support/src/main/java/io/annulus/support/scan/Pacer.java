@@ -3,12 +3,13 @@ package io.annulus.support.scan;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.loop.Budget;
 import java.util.ArrayDeque;
 import java.util.Deque;
 
 /**
- * Lets in so many bytes a second. Who wants some waits for a turn, and charges what it expects before the turn ends; what came in
- * truth is charged, or given back, later. What was not used is not saved up for more than a moment. Owned by the event loop.
+ * Gives the slices of one background job their turns, within the job's rate limit and the node's {@link Budget}. A slice charges what it expects
+ * before its turn ends, and corrects that later. Unused bytes are saved only for a moment. Owned by the event loop.
  */
 public final class Pacer {
 
@@ -17,6 +18,8 @@ public final class Pacer {
 
     private final EventLoop loop;
     private final TimeSource time;
+    private final Budget budget;
+    private final Budget.Job job;
     private final Deque<Runnable> waiting = new ArrayDeque<>();
     private Cancellable timer = () -> {};
     private long bytesPerSecond;
@@ -26,7 +29,9 @@ public final class Pacer {
     /** When all that was charged is paid for. */
     private long paidNanos;
 
-    public Pacer(EventLoop loop, TimeSource time, long bytesPerSecond, boolean paused) {
+    public Pacer(EventLoop loop, TimeSource time, Budget.Job job, long bytesPerSecond, boolean paused) {
+        this.budget = loop.background();
+        this.job = job;
         this.loop = loop;
         this.time = time;
         this.bytesPerSecond = bytesPerSecond;
@@ -62,11 +67,22 @@ public final class Pacer {
 
     /** Takes bytes into account; fewer than 0 are given back. */
     public void charge(long bytes) {
+        budget.spend(job, bytes);
         paidNanos = Math.max(paidNanos, time.nanos() - SAVED_NANOS) + (long) (bytes * NANOS / bytesPerSecond);
         if (bytes < 0 && !waiting.isEmpty()) {
             timer.cancel();
             timer = loop.schedule(Math.max(0, paidNanos - time.nanos()), this::serve);
         }
+    }
+
+    /** Counts work that the rate limit does not cover, such as local reads. */
+    public void spend(long bytes) {
+        budget.spend(job, bytes);
+    }
+
+    /** The size of the next slice, if the job would like so many bytes. */
+    public int sliceBytes(int wanted) {
+        return budget.sliceBytes(wanted);
     }
 
     /** Nobody gets a turn any more. */
@@ -78,7 +94,7 @@ public final class Pacer {
 
     private void serve() {
         while (!paused && !waiting.isEmpty()) {
-            long wait = paidNanos - time.nanos();
+            long wait = Math.max(paidNanos - time.nanos(), budget.restNanos(job));
             if (wait > 0) {
                 timer.cancel();
                 timer = loop.schedule(wait, this::serve);

@@ -5,13 +5,17 @@ import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.storage.CorruptDataException;
 import io.annulus.api.storage.Table;
+import io.annulus.spi.loop.Budget;
 import io.annulus.support.loop.Steps;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the local records of several keys, a few at a time, so that large records do not pile up in memory. Used once, on the event loop. */
+/** Reads the local records of several keys, a few at a time and within the node's {@link Budget}. Used once, on the event loop. */
 public final class RecordReads {
     private static final int AT_ONCE = 16;
+
+    /** Reading a byte costs about this part of sending or storing it. */
+    private static final int READ_PART = 4;
 
     /** Takes the results, in any order. */
     public interface Reader {
@@ -25,14 +29,17 @@ public final class RecordReads {
     }
 
     private final EventLoop loop;
+    private final Budget.Job job;
     private final Table table;
     private final List<byte[]> keys;
     private final Reader reader;
     private final Completion<Integer> ended;
     private int begun;
 
-    private RecordReads(EventLoop loop, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
+    private RecordReads(
+            EventLoop loop, Budget.Job job, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
         this.loop = loop;
+        this.job = job;
         this.table = table;
         this.keys = keys;
         this.reader = reader;
@@ -40,15 +47,24 @@ public final class RecordReads {
     }
 
     /** @param ended takes the number of keys that were read, or fails if storage is overloaded or closed */
-    public static void read(EventLoop loop, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
-        new RecordReads(loop, table, keys, reader, ended).readSome();
+    public static void read(
+            EventLoop loop, Budget.Job job, Table table, List<byte[]> keys, Reader reader, Completion<Integer> ended) {
+        new RecordReads(loop, job, table, keys, reader, ended).readSome();
     }
 
     private void readSome() {
         Steps reads = new Steps();
         for (int i = 0; i < AT_ONCE && reads.failure().isEmpty() && hasMore(); i++) {
             int index = begun++;
-            Completion<Optional<byte[]>> read = reads.add(record -> reader.accept(index, record));
+            Completion<Optional<byte[]>> read = reads.add(record -> {
+                loop.background()
+                        .spend(
+                                job,
+                                Budget.LOOKUP_BYTES
+                                        + record.map(bytes -> bytes.length / READ_PART)
+                                                .orElse(0));
+                reader.accept(index, record);
+            });
             table.read(Token.of(keys.get(index)), keys.get(index), Completion.of(read::onResult, cause -> {
                 if (cause instanceof CorruptDataException) {
                     read.onResult(Optional.empty());
@@ -61,10 +77,13 @@ public final class RecordReads {
     }
 
     private void goOn() {
-        if (hasMore()) {
+        long restNanos = loop.background().restNanos(job);
+        if (!hasMore()) {
+            ended.onResult(begun);
+        } else if (restNanos == 0) {
             loop.execute(this::readSome);
         } else {
-            ended.onResult(begun);
+            loop.schedule(restNanos, this::readSome);
         }
     }
 

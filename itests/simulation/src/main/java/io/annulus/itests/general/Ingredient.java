@@ -101,7 +101,9 @@ public enum Ingredient {
     /** The keyspaces without siblings have a greatest TTL, and the clients rest until their keys are dropped. */
     GREATEST_TTL(Kind.ACTION, 2, LAST_WRITE_WINS, LINEARIZABLE, EXPIRY),
     /** In the end the first ring becomes disposable, and its nodes are replaced, killed and scaled during faults. */
-    REDEPLOY(Kind.FEATURE, 5);
+    REDEPLOY(Kind.FEATURE, 5),
+    /** To the end of the run, all background work is held to a quarter of its guaranteed rates. */
+    FULL_LOAD(Kind.FEATURE, 20);
 
     enum Kind {
         FEATURE,

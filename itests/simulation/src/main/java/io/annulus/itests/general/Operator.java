@@ -35,6 +35,9 @@ final class Operator {
         this.clients = clients;
         this.linking = linking;
         weather = new Weather(stage);
+        if (stage.plan.has(Ingredient.FULL_LOAD)) {
+            new FullLoad(stage).press();
+        }
         rings = new RingWork(stage);
         nodes = new NodeWork(stage, rings);
         backups = new Backups(stage, nodes, new LeftOutNodes(stage, nodes, weather));

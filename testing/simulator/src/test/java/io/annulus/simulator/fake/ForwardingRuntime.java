@@ -8,6 +8,7 @@ import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.api.runtime.Pollable;
 import io.annulus.api.runtime.RandomSource;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.loop.Budget;
 import java.util.concurrent.Executor;
 
 /** A runtime that passes everything on; tests override what they change. */
@@ -56,6 +57,11 @@ public abstract class ForwardingRuntime implements NodeRuntime {
 
         protected Loop(EventLoop real) {
             this.real = real;
+        }
+
+        @Override
+        public final Budget background() {
+            return real.background();
         }
 
         @Override

@@ -47,8 +47,12 @@ public final class StorageKeys {
             "8192",
             "Maximum number of reads that wait for the disk. Further reads are rejected.");
 
-    public static final Setting<Integer> READ_THREADS =
-            FILE.declare("read.threads", Types.ints(Unit.COUNT, 1, 64), "2", "Number of threads that read SSTables.");
+    public static final Setting<Optional<Integer>> READ_THREADS = FILE.declare(
+            "read.threads",
+            Types.autoOr(Types.ints(Unit.COUNT, 1, 64)),
+            "auto",
+            "Number of threads that look keys up in SSTables. auto is one for each core, from 2 to 32, "
+                    + "and at most one for each 64 MiB of heap.");
 
     public static final Setting<Optional<Long>> BLOCK_CACHE_BYTES = FILE.declare(
             "block.cache.bytes",
@@ -70,8 +74,12 @@ public final class StorageKeys {
             "4096",
             "Records of this size or more are stored in value files, which compaction does not rewrite.");
 
-    public static final Setting<Integer> COMPACTION_THREADS = FILE.declare(
-            "compaction.threads", Types.ints(Unit.COUNT, 1, 64), "2", "Maximum number of concurrent compactions.");
+    public static final Setting<Optional<Integer>> COMPACTION_THREADS = FILE.declare(
+            "compaction.threads",
+            Types.autoOr(Types.ints(Unit.COUNT, 1, 64)),
+            "auto",
+            "Maximum number of concurrent compactions. auto is one for every 4 cores, from 2 to 8, "
+                    + "and at most one for each 256 MiB of heap.");
 
     public static final Setting<Long> COMPACTION_BYTES_PER_SECOND = FILE.declare(
             "compaction.bytes.per.second",

@@ -3,14 +3,14 @@ package io.annulus.replication.operation;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Underway;
-import io.annulus.replication.load.WriteWindow;
+import io.annulus.replication.load.Window;
 import io.annulus.support.loop.MachineState;
 
-/** The place of one write in its client's {@link WriteWindow}, from the wait to the write's end. Owned by the event loop. */
-final class WriteTurn extends Underway {
+/** The place of one operation in a {@link Window}, from the wait to its end. Owned by the event loop. */
+final class WindowTurn extends Underway {
 
     private enum State implements MachineState<State> {
-        /** The write waits for a place, or has not asked for one. */
+        /** The operation waits for a place, or has not asked for one. */
         WAITING,
         /** It has a place, and starts in a later turn of the loop. */
         ENTERED,
@@ -26,32 +26,32 @@ final class WriteTurn extends Underway {
     }
 
     private final NodeContext node;
-    private final WriteWindow window;
+    private final Window window;
     private final long timeoutNanos;
-    private final Runnable write;
+    private final Runnable operation;
     private final Runnable entered = this::onEntered;
     private State state = State.WAITING;
     private Cancellable timer = () -> {};
     private long enteredNanos;
 
-    /** @param write starts the write, or rejects it if its time has passed or the node is closed */
-    WriteTurn(NodeContext node, WriteWindow window, long timeoutNanos, Runnable write) {
+    /** @param operation starts the operation, or rejects it if its time has passed or the node is closed */
+    WindowTurn(NodeContext node, Window window, long timeoutNanos, Runnable operation) {
         this.node = node;
         this.window = window;
         this.timeoutNanos = timeoutNanos;
-        this.write = write;
+        this.operation = operation;
     }
 
     /**
-     * Runs the write now, or when it has a place.
+     * Runs the operation now, or when it has a place.
      *
-     * @param latestNanos from when on the write rejects itself; it is then run without a place
+     * @param latestNanos from when on the operation rejects itself; it is then run without a place
      */
     void take(long latestNanos) {
         if (window.tryEnter()) {
             enteredNanos = node.now();
             state = state.to(State.STARTED);
-            write.run();
+            operation.run();
         } else {
             window.await(entered);
             node.begin(this);
@@ -62,13 +62,13 @@ final class WriteTurn extends Underway {
     @Override
     public void abandon() {
         if (state == State.WAITING || state == State.ENTERED) {
-            end();
-            write.run();
+            end(false);
+            operation.run();
         }
     }
 
-    /** The write has ended. */
-    void end() {
+    /** @param hasRun whether its duration says something about the load */
+    void end(boolean hasRun) {
         State before = state;
         state = state.to(State.ENDED);
         stopWaiting();
@@ -76,11 +76,11 @@ final class WriteTurn extends Underway {
             window.cancel(entered);
         } else if (before != State.ENDED) {
             long now = node.now();
-            window.leave(now, now - enteredNanos, timeoutNanos);
+            window.leave(now, hasRun ? now - enteredNanos : 0, timeoutNanos);
         }
     }
 
-    /** The write that has freed the place is still on the stack. */
+    /** The operation that has freed the place is still on the stack. */
     private void onEntered() {
         state = state.to(State.ENTERED);
         enteredNanos = node.now();
@@ -88,7 +88,7 @@ final class WriteTurn extends Underway {
             if (state == State.ENTERED) {
                 state = state.to(State.STARTED);
                 stopWaiting();
-                write.run();
+                operation.run();
             }
         });
     }
