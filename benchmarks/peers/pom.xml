@@ -65,6 +65,11 @@
       <artifactId>ignite-core</artifactId>
       <version>2.18.0</version>
     </dependency>
+    <dependency>
+      <groupId>io.etcd</groupId>
+      <artifactId>jetcd-core</artifactId>
+      <version>0.8.5</version>
+    </dependency>
     <!-- The storage benchmark. -->
     <dependency>
       <groupId>org.rocksdb</groupId>

@@ -52,6 +52,11 @@ public final class AnnulusBackend implements Backend {
         return node;
     }
 
+    /** If this directory exists, node 1 takes backups and further nodes join by themselves. Older releases lack those settings. */
+    static Path backups(ClusterSpec cluster) {
+        return cluster.output().data().resolve("backups");
+    }
+
     /** The cluster key. Nodes start one after another, and the first one creates it. */
     static Path clusterKey(ClusterSpec cluster) {
         Path key = cluster.output().data().resolve("cluster.key");
@@ -66,7 +71,7 @@ public final class AnnulusBackend implements Backend {
                 switch (cluster.contender()) {
                     case ANNULUS_CAUSAL, ANNULUS_OVERWRITE ->
                         KeyspaceSettings.of(KEYSPACE, KeyspaceMode.CAUSAL, REPLICAS);
-                    case ANNULUS_CAS -> KeyspaceSettings.ofLinearizable(KEYSPACE, REPLICAS);
+                    case ANNULUS_CAS, ANNULUS_LINEARIZABLE -> KeyspaceSettings.ofLinearizable(KEYSPACE, REPLICAS);
                     default -> KeyspaceSettings.of(KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS);
                 };
         List<KeyspaceSettings> keyspaces = new ArrayList<>(List.of(keyspace));
@@ -76,11 +81,18 @@ public final class AnnulusBackend implements Backend {
             keyspaces.add(KeyspaceSettings.of(LARGE_KEYSPACE, KeyspaceMode.LAST_WRITE_WINS, REPLICAS));
         }
         keyspaces.replaceAll(settings -> settings.with(Durability.SYNCED));
-        return NodeProgram.start(AnnulusConfig.in(cluster.directory(number).resolve("data"))
+        AnnulusConfig config = AnnulusConfig.in(cluster.directory(number).resolve("data"))
                 .withAddress(cluster.host(number), PORT)
                 .withRack(cluster.rack(number))
                 .withSeeds(cluster.endpoints(PORT).toArray(String[]::new))
                 .withClusterKey(clusterKey(cluster))
-                .withKeyspaces(keyspaces.toArray(KeyspaceSettings[]::new)));
+                .withKeyspaces(keyspaces.toArray(KeyspaceSettings[]::new));
+        if (Files.exists(backups(cluster))) {
+            config = config.with("join", "auto").with("join.settle.seconds", "5");
+            config = number == 1
+                    ? config.with("annulus.backup/path", backups(cluster).toString())
+                    : config;
+        }
+        return NodeProgram.start(config);
     }
 }

@@ -27,11 +27,15 @@ record ClusterOptions(
 
               --short            only Annulus and Hazelcast, only the part 'rates', no step 'mix-serial', only the
                                  first three variants, and half the warm-up: about 8 minutes
-              --stores A,B       annulus, hazelcast, cassandra, ignite (default: all)
+              --stores A,B       annulus, hazelcast, cassandra, ignite, etcd (default: all but etcd, which must be on the path)
               --parts A,B        rates    throughput, latency and CPU per operation
                                  kill     failures and latency when a node is killed at 300 operations per second
                                  idle     CPU use of idle Karaf nodes
                                  scaling  CPU per operation for each cluster size in --nodes
+                                 busy     latency under overload, a backup, a return and a join; about 8 minutes
+                                          for each of the variants 'overwrite' and 'linearizable'
+                                 jobs     the duration of those three without load, for the same variants
+                                 locks    lock and unlock by one thread, for the variant 'linearizable'
                                  (default: rates,kill,idle)
               --variants A,B     configurations of Annulus, each on a cluster of its own (default: all)
                                  quorum     quorum reads and writes, last-write-wins; also for 'kill' and 'scaling'
@@ -39,6 +43,7 @@ record ClusterOptions(
                                  causal     the step 'writes' with update() on a causal keyspace
                                  overwrite  the step 'writes' with overwriting puts on a causal keyspace
                                  cas        the step 'uncontended' with compare-and-set on a linearizable keyspace
+                                 linearizable  the steps 'writes' and 'uncontended' with puts on such a keyspace
               --steps A,B        mix, writes, reads, mix-serial, mix-1000, uncontended; Cassandra runs the last with
                                  lightweight transactions, and the part 'scaling' has only mix and mix-1000 (default: all)
               --nodes A,B        cluster sizes of the part 'scaling', 3 to 9 (default: 3,5,7,9)
@@ -72,7 +77,13 @@ record ClusterOptions(
         /** CPU use of idle Karaf nodes. */
         IDLE,
         /** CPU per operation by cluster size. */
-        SCALING
+        SCALING,
+        /** Latency through a {@link BusyDay}. */
+        BUSY,
+        /** The duration of its jobs without load. */
+        JOBS,
+        /** Locks and unlocks by one thread. */
+        LOCKS
     }
 
     /** A configuration of Annulus. */
@@ -86,7 +97,9 @@ record ClusterOptions(
         /** Overwriting puts in a causal keyspace. */
         OVERWRITE(Contender.ANNULUS_OVERWRITE),
         /** Compare-and-set in a linearizable keyspace. */
-        CAS(Contender.ANNULUS_CAS);
+        CAS(Contender.ANNULUS_CAS),
+        /** Puts in a linearizable keyspace. */
+        LINEARIZABLE(Contender.ANNULUS_LINEARIZABLE);
 
         private final Contender contender;
 
@@ -134,7 +147,9 @@ record ClusterOptions(
     }
 
     private static List<Contender> parseContenders(Options arguments, boolean isShort) {
-        List<Product> all = List.of(Product.values());
+        List<Product> all = Stream.of(Product.values())
+                .filter(product -> product != Product.ETCD)
+                .toList();
         List<Product> products = arguments.choices(
                 "--stores", Product.values(), isShort ? List.of(Product.ANNULUS, Product.HAZELCAST) : all);
         List<Variant> variants = arguments.choices(

@@ -18,6 +18,7 @@ final class ClusterReport {
 
     private static final String RATE = "ops_per_s";
     private static final String CPU = "cpu_us_per_op";
+    private static final String P99 = "all_p99_us";
 
     private final Results results;
     private final List<Contender> peers;
@@ -35,6 +36,9 @@ final class ClusterReport {
                 + kills()
                 + steps(ClusterOptions.Part.RATES, "All steps")
                 + steps(ClusterOptions.Part.SCALING, "Scaling")
+                + phases(ClusterOptions.Part.BUSY, "A busy day")
+                + phases(ClusterOptions.Part.JOBS, "Jobs without load")
+                + phases(ClusterOptions.Part.LOCKS, "Locks")
                 + failures();
     }
 
@@ -60,6 +64,9 @@ final class ClusterReport {
         if (Double.isFinite(transactions)) {
             addWithoutPeers(table, "The same, to Cassandra's lightweight transactions", sets, sets / transactions);
         }
+        double puts = median(Contender.ANNULUS_LINEARIZABLE, Step.WRITES, RATE);
+        addWithoutPeers(
+                table, "Linearizable writes, to etcd's, ops/s", puts, puts / median(Contender.ETCD, Step.WRITES, RATE));
         compare(table, "At 1,000 ops/s: CPU, us/op", Contender.ANNULUS, Step.MIX_1000, CPU);
         compare(table, "At 1,000 ops/s: read p99, us", Contender.ANNULUS, Step.MIX_1000, "read_p99_us");
         compare(table, "At 1,000 ops/s: write p99, us", Contender.ANNULUS, Step.MIX_1000, "write_p99_us");
@@ -99,6 +106,36 @@ final class ClusterReport {
         if (Arrays.stream(row).anyMatch(Double::isFinite)) {
             table.add(List.of(title), row);
         }
+    }
+
+    private String phases(ClusterOptions.Part part, String title) {
+        TextTable table = new TextTable(List.of(
+                "Store",
+                "Phase",
+                "Errors",
+                "Base",
+                "Seconds",
+                "Ops/s",
+                "To the base",
+                "p99 ms",
+                "To the base",
+                "Rejected"));
+        for (Result phase : part(part).all()) {
+            Results base = part(part).where("store", phase.label("store")).where("step", phase.label("base"));
+            table.add(
+                    List.of(
+                            phase.label("store"),
+                            phase.label("step"),
+                            errors(new Results(List.of(phase))),
+                            phase.label("base")),
+                    phase.number("seconds"),
+                    phase.number(RATE),
+                    phase.number(RATE) / base.median(RATE),
+                    phase.number(P99) / 1e3,
+                    phase.number(P99) / base.median(P99),
+                    phase.number("rejected"));
+        }
+        return table.render(title);
     }
 
     private String kills() {

@@ -12,6 +12,8 @@ public enum Contender {
     ANNULUS_OVERWRITE(Product.ANNULUS),
     /** Annulus with a linearizable keyspace, where every write is a compare-and-set by version. */
     ANNULUS_CAS(Product.ANNULUS),
+    /** Annulus with gets and puts in a linearizable keyspace. */
+    ANNULUS_LINEARIZABLE(Product.ANNULUS),
     /** As {@link #ANNULUS}, with further keyspaces for the {@link Task tasks} that need other data. */
     ANNULUS_TASKS(Product.ANNULUS),
     /** Hazelcast with one synchronous and one asynchronous backup. */
@@ -21,7 +23,9 @@ public enum Contender {
     /** Cassandra, where every write is a lightweight transaction on a version column, with Paxos v2. */
     CASSANDRA_LWT(Product.CASSANDRA),
     /** Ignite with two synchronous backups and a synced write-ahead log. */
-    IGNITE(Product.IGNITE);
+    IGNITE(Product.IGNITE),
+    /** etcd with synced writes and linearizable reads. */
+    ETCD(Product.ETCD);
 
     private final Product product;
 

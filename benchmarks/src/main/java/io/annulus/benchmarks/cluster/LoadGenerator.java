@@ -5,6 +5,7 @@ import io.annulus.rig.options.Options;
 import io.annulus.rig.process.ChildProgram;
 import io.annulus.rig.process.LocalCluster;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.util.List;
 
 /** The main class of the JVM that performs one {@link Run}. Its arguments are a {@link ClusterSpec}, the run's index and the user's options. */
@@ -28,7 +29,16 @@ public final class LoadGenerator {
         Backend backend = cluster.contender().product().newBackend();
         Dataset dataset = new Dataset(options.keys(), options.valueBytes());
         Timing timing = options.timing();
+        if (run.part() == ClusterOptions.Part.BUSY || run.part() == ClusterOptions.Part.JOBS) {
+            Files.createDirectories(AnnulusBackend.backups(cluster));
+        }
         try (LocalCluster nodes = backend.spawn(cluster, System.getProperty("java.class.path"))) {
+            if (run.steps().isEmpty() && !run.killsNode()) {
+                for (Result result : new BusyDay(cluster, nodes, dataset, timing).measure(run)) {
+                    save(run.part(), result);
+                }
+                return 0;
+            }
             Store store = backend.connect(cluster);
             WarmUp.writeAllKeys(store, dataset);
             for (Step step : run.warmUp()) {

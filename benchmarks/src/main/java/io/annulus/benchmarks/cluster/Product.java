@@ -14,7 +14,9 @@ enum Product {
     /** Apache Cassandra. */
     CASSANDRA("io.annulus.benchmarks.peers.cluster.CassandraBackend", "1g"),
     /** Apache Ignite 2, which keeps its data outside the heap. */
-    IGNITE("io.annulus.benchmarks.peers.cluster.IgniteBackend", "512m");
+    IGNITE("io.annulus.benchmarks.peers.cluster.IgniteBackend", "512m"),
+    /** etcd, whose members are not JVMs. */
+    ETCD("io.annulus.benchmarks.peers.cluster.EtcdBackend", "1g");
 
     private static final String GENERATOR_HEAP = "768m";
 

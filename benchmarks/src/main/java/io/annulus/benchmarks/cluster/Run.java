@@ -9,7 +9,7 @@ import java.util.stream.Stream;
 /**
  * What one load generator does with one new cluster: write all keys, warm up, measure the steps, and optionally kill a node.
  *
- * @param part {@code RATES} or {@code SCALING}, the table that the steps belong to
+ * @param part the table that its results belong to
  */
 record Run(
         ClusterOptions.Part part,
@@ -29,6 +29,12 @@ record Run(
             runs.addAll(scaling(contender, options));
         }
         runs.removeIf(run -> run.steps.isEmpty() && !run.killsNode);
+        for (Contender contender : options.contenders()) {
+            options.parts().stream()
+                    .filter(part -> hasOwnRun(contender, part))
+                    .forEach(part ->
+                            runs.add(new Run(part, contender, 3, List.of(Step.MIX, Step.MIX), List.of(), false)));
+        }
         return runs;
     }
 
@@ -41,12 +47,21 @@ record Run(
                 + (killsNode ? 6 * timing.windowSeconds() : 0);
     }
 
+    private static boolean hasOwnRun(Contender contender, ClusterOptions.Part part) {
+        return switch (part) {
+            case BUSY, JOBS -> contender == Contender.ANNULUS_OVERWRITE || contender == Contender.ANNULUS_LINEARIZABLE;
+            case LOCKS -> contender == Contender.ANNULUS_LINEARIZABLE;
+            case RATES, KILL, IDLE, SCALING -> false;
+        };
+    }
+
     private static Run onThreeNodes(Contender contender, ClusterOptions options) {
         List<Step> steps =
                 switch (contender) {
                     case ANNULUS_ONE -> options.chosenOf(Step.READS);
                     case ANNULUS_CAUSAL, ANNULUS_OVERWRITE -> options.chosenOf(Step.WRITES);
                     case ANNULUS_CAS, CASSANDRA_LWT -> options.chosenOf(Step.UNCONTENDED);
+                    case ANNULUS_LINEARIZABLE, ETCD -> options.chosenOf(Step.WRITES, Step.UNCONTENDED);
                     case ANNULUS, ANNULUS_TASKS -> options.chosenOf(Step.values());
                     case HAZELCAST, CASSANDRA, IGNITE ->
                         options.chosenOf(Step.MIX, Step.WRITES, Step.READS, Step.MIX_SERIAL, Step.MIX_1000);
@@ -75,6 +90,7 @@ record Run(
         return switch (contender) {
             case ANNULUS_ONE -> List.of(Step.READS, Step.READS);
             case ANNULUS_CAS -> Collections.nCopies(WARM_UP.size(), Step.UNCONTENDED);
+            case ANNULUS_LINEARIZABLE, ETCD -> Collections.nCopies(WARM_UP.size(), Step.WRITES);
             // The JIT compiler needs twice as long for Cassandra.
             case CASSANDRA_LWT -> Collections.nCopies(2 * WARM_UP.size(), Step.UNCONTENDED);
             case CASSANDRA -> Stream.concat(WARM_UP.stream(), WARM_UP.stream()).toList();

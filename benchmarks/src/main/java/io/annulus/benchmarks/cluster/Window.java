@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.cluster;
 
+import io.annulus.api.OverloadedException;
 import io.annulus.benchmarks.harness.Result;
 import io.annulus.rig.load.LatencyHistogram;
 import java.util.concurrent.atomic.AtomicReference;
@@ -13,6 +14,7 @@ final class Window {
     private final LongAdder missing = new LongAdder();
     private final LongAdder wrong = new LongAdder();
     private final LongAdder failed = new LongAdder();
+    private final LongAdder rejected = new LongAdder();
     private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
 
     void onReply(long startNanos, Workload.Outcome outcome) {
@@ -26,6 +28,9 @@ final class Window {
 
     void onFailure(Throwable failure) {
         failed.increment();
+        if (failure instanceof OverloadedException || failure.getCause() instanceof OverloadedException) {
+            rejected.increment();
+        }
         firstFailure.compareAndSet(null, failure);
     }
 
@@ -39,6 +44,11 @@ final class Window {
                 .put("failed", failed.sum())
                 .put("missing", missing.sum())
                 .put("wrong", wrong.sum());
+        LatencyHistogram all = LatencyHistogram.local();
+        all.add(reads);
+        all.add(writes);
+        all.report("all", result::put);
+        result.put("rejected", rejected.sum());
         reads.report("read", result::put);
         writes.report("write", result::put);
         if (firstFailure.get() != null) {
