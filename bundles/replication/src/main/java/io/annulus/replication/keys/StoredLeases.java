@@ -13,11 +13,11 @@ import io.annulus.replication.cas.Deadline;
 import io.annulus.replication.cas.KeyCommand;
 import io.annulus.replication.cas.KeyOutcome;
 import io.annulus.replication.client.StoreStage;
-import io.annulus.replication.lease.Claims;
 import io.annulus.replication.lease.KeyRegisters;
 import io.annulus.replication.lease.KeyspaceLeases;
 import io.annulus.replication.lease.NodeLeases;
 import io.annulus.replication.operation.Caller;
+import io.annulus.replication.scan.PageScan;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.LeaseKeys;
 import java.nio.ByteBuffer;
@@ -29,6 +29,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /** Finds the leases among the keys of a linearizable keyspace, for one consumer's handle. Any thread; never blocks. */
 record StoredLeases(Caller caller, StoredKeys stored, Pages pages) {
@@ -59,15 +60,33 @@ record StoredLeases(Caller caller, StoredKeys stored, Pages pages) {
                         page.next()));
     }
 
+    /** A lease may move to its reserved key after the page was read. It is copied before it is deleted, so reading the keys in that order finds it. */
     private CompletionStage<List<LeaseHolder>> listFrom(Cursor cursor, Map<String, LeaseHolder> found) {
-        return pages.items(caller, cursor, ReadOptions.quorum())
-                .thenCompose(page -> read(keysOf(page, Claims::isLeaseKey), 0, KeyspaceLeases::holderOf)
-                        .thenApply(holders -> {
-                            holders.forEach(holder -> found.put(holder.name(), holder));
-                            return page.next();
-                        }))
-                .thenCompose(next -> next.map(rest -> listFrom(rest, found))
-                        .orElseGet(() -> CompletableFuture.completedStage(List.copyOf(found.values()))));
+        return pages.scan(caller, cursor, ReadOptions.quorum(), PageScan::start).thenCompose(page -> {
+            List<byte[]> shared = page.records().stream()
+                    .map(PageScan.Scanned::key)
+                    .filter(LeaseKeys::isShared)
+                    .toList();
+            Stream<byte[]> held = page.records().stream()
+                    .filter(each -> LeaseKeys.isReserved(each.key())
+                            && !pages.versioning().isTombstone(each.record()))
+                    .map(PageScan.Scanned::key);
+            Stream<byte[]> moved = shared.stream()
+                    .map(LeaseKeys::nameOf)
+                    .filter(name -> name.length() <= KeyspaceLeases.MOST_CHARACTERS)
+                    .map(LeaseKeys::reserved);
+            List<byte[]> reserved = Stream.concat(held, moved).toList();
+            return addHolders(shared, found)
+                    .thenCompose(any -> addHolders(reserved, found))
+                    .thenCompose(any -> page.next()
+                            .map(rest -> listFrom(rest, found))
+                            .orElseGet(() -> CompletableFuture.completedStage(List.copyOf(found.values()))));
+        });
+    }
+
+    private CompletionStage<Void> addHolders(List<byte[]> keys, Map<String, LeaseHolder> found) {
+        return read(keys, 0, KeyspaceLeases::holderOf)
+                .thenAccept(holders -> holders.forEach(holder -> found.put(holder.name(), holder)));
     }
 
     private static List<byte[]> keysOf(Chunk<Item> page, Predicate<byte[]> isWanted) {

@@ -28,7 +28,7 @@ public record KeyspaceLeases(
         Supplier<CompletionStage<List<LeaseHolder>>> listing)
         implements Leases {
 
-    private static final int MOST_CHARACTERS = 200;
+    public static final int MOST_CHARACTERS = 200;
     private static final Duration LEAST_DURATION = Duration.ofMillis(100);
     static final Duration MOST_DURATION = Duration.ofHours(12);
     private static final Duration MOST_WAIT = Duration.ofDays(1);

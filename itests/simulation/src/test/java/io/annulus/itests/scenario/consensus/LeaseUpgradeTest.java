@@ -21,6 +21,7 @@ import io.annulus.api.bulk.StoredRecord;
 import io.annulus.rig.sim.SimulatedRing;
 import io.annulus.simulator.SimulatedNode;
 import io.annulus.spi.consensus.LeaseKeys;
+import io.annulus.spi.scan.PageReply;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
@@ -30,6 +31,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletionStage;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -88,6 +90,29 @@ class LeaseUpgradeTest {
         assertArrayEquals(
                 VALUE, cluster.await(cluster.keyspace(1).get(KEY)).value().orElseThrow());
         assertEquals(List.of("lease/job"), iterated(Cursor.start().keysOnly()));
+    }
+
+    @Test
+    void aLeaseIsListedWhileItMoves() {
+        upgradeNodes();
+        List<Lease> held = IntStream.range(0, 200)
+                .mapToObj(i -> cluster.acquire(1, "job" + i, Duration.ofSeconds(30), Duration.ZERO)
+                        .orElseThrow())
+                .toList();
+        cluster.await(cluster.topology(2).commitUpgrade());
+        cluster.seconds(2);
+        // The scan's pages are old when they arrive.
+        cluster.world.network().deliverOnly((from, message) -> {
+            if (message instanceof PageReply page && !page.entries().isEmpty()) {
+                cluster.node(2).pause(Duration.ofMillis(100));
+                held.forEach(Lease::renew);
+                cluster.deliverAll();
+            }
+            return true;
+        });
+
+        assertEquals(
+                held.size(), cluster.await(cluster.keyspace(2).leases().list()).size());
     }
 
     @Test
