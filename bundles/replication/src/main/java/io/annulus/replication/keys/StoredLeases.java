@@ -75,7 +75,11 @@ record StoredLeases(Caller caller, StoredKeys stored, Pages pages) {
                     .map(LeaseKeys::nameOf)
                     .filter(name -> name.length() <= KeyspaceLeases.MOST_CHARACTERS)
                     .map(LeaseKeys::reserved);
-            List<byte[]> reserved = Stream.concat(held, moved).toList();
+            List<byte[]> reserved = Stream.concat(held, moved)
+                    .map(ByteBuffer::wrap)
+                    .distinct()
+                    .map(ByteBuffer::array)
+                    .toList();
             return addHolders(shared, found)
                     .thenCompose(any -> addHolders(reserved, found))
                     .thenCompose(any -> page.next()
