@@ -29,6 +29,7 @@ public final class SingleNodeProcess {
     private static final int MAX_IN_FLIGHT_BYTES = 2 << 20;
     private static final int QUIET_SECONDS = 3;
     private static final int MAX_READS = 1_000_000;
+    private static final int MAX_OVERWRITES = 3_000_000;
 
     private final AnnulusNode node;
     private final Keyspace keyspace;
@@ -47,6 +48,8 @@ public final class SingleNodeProcess {
         RESTART,
         /** Measures uniform reads after a warm-up of the same length, and then counts the open files. */
         READ,
+        /** Measures uniform overwrites, enough for several flushes, after a warm-up. */
+        WRITE,
     }
 
     private SingleNodeProcess(AnnulusNode node, int keys, int valueBytes) {
@@ -68,10 +71,11 @@ public final class SingleNodeProcess {
 
     private Result run(Step step, long startNanos) throws IOException, InterruptedException {
         switch (step) {
-            case FILL -> perSecond(keys, i -> keyspace.put(TestData.key(i), NumberedKeys.value(i, valueBytes)));
+            case FILL -> drive(keys, this::put);
             case SETTLE -> settle();
             case RESTART -> restart(startNanos);
             case READ -> read();
+            case WRITE -> overwrite();
         }
         return result;
     }
@@ -93,11 +97,25 @@ public final class SingleNodeProcess {
 
     private void read() throws IOException {
         int reads = Math.min(keys, MAX_READS);
-        perSecond(reads, ignored -> get(random.nextInt(keys)));
-        result.put("readsPerSecond", perSecond(reads, ignored -> get(random.nextInt(keys))));
+        drive(reads, ignored -> get(random.nextInt(keys)));
+        LoadDriver.Outcome measured = drive(reads, ignored -> get(random.nextInt(keys)));
+        result.put("readsPerSecond", measured.perSecond());
+        measured.latencies().report("read", result::put);
         result.put("openFiles", Machine.descriptors());
         result.put("sstables", node.annulus().status().storage().sstables());
         result.put("valueFiles", new File(DATA, "values").list().length);
+    }
+
+    private void overwrite() {
+        int writes = Math.min(keys, MAX_OVERWRITES);
+        drive(1 + writes / 4, ignored -> put(random.nextInt(keys)));
+        result.put(
+                "writesPerSecond",
+                drive(writes, ignored -> put(random.nextInt(keys))).perSecond());
+    }
+
+    private CompletionStage<?> put(int number) {
+        return keyspace.put(TestData.key(number), NumberedKeys.value(number, valueBytes));
     }
 
     private CompletionStage<?> get(int number) {
@@ -109,8 +127,8 @@ public final class SingleNodeProcess {
         });
     }
 
-    private double perSecond(int count, IntFunction<CompletionStage<?>> operation) {
+    private LoadDriver.Outcome drive(int count, IntFunction<CompletionStage<?>> operation) {
         int window = Math.max(1, Math.min(MAX_IN_FLIGHT, MAX_IN_FLIGHT_BYTES / valueBytes));
-        return LoadDriver.runOrThrow(count, window, operation).perSecond();
+        return LoadDriver.runOrThrow(count, window, operation);
     }
 }

@@ -1,5 +1,6 @@
 package io.annulus.benchmarks.scale;
 
+import io.annulus.benchmarks.harness.Result;
 import io.annulus.benchmarks.harness.ScaleRow;
 import io.annulus.benchmarks.scale.SingleNodeProcess.Step;
 import java.io.IOException;
@@ -21,8 +22,8 @@ public final class UniformReads {
     }
 
     private static boolean isMet(FilledStore small, FilledStore large) throws IOException, InterruptedException {
-        long smallRate = readsPerSecond(small);
-        long largeRate = readsPerSecond(large);
+        long smallRate = read(small).whole("readsPerSecond");
+        long largeRate = read(large).whole("readsPerSecond");
         double ratio = (double) largeRate / smallRate;
         return ScaleRow.print(
                 "uniform reads, large against small",
@@ -37,12 +38,12 @@ public final class UniformReads {
     }
 
     /** Reads all SSTables first, to bring them into the page cache. */
-    private static long readsPerSecond(FilledStore store) throws IOException, InterruptedException {
+    static Result read(FilledStore store) throws IOException, InterruptedException {
         try (Stream<Path> files = Files.list(store.directory().resolve("data/sstables"))) {
             for (Path file : files.toList()) {
                 Files.copy(file, OutputStream.nullOutputStream());
             }
         }
-        return store.run(Step.READ).whole("readsPerSecond");
+        return store.run(Step.READ);
     }
 }
