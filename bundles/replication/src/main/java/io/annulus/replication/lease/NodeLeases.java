@@ -106,7 +106,11 @@ public final class NodeLeases {
         this.contact = new RingContact(node, this::onContact);
         this.breakWait = new BreakWait(node, contact);
         this.copy = new CopiedDirectory(node, storage, vote);
-        this.tokens = new TokenReserve(node, storage.system(), vote);
+        this.tokens = new TokenReserve(
+                node,
+                storage.system(),
+                vote,
+                ring -> Math.max(lastBreakEpoch, lastBreak(new LeaseBreaks(ring.agreed()))));
         this.purgedTokens = new PurgedTokens(node, vote);
         this.goneHolders = new GoneHolders(node, vote);
         this.clockTokens = new ClockTokens(node, rings, vote, contact, breakWait);

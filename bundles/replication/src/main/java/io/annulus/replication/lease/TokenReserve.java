@@ -9,6 +9,7 @@ import io.annulus.spi.consensus.LeaseBreaks;
 import io.annulus.spi.ring.AgreedValues;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -30,10 +31,14 @@ final class TokenReserve {
     private final NodeContext node;
     private final SystemStore system;
     private final RingVote vote;
+    private final ToLongFunction<Ring> lastBreak;
     private long highest;
+    private long highestEpoch;
     private long stored;
 
-    TokenReserve(NodeContext node, SystemStore system, RingVote vote) {
+    /** @param lastBreak the epoch of the last break of any keyspace */
+    TokenReserve(NodeContext node, SystemStore system, RingVote vote, ToLongFunction<Ring> lastBreak) {
+        this.lastBreak = lastBreak;
         this.node = node;
         this.system = system;
         this.vote = vote;
@@ -52,7 +57,10 @@ final class TokenReserve {
     }
 
     void saw(long token) {
-        highest = Math.max(highest, Claims.timestampOf(token));
+        if (Claims.timestampOf(token) > highest) {
+            highest = Claims.timestampOf(token);
+            highestEpoch = node.ring().epoch();
+        }
         if (highest > stored) {
             stored = highest + HEADROOM;
             system.write(
@@ -71,9 +79,13 @@ final class TokenReserve {
         }
     }
 
-    /** Whether a break may have erased a token that neither the clock nor the ring's reserve is above. */
+    /** Whether a break may have erased a token that neither the clock nor the ring's reserve is above. If so, it asks for the vote. */
     boolean isAwaited(Ring ring, String keyspace) {
-        return isDue(ring) && !continuesReserve(ring) && lastBreak(ring, keyspace) > 0;
+        boolean isAwaited = isDue(ring) && !continuesReserve(ring) && lastBreak(ring, keyspace) > 0;
+        if (isAwaited) {
+            vote.propose(this::reserved);
+        }
+        return isAwaited;
     }
 
     static long lastBreak(Ring ring, String keyspace) {
@@ -89,7 +101,8 @@ final class TokenReserve {
     }
 
     private boolean continuesReserve(Ring ring) {
-        return HybridClock.millisOf(highest) <= HybridClock.millisOf(before(ring.agreed(), Long.MAX_VALUE)) + 1;
+        return lastBreak.applyAsLong(ring) <= highestEpoch
+                && HybridClock.millisOf(highest) <= HybridClock.millisOf(before(ring.agreed(), Long.MAX_VALUE)) + 1;
     }
 
     private AgreedValues reserved(Ring ring) {

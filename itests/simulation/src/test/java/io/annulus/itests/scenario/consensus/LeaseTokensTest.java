@@ -79,6 +79,18 @@ class LeaseTokensTest {
     }
 
     @Test
+    void aTokenFromTheReserveIsNotRepeatedAfterAnImmediateTruncation() {
+        SimulatedRing cluster = formed(3);
+        long last = next(cluster, 0);
+        cluster.machines(cluster.founders()).forEach(node -> node.skewWall(Duration.ofHours(-1)));
+        cluster.seconds(20);
+        for (int i = 0; i < 5; i++) {
+            cluster.await(cluster.annulus(1).truncate(NAME));
+            last = next(cluster, last);
+        }
+    }
+
+    @Test
     void noTokenIsGrantedBetweenASetBackAndTheVoteOnTheReserve() {
         SimulatedRing cluster = formed(3);
         long last = next(cluster, 0);
