@@ -69,7 +69,9 @@ final class WritePacing {
             return budget.writeDelayNanos();
         }
         double fill = (double) (memoryBytes - inStep) / (config.memoryBytes() - inStep);
-        return SHORTEST_NANOS + (long) (Math.min(1, fill) * (LONGEST_NANOS - SHORTEST_NANOS));
+        return Math.max(
+                budget.writeDelayNanos(),
+                SHORTEST_NANOS + (long) (Math.min(1, fill) * (LONGEST_NANOS - SHORTEST_NANOS)));
     }
 
     /** Up to so many bytes in memory nobody waits. */

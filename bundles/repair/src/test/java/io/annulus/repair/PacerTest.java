@@ -28,6 +28,19 @@ class PacerTest {
     }
 
     @Test
+    void workThatNeverRestsCannotStarveIt() {
+        begin(10_000, false);
+        Budget budget = node.loop().background();
+        for (int i = 0; i < 100; i++) {
+            budget.noteClients(node.time().nanos(), 100_000_000, 1);
+            budget.spend(Budget.Job.STREAMING, 2 << 20);
+            world.runFor(Duration.ofMillis(100));
+        }
+
+        assertTrue(pages > 15 && pages < 50, pages + " pages in 10 s");
+    }
+
+    @Test
     void pauseLetsNothingIn() {
         begin(10_000, true);
         world.runFor(Duration.ofSeconds(10));

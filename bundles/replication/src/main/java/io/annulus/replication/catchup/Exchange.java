@@ -22,6 +22,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 
@@ -156,11 +157,15 @@ record Exchange(
             ReplicaStatus status = reply.filter(it -> it.wanted().stream().allMatch(index -> index < items.size()))
                     .map(JournalReply::status)
                     .orElse(ReplicaStatus.FAILED);
-            if (status == ReplicaStatus.DONE && reply.get().pauseMillis() <= 0) {
+            long restMillis = detail == Detail.WRITES
+                    ? 0
+                    : TimeUnit.NANOSECONDS.toMillis(node.loop().background().restNanos(Budget.Job.JOURNAL));
+            long pauseMillis =
+                    Math.max(restMillis, reply.map(JournalReply::pauseMillis).orElse(0));
+            if (status == ReplicaStatus.DONE && pauseMillis <= 0) {
                 next.accept(reply.get().wanted());
             } else if (status == ReplicaStatus.DONE) {
-                node.after(
-                        reply.get().pauseMillis(), () -> next.accept(reply.get().wanted()));
+                node.after(pauseMillis, () -> next.accept(reply.get().wanted()));
             } else {
                 ended.accept(status);
             }

@@ -145,7 +145,12 @@ final class JournalReceiver {
                 offer.items().stream().map(Item::key).toList(),
                 comparing,
                 Completion.of(
-                        count -> end(from, offer, ReplicaStatus.DONE, wanted, 0),
+                        count -> end(
+                                from,
+                                offer,
+                                ReplicaStatus.DONE,
+                                wanted,
+                                node.loop().background().restNanos(Budget.Job.JOURNAL)),
                         failure -> end(from, offer, ReplicaStatus.OVERLOADED, List.of(), 0)));
     }
 

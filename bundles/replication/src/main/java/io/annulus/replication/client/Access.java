@@ -12,6 +12,7 @@ import io.annulus.api.StoreClosedException;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.EventLoop;
 import io.annulus.replication.load.Admission;
+import io.annulus.replication.load.LargeReads;
 import io.annulus.replication.load.OperationTimes;
 import io.annulus.replication.load.Window;
 import io.annulus.spi.health.Callbacks;
@@ -41,6 +42,7 @@ public final class Access {
     private final boolean isOfRestore;
     private final OperationTimes times = new OperationTimes();
     private final Window window;
+    private final LargeReads reads;
     private final long sinceMillis;
 
     /** Added to by the client's threads, and moved to the other counters by the event loop. */
@@ -88,6 +90,7 @@ public final class Access {
         this.sinceMillis = clients.runtime().time().wallMillis();
         this.measuredNanos = clients.runtime().time().nanos();
         this.window = Window.ofWrites(measuredNanos);
+        this.reads = new LargeReads(clients.admission());
     }
 
     /** Whether it is that of the restore of a backup. Any thread. */
@@ -220,6 +223,11 @@ public final class Access {
     /** Whether an operation that has waited for so long without a start should be rejected. */
     public boolean sheds(long waitedNanos) {
         return share.sheds(waitedNanos);
+    }
+
+    /** Any thread. */
+    public LargeReads reads() {
+        return reads;
     }
 
     /** Limits its writes that run at a time. */

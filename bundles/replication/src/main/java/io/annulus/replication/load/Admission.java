@@ -1,7 +1,6 @@
 package io.annulus.replication.load;
 
 import io.annulus.api.runtime.NodeRuntime;
-import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
@@ -19,16 +18,12 @@ public final class Admission {
     private static final long BYTES = (1L << COUNT_SHIFT) - 1;
 
     private static final int WEIGHT = 16;
-    private static final int SMALL_ANSWER_BYTES = 2 << 10;
-
-    /** So many large reads are admitted for each that fits in memory. */
-    private static final int QUEUED_READS = 8;
 
     private static final long MAX_RETRY_MILLIS = 10_000;
 
     private final long mostBytes;
     private final Overload overload;
-    private final Window largeReads;
+
     private final AtomicLong used = new AtomicLong();
     private final AtomicInteger busy = new AtomicInteger();
     private final LongAdder refused = new LongAdder();
@@ -48,7 +43,6 @@ public final class Admission {
     public Admission(NodeRuntime runtime, int mostOperations, long mostBytes) {
         this.mostBytes = mostBytes;
         this.overload = new Overload(runtime.loop(), runtime.time(), mostOperations);
-        this.largeReads = Window.of(() -> (int) Math.min(Integer.MAX_VALUE, 1 + mostBytes / (1 + meanAnswerBytes)));
     }
 
     /** What one consumer has under way. Any thread. */
@@ -72,7 +66,10 @@ public final class Admission {
             if (fits(used.addAndGet(unit), 1) || fits(mine, Math.max(1, sharing))) {
                 return true;
             }
-            overload.rejected();
+            // A few large operations that exceed the bytes are no long queue.
+            if (operations() > ConcurrencyLimit.LEAST || Admission.this.operations() > overload.limit()) {
+                overload.rejected();
+            }
             refuse(bytes);
             return false;
         }
@@ -107,6 +104,11 @@ public final class Admission {
         /** Whether one of its operations that has not started should be rejected, because an overload has begun; on the event loop. */
         public boolean sheds(long waitedNanos) {
             return overload.sheds(waitedNanos, operations());
+        }
+
+        /** As {@link Admission#ended}. */
+        public void ended(long nowNanos, long tookNanos, long givenNanos) {
+            Admission.this.ended(nowNanos, tookNanos, givenNanos);
         }
 
         /** Operations that it has under way. */
@@ -156,15 +158,9 @@ public final class Admission {
         meanAnswerBytes += (bytes - meanAnswerBytes) / WEIGHT;
     }
 
-    /** Where a read waits until there is memory for its answer; empty while answers are small. On the event loop. */
-    public Optional<Window> readWindow() {
-        return meanAnswerBytes > SMALL_ANSWER_BYTES ? Optional.of(largeReads) : Optional.empty();
-    }
-
-    /** What a read reserves from its admission on. Most large ones only wait in the {@link #readWindow}. */
-    public int reservedAnswerBytes() {
-        int expected = meanAnswerBytes;
-        return Math.max(Math.min(expected, SMALL_ANSWER_BYTES), expected / QUEUED_READS);
+    /** The memory for the answers that one consumer waits for. */
+    long readBytes() {
+        return mostBytes / Math.max(1, busy.get() / 2);
     }
 
     /** What a read is likely to bring. */

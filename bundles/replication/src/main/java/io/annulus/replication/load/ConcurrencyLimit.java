@@ -16,9 +16,6 @@ final class ConcurrencyLimit {
 
     private static final double GOOD_PART = 0.1;
 
-    /** The base fades, so that one from a cold start or another mix of operations is measured again. */
-    private static final double FADING_NANOS = 10e9;
-
     /**
      * @param critical the least limit while operations are close to their timeout
      * @param sample the operations of which the average is taken; after each, the limit rises by {@value #STEP} at most
@@ -29,7 +26,7 @@ final class ConcurrencyLimit {
     private final Tuning tuning;
     private final int most;
     private double baseNanos;
-    private long sampledNanos;
+
     private long sumNanos;
     private double parts;
     private int count;
@@ -69,13 +66,12 @@ final class ConcurrencyLimit {
 
     private void adapt(long nowNanos, double meanNanos, double part, int underway) {
         if (limit > LEAST) {
-            baseNanos =
-                    Math.min(baseNanos / (1 + (nowNanos - sampledNanos) / FADING_NANOS), (baseNanos + meanNanos) / 2);
+            baseNanos = Math.min(baseNanos, (baseNanos + meanNanos) / 2);
         } else {
             // One stall must not pass for the base.
             baseNanos = baseNanos == 0 ? meanNanos : Math.min(meanNanos, 2 * baseNanos);
         }
-        sampledNanos = nowNanos;
+
         double strain = Math.max(meanNanos / (tuning.tolerance * baseNanos + tuning.slackNanos), part / GOOD_PART);
         if (strain > 1) {
             int least = Math.min(part > CRITICAL_PART ? tuning.critical : LEAST, limit);

@@ -21,7 +21,10 @@ final class Overload {
     private static final int CALM_LOOKS = 4;
 
     /** After 30 s the limit is lifted, or a program that retries at once would be rejected for ever. */
-    private static final int MOST_LOOKS = 1_200;
+    private static final int FIRST_TERM_LOOKS = 1_200;
+
+    /** Each lift refills the queue, so the term doubles while the overload returns. */
+    private static final int MOST_TERM_LOOKS = 16 * FIRST_TERM_LOOKS;
 
     /** Operations that are close to their timeouts for less time have only met a stall. */
     private static final long STALL_NANOS = 500_000_000;
@@ -32,6 +35,7 @@ final class Overload {
     private Optional<ConcurrencyLimit> adaptive = Optional.empty();
     private boolean isWatching;
     private int looks;
+    private int termLooks = FIRST_TERM_LOOKS;
     private int calmLooks;
     private double parts;
     private int count;
@@ -105,7 +109,8 @@ final class Overload {
         calmLooks = hasRejected ? 0 : calmLooks + 1;
         hasRejected = false;
         looks++;
-        if (calmLooks >= (adaptive.isPresent() ? CALM_LOOKS : 1) || looks >= MOST_LOOKS) {
+        if (calmLooks >= (adaptive.isPresent() ? CALM_LOOKS : 1) || looks >= termLooks) {
+            termLooks = looks >= termLooks ? Math.min(MOST_TERM_LOOKS, 2 * termLooks) : FIRST_TERM_LOOKS;
             adaptive = Optional.empty();
             limit = most;
             isWatching = false;

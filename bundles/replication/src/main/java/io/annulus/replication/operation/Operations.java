@@ -84,7 +84,7 @@ public final class Operations {
 
     /** The memory to reserve for the result of a read. */
     public long answerBytes(Access access) {
-        return access.mostBytes() == 0 ? admission.reservedAnswerBytes() : admission.answerBytes();
+        return access.mostBytes() == 0 ? access.reads().reservedBytes() : admission.answerBytes();
     }
 
     /** Counts a read that was answered on its caller's thread. */
@@ -179,7 +179,7 @@ public final class Operations {
             access.begin(this);
             Optional<Window> window = asked.isWrite()
                     ? Optional.of(access.window())
-                    : admission.readWindow().filter(any -> asked.isRead());
+                    : access.reads().window().filter(any -> asked.isRead());
             if (window.isPresent()) {
                 turn = Optional.of(new WindowTurn(node, window.get(), timeoutMillis * 1_000_000L, this::start));
                 turn.get().take(latestNanos());
@@ -232,6 +232,9 @@ public final class Operations {
             access.leave(bytes);
             long now = node.now();
             access.times().succeeded(asked.operation(), now - beginNanos);
+            if (asked.isRead()) {
+                access.reads().answered(answerBytesOf(result));
+            }
             access.moved(asked.operation() == Operation.GET ? 0 : bytes, valueBytes(result));
             if (!asked.compound()) {
                 timesOf(asked.keyspace()).succeeded(asked.operation(), now - beginNanos);
@@ -275,6 +278,11 @@ public final class Operations {
 
         private static Object untimed(Object result) {
             return result instanceof TimedRead timed ? timed.result() : result;
+        }
+
+        /** Other results, such as CRDTs, count as the node's recent records. */
+        private long answerBytesOf(Object result) {
+            return untimed(result) instanceof ReadResult ? valueBytes(result) : admission.answerBytes();
         }
 
         private static long valueBytes(Object result) {

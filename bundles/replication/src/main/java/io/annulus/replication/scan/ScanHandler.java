@@ -36,6 +36,7 @@ public final class ScanHandler {
     public static final int PAGE_BYTES = 1 << 20;
 
     private static final int MOST_READING = 32;
+    private static final long MOST_WAIT_NANOS = 200_000_000;
 
     private final NodeContext node;
     private final LocalReplica local;
@@ -77,12 +78,14 @@ public final class ScanHandler {
             return;
         }
         reading++;
-        pacer.await(() -> {
-            reading--;
-            if (!local.whenChecked(task)) {
-                refused.run();
-            }
-        });
+        pacer.await(
+                () -> {
+                    reading--;
+                    if (!local.whenChecked(task)) {
+                        refused.run();
+                    }
+                },
+                MOST_WAIT_NANOS);
     }
 
     /** The status is checked before and after, because the range may be filled or dropped during the scan. */

@@ -23,7 +23,9 @@ import io.annulus.replication.load.Admission;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.support.loop.Completions;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.function.BiConsumer;
+import java.util.function.Consumer;
 
 /** Coordinates a forwarded write. It never forwards the write again. Owned by the event loop. */
 final class CoordinateHandler {
@@ -66,8 +68,12 @@ final class CoordinateHandler {
             return;
         }
         node.ring().learnFrom(from.endpoint(), request.ringEpoch());
-        Completion<PutOutcome> completion =
-                Completion.of(outcome -> replyDone(from, request, outcome), cause -> replyFailed(from, request, cause));
+        long beganNanos = node.now();
+        Consumer<PutOutcome> done = outcome -> {
+            peers.ended(node.now(), node.now() - beganNanos, TimeUnit.MILLISECONDS.toNanos(leftMillis));
+            replyDone(from, request, outcome);
+        };
+        Completion<PutOutcome> completion = Completion.of(done, cause -> replyFailed(from, request, cause));
         Optional<KeyspaceState> keyspace = node.keyspaces().findForwarded(request.keyspace());
         if (isStopping) {
             refuse(

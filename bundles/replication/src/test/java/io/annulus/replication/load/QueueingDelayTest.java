@@ -1,6 +1,7 @@
 package io.annulus.replication.load;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.simulator.SimulatedNode;
@@ -38,7 +39,7 @@ class QueueingDelayTest {
         isMeasuring = true;
         run(20_000, () -> times * CAPACITY);
 
-        assertTrue(served.getCount() > 0.8 * 20_000 * CAPACITY, served.toString());
+        assertTrue(served.getCount() > 0.98 * 20_000 * CAPACITY, served.toString());
         assertTrue(served.getMax() < 30 * MILLI + 2 * distanceNanos, served.toString());
     }
 
@@ -47,6 +48,18 @@ class QueueingDelayTest {
         run(10_000, () -> MOST - queue.size());
 
         assertEquals(0, admission.refused());
+    }
+
+    @Test
+    void anotherConsumerAtTheLimitOfBytesStartsNoOverload() {
+        Admission.Share large = admission.newShare();
+        run(1, () -> 500);
+        run(1_000, () -> {
+            assertFalse(large.enter(1 << 30));
+            return 500 - queue.size();
+        });
+
+        assertEquals(0, share.refused());
     }
 
     @Test

@@ -6,6 +6,7 @@ import io.annulus.api.runtime.TimeSource;
 import io.annulus.spi.loop.Budget;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.OptionalLong;
 
 /**
  * Gives the slices of one background job their turns, within the job's rate limit and the node's {@link Budget}. A slice charges what it expects
@@ -25,6 +26,9 @@ public final class Pacer {
     private long bytesPerSecond;
     private boolean paused;
     private boolean closed;
+
+    /** When the first in the queue has rested enough for the budget. Later spending must not put that off, or it could starve. */
+    private OptionalLong restedNanos = OptionalLong.empty();
 
     /** When all that was charged is paid for. */
     private long paidNanos;
@@ -65,6 +69,18 @@ public final class Pacer {
         }
     }
 
+    /** The same for a request that would time out: it runs after a time at the latest. */
+    public void await(Runnable turn, long mostNanos) {
+        await(turn);
+        if (waiting.peekLast() == turn) {
+            loop.schedule(mostNanos, () -> {
+                if (waiting.remove(turn)) {
+                    turn.run();
+                }
+            });
+        }
+    }
+
     /** Takes bytes into account; fewer than 0 are given back. */
     public void charge(long bytes) {
         budget.spend(job, bytes);
@@ -94,12 +110,17 @@ public final class Pacer {
 
     private void serve() {
         while (!paused && !waiting.isEmpty()) {
-            long wait = Math.max(paidNanos - time.nanos(), budget.restNanos(job));
+            long now = time.nanos();
+            long rest = budget.restNanos(job);
+            rest = Math.min(rest, restedNanos.orElse(now + rest) - now);
+            restedNanos = OptionalLong.of(now + rest);
+            long wait = Math.max(paidNanos - now, rest);
             if (wait > 0) {
                 timer.cancel();
                 timer = loop.schedule(wait, this::serve);
                 return;
             }
+            restedNanos = OptionalLong.empty();
             waiting.remove().run();
         }
     }

@@ -10,7 +10,10 @@ import io.annulus.support.loop.Steps;
 import java.util.List;
 import java.util.Optional;
 
-/** Reads the local records of several keys, a few at a time and within the node's {@link Budget}. Used once, on the event loop. */
+/**
+ * Reads the local records of several keys, a few at a time, so that large records do not pile up in memory. They count toward the node's {@link Budget},
+ * and the caller rests between its requests. Used once, on the event loop.
+ */
 public final class RecordReads {
     private static final int AT_ONCE = 16;
 
@@ -77,13 +80,10 @@ public final class RecordReads {
     }
 
     private void goOn() {
-        long restNanos = loop.background().restNanos(job);
-        if (!hasMore()) {
-            ended.onResult(begun);
-        } else if (restNanos == 0) {
+        if (hasMore()) {
             loop.execute(this::readSome);
         } else {
-            loop.schedule(restNanos, this::readSome);
+            ended.onResult(begun);
         }
     }
 
