@@ -16,6 +16,7 @@ import io.annulus.replication.admin.Drain;
 import io.annulus.replication.admin.StoreAnnulus;
 import io.annulus.replication.bulk.Pages;
 import io.annulus.replication.cas.Consensus;
+import io.annulus.replication.cas.VoteRecords;
 import io.annulus.replication.catchup.CatchUp;
 import io.annulus.replication.client.Access;
 import io.annulus.replication.client.Clients;
@@ -187,7 +188,8 @@ final class RequestPath {
         localReads = new LocalReads(node, local, maintenance, versioning, writeIds);
         cutoffs = new Cutoffs(node, versioning, new BallotFloors(storage.system()));
         leases = new NodeLeases(node, environment.rings(), storage);
-        consensus = new Consensus(node, versioning, local, cutoffs, retention, leases, admission);
+        consensus = new Consensus(
+                node, new VoteRecords(node, versioning, reads), local, cutoffs, retention, leases, admission);
         operations = new Operations(node, admission, discards::count, writeIds);
         pages = new Pages(node, reads, consensus, versioning);
         protocols = newProtocols(writeIds);

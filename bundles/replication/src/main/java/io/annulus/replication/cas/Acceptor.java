@@ -70,18 +70,12 @@ final class Acceptor {
     private final Map<Key, Turns> turns = new HashMap<>();
     private final Map<Key, Grant> grants = new LinkedHashMap<>();
 
-    Acceptor(
-            NodeContext node,
-            LocalReplica local,
-            RecordFormat records,
-            VoteRecords votes,
-            Cutoffs cutoffs,
-            NodeLeases leases) {
+    Acceptor(NodeContext node, LocalReplica local, VoteRecords votes, Cutoffs cutoffs, NodeLeases leases) {
         this.votes = votes;
         this.leases = leases;
         this.node = node;
         this.local = local;
-        this.records = records;
+        this.records = votes.format();
         this.floors = cutoffs.floors();
         this.cutoffs = cutoffs;
         this.expired = new ExpiredValues(node, local, records);

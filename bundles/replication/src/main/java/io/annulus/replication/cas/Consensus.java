@@ -24,7 +24,6 @@ import io.annulus.spi.consensus.BriefBallotRequest;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.storage.Reserve;
-import io.annulus.spi.version.RecordFormat;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -46,7 +45,7 @@ public final class Consensus {
 
     public Consensus(
             NodeContext node,
-            RecordFormat versioning,
+            VoteRecords votes,
             LocalReplica local,
             Cutoffs cutoffs,
             Retention retention,
@@ -55,8 +54,8 @@ public final class Consensus {
         this.admission = admission;
         this.leases = leases;
         this.node = node;
-        VoteRecords votes = new VoteRecords(node, versioning);
-        this.acceptor = new Acceptor(node, local, versioning, votes, cutoffs, leases);
+
+        this.acceptor = new Acceptor(node, local, votes, cutoffs, leases);
         this.floors = cutoffs.floors();
         this.retention = retention;
         this.ballots = new Ballots(node.runtime().random());

@@ -6,12 +6,13 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.version.CorruptRecordException;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.context.Placement;
+import io.annulus.replication.read.Reads;
 import io.annulus.spi.consensus.AcceptorState;
 import io.annulus.spi.consensus.KeyBallot;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.version.RecordFormat;
 import java.util.ArrayList;
-import java.util.Comparator;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -23,7 +24,7 @@ import java.util.function.Predicate;
  * The records in votes. A ballot has one value, so only one owner, the source, needs to send a large one; the others send their ballots. A node
  * asks that way in the keyspaces where it has met a large value. Owned by the event loop.
  */
-final class VoteRecords {
+public final class VoteRecords {
     /** A smaller record costs less to send than to encode again. */
     private static final int LARGE_BYTES = 2_048;
 
@@ -32,11 +33,17 @@ final class VoteRecords {
 
     private final NodeContext node;
     private final RecordFormat records;
+    private final Reads reads;
     private final Set<String> withLargeValues = new HashSet<>();
 
-    VoteRecords(NodeContext node, RecordFormat records) {
+    public VoteRecords(NodeContext node, RecordFormat records, Reads reads) {
+        this.reads = reads;
         this.node = node;
         this.records = records;
+    }
+
+    RecordFormat format() {
+        return records;
     }
 
     byte[] encode(AcceptorState state) {
@@ -49,14 +56,15 @@ final class VoteRecords {
         }
     }
 
-    /** This node if it is an owner; empty if all owners should send the value. */
+    /** The owner that a read would ask first; empty if all owners should send the value. */
     Optional<RingMember> sourceIn(String keyspace, Placement placement) {
         if (!withLargeValues.contains(keyspace) || node.ring().featureLevel() < FeatureLevel.FOURTH) {
             return Optional.empty();
         }
-        return placement.readers().stream()
+        return Arrays.stream(reads.order(placement.readers()))
+                .mapToObj(placement.readers()::get)
                 .filter(node::isResponsive)
-                .min(Comparator.comparing(owner -> !node.isSelf(owner)));
+                .findFirst();
     }
 
     /** What an owner other than the source sends of a record. */

@@ -15,11 +15,16 @@ import java.util.List;
  * then suspects and owners that are starting. Owners of one
  * rank keep ring order, so that a key is cached on few nodes; reads of a hot key start at a random position.
  *
- * <p>An owner is slow if it is in maintenance or takes more than twice as long as the fastest other owner, plus a
+ * <p>An owner is slow if it is in maintenance, is spared as {@linkplain ColdMembers cold}, or takes more than twice as long as the fastest other owner, plus a
  * margin (compare the badness threshold of Cassandra's dynamic snitch). Owned by the event loop.
  */
 record ReadPlan(
-        NodeContext node, ReplicaTimes times, HotKeys hotKeys, Maintenance maintenance, StartingMembers starting) {
+        NodeContext node,
+        ReplicaTimes times,
+        HotKeys hotKeys,
+        Maintenance maintenance,
+        StartingMembers starting,
+        ColdMembers cold) {
 
     private static final long MARGIN_NANOS = 2_000_000;
 
@@ -102,7 +107,7 @@ record ReadPlan(
         if (node.slowDisks().include(owner.node())) {
             return isSelf ? 3 : 4;
         }
-        if (isSlow || !isSelf && maintenance.isIn(owner.node())) {
+        if (isSlow || !isSelf && (maintenance.isIn(owner.node()) || cold.spares(owner.node(), node.now()))) {
             return 2;
         }
         return isSelf ? 0 : 1;

@@ -2,6 +2,8 @@ package io.annulus.replication.read;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.ReplicaHolding;
+import io.annulus.api.cluster.MemberView;
+import io.annulus.api.cluster.NodeId;
 import io.annulus.api.message.ReadReply;
 import io.annulus.api.message.Verb;
 import io.annulus.api.ring.Ring;
@@ -22,6 +24,7 @@ import io.annulus.replication.load.ReplicaTimes;
 import io.annulus.replication.replica.LocalReplica;
 import io.annulus.spi.version.RecordFormat;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
 
 /** Starts the reads that this node coordinates. Owned by the event loop. */
@@ -38,6 +41,7 @@ public final class Reads {
     private final ReadRepairs repairs;
     private final ReplicaTimes times = new ReplicaTimes();
     private final HotKeys hotKeys = new HotKeys();
+    private final ColdMembers cold = new ColdMembers();
     private final GetCoordinator.Attempts attempts = this::newAttempt;
 
     public Reads(
@@ -53,14 +57,19 @@ public final class Reads {
         this.admission = admission;
         this.budget = new ExtraReads(config.hedgePercent());
         this.starting = new StartingMembers(node);
-        this.plan = new ReadPlan(node, times, hotKeys, maintenance, starting);
+        this.plan = new ReadPlan(node, times, hotKeys, maintenance, starting, cold);
         this.hedging = new Hedging(node, times, plan, budget, config.hedgeMillis());
         this.repairs = new ReadRepairs(node, config.maxInFlight());
     }
 
     public void register(Routes routes) {
         routes.on(Verb.READ_REPLY, ReadReply.class, this::onReply);
-        routes.add(new Restarts(node, starting::onAbsence).start());
+        routes.add(new Restarts(node, this::onAbsence).start());
+    }
+
+    private void onAbsence(MemberView view) {
+        starting.onAbsence(view);
+        cold.onAbsence(view.member().node());
     }
 
     /** Reads a key under the current ring. The completion fails with an {@link AnnulusException}. */
@@ -118,9 +127,11 @@ public final class Reads {
         hedging.probe(link(keyspace, placement, command));
     }
 
-    /** Drops the latency estimates of nodes that have left the ring. */
+    /** Drops the latency estimates of nodes that have left the ring, and notes the new ones. */
     public void onRing(Ring ring) {
-        times.retain(ring.members().stream().map(RingMember::node).collect(Collectors.toSet()));
+        Set<NodeId> members = ring.members().stream().map(RingMember::node).collect(Collectors.toSet());
+        times.retain(members);
+        cold.onRing(members);
     }
 
     /** The number of reads and forwarded writes so far. */
