@@ -11,10 +11,12 @@ import io.annulus.api.cluster.MemberView;
 import io.annulus.api.cluster.NodeId;
 import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Completion;
+import io.annulus.api.runtime.EventLoop;
 import io.annulus.api.transfer.Progress;
 import io.annulus.repair.backup.BackupEnvironment;
 import io.annulus.repair.backup.share.Sharing;
 import io.annulus.spi.health.Blocking;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.ring.AgreedValues;
 import io.annulus.spi.ring.Generation;
 import java.time.Duration;
@@ -81,6 +83,13 @@ final class BlockingNode {
             onLoop.run();
             return true;
         });
+    }
+
+    /** Waits for the background budget after a part of a local file was read, which costs about a quarter of a scan. */
+    void restAfterReading(long bytes) {
+        EventLoop loop = parts.runtime().loop();
+        this.<Boolean>onLoop(done ->
+                loop.schedule(loop.background().restAfter(Budget.Job.SCANS, bytes / 4), () -> done.onResult(true)));
     }
 
     /** Repeats an operation of the store through outages of at least a minute. */

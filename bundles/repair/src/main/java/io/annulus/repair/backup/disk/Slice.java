@@ -7,6 +7,7 @@ import io.annulus.api.storage.Entry;
 import io.annulus.api.transfer.FileFormat;
 import io.annulus.api.transfer.Progress;
 import io.annulus.api.version.Versioning;
+import io.annulus.spi.loop.Budget;
 import io.annulus.spi.repair.RecordHash;
 import java.io.BufferedInputStream;
 import java.io.IOException;
@@ -28,7 +29,9 @@ import java.util.OptionalLong;
  */
 record Slice(String file, long keys, long bytes, String sha256, OptionalLong hash, long readMillis) {
     private static final int BUFFER_BYTES = 1 << 16;
-    private static final int STEP_RECORDS = 256;
+
+    /** A pass over a file reports a step after so many bytes. */
+    static final int STEP_BYTES = 1 << 18;
 
     static String fileOf(String keyspace, int index) {
         return keyspace + "." + index + ".annulus";
@@ -69,7 +72,8 @@ record Slice(String file, long keys, long bytes, String sha256, OptionalLong has
                 byte[] key = next.get().key();
                 hash += RecordHash.of(
                         versioning, new Entry(Token.of(key), key, next.get().record()));
-                if (++read % STEP_RECORDS == 0) {
+                read += Budget.RECORD_BYTES + key.length + next.get().record().length;
+                for (; read >= STEP_BYTES; read -= STEP_BYTES) {
                     step.run();
                 }
             }
@@ -97,7 +101,7 @@ record Slice(String file, long keys, long bytes, String sha256, OptionalLong has
         checkSize(folder);
         MessageDigest digest = newDigest();
         try (InputStream in = Files.newInputStream(folder.resolve(file))) {
-            byte[] buffer = new byte[BUFFER_BYTES];
+            byte[] buffer = new byte[STEP_BYTES];
             double done = 0;
             for (int read = in.read(buffer); read >= 0; read = in.read(buffer)) {
                 digest.update(buffer, 0, read);

@@ -32,6 +32,10 @@ final class SliceExport {
 
     private static final Logger LOG = LoggerFactory.getLogger(SliceExport.class);
     private static final int BUFFER_BYTES = 1 << 16;
+
+    /** On the data disk, one large sync at the end would stall the commit log. */
+    private static final int SYNC_BYTES = 2 << 20;
+
     private static final int MOST_GAPS = 128;
     private static final long CLOCK_SLACK_MILLIS = 1_000;
 
@@ -97,7 +101,7 @@ final class SliceExport {
                     readMillis,
                     keyspace.records(),
                     node.parts().versioning(),
-                    () -> progress.at(keys, 1));
+                    () -> afterStep(keys, 1));
         }
         return new ExportTask.Outcome(directory.path().relativize(file).toString(), slice, Gaps.joined(gaps, MOST_GAPS))
                 .text();
@@ -118,7 +122,7 @@ final class SliceExport {
         }
         Path folder = directory.path().resolve(earlier.folder());
         try {
-            slice.verify(folder, progress);
+            slice.verify(folder, slice.bytes() > Slice.STEP_BYTES ? this::afterStep : progress);
             BackupDirectory.linkOrCopy(folder.resolve(slice.file()), file, () -> disk.requireRoom(slice.bytes()));
             return true;
         } catch (IOException e) {
@@ -131,6 +135,11 @@ final class SliceExport {
         }
     }
 
+    private void afterStep(long done, double share) {
+        progress.at(done, share);
+        node.restAfterReading(Slice.STEP_BYTES);
+    }
+
     private void write(Path file, DataDisk disk) throws IOException, InterruptedException {
         FileFormat format = node.around().format();
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE)) {
@@ -141,11 +150,16 @@ final class SliceExport {
                     new FileFormat.Origin(
                             keyspace.settings().modeText(), task.claim().startMillis()));
             Optional<Cursor> next = Optional.of(Cursor.start().at(task.range().first(), new byte[0]));
+            long syncedBytes = 0;
             while (next.isPresent()) {
                 Chunk<StoredRecord> page = read(next.get());
                 readMillis = Math.max(readMillis, node.nowMillis());
                 disk.requireRoom(0);
                 format.write(out, page.items());
+                if (disk.shared().isPresent() && channel.position() - syncedBytes >= SYNC_BYTES) {
+                    channel.force(false);
+                    syncedBytes = channel.position();
+                }
                 keys += page.items().stream()
                         .filter(record -> !record.values().isEmpty())
                         .count();
