@@ -45,4 +45,14 @@ public interface Leases {
 
     /** The leases that were acquired and not released, by name. It iterates over all keys of the keyspace. */
     CompletionStage<List<LeaseHolder>> list();
+
+    /**
+     * The entry of {@link #list} for one name. The store reads only that lease.
+     *
+     * @param name 1 to 200 characters
+     */
+    default CompletionStage<Optional<LeaseHolder>> holder(String name) {
+        return list().thenApply(all ->
+                all.stream().filter(each -> each.name().equals(name)).findAny());
+    }
 }

@@ -145,6 +145,11 @@ final class DrivenKeyspace implements Keyspace, MapObserver.Source {
             }
 
             @Override
+            public CompletionStage<Optional<LeaseHolder>> holder(String name) {
+                return asking(real -> real.leases().holder(name));
+            }
+
+            @Override
             public Candidacy run(String name, String holder, Duration duration, Singleton singleton) {
                 Candidacy real = driven.ask(world -> node.keyspace(settings.name())
                         .orElseThrow(() -> new IllegalStateException(

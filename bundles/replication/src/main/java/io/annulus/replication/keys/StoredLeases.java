@@ -43,7 +43,8 @@ record StoredLeases(Caller caller, StoredKeys stored, Pages pages) {
                 caller.access(),
                 leases,
                 registers,
-                () -> listFrom(Cursor.start().keysOnly(), new TreeMap<>()));
+                () -> listFrom(Cursor.start().keysOnly(), new TreeMap<>()),
+                this::holder);
     }
 
     /** The page without leases. Only its value tells what a shared key holds, so a page without values needs a read of each. */
@@ -58,6 +59,16 @@ record StoredLeases(Caller caller, StoredKeys stored, Pages pages) {
                                 .filter(item -> !hidden.contains(ByteBuffer.wrap(item.key())))
                                 .toList(),
                         page.next()));
+    }
+
+    /** A lease moves from its shared key to its reserved one, so reads in that order cannot miss it. */
+    private CompletionStage<Optional<LeaseHolder>> holder(String name) {
+        return holderAt(LeaseKeys.shared(name)).thenCompose(shared -> holderAt(LeaseKeys.reserved(name))
+                .thenApply(reserved -> reserved.or(() -> shared)));
+    }
+
+    private CompletionStage<Optional<LeaseHolder>> holderAt(byte[] key) {
+        return read(key, 0).mapped(outcome -> KeyspaceLeases.holderOf(key, outcome.seen()));
     }
 
     /** A lease may move to its reserved key after the page was read. It is copied before it is deleted, so reading the keys in that order finds it. */

@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Function;
 import java.util.function.Supplier;
 
 /** The leases of one consumer's handle of a linearizable keyspace. Any thread. */
@@ -25,7 +26,8 @@ public record KeyspaceLeases(
         Access access,
         NodeLeases leases,
         KeyRegisters registers,
-        Supplier<CompletionStage<List<LeaseHolder>>> listing)
+        Supplier<CompletionStage<List<LeaseHolder>>> listing,
+        Function<String, CompletionStage<Optional<LeaseHolder>>> lookup)
         implements Leases {
 
     public static final int MOST_CHARACTERS = 200;
@@ -75,6 +77,12 @@ public record KeyspaceLeases(
     @Override
     public CompletionStage<List<LeaseHolder>> list() {
         return listing.get();
+    }
+
+    @Override
+    public CompletionStage<Optional<LeaseHolder>> holder(String name) {
+        check(name, "", LEAST_DURATION);
+        return lookup.apply(name);
     }
 
     /** The holder that a shared or reserved key shows, if any. */

@@ -85,7 +85,9 @@ final class LockClients implements Workload {
 
     private void renew(Call call, Leases leases, Lease lease, Request request) {
         hold(call, lease.token(), request, lease::isValid);
-        List<LeaseHolder> listed = Blocking.await(leases.list());
+        List<LeaseHolder> listed = stage.oneIn(2)
+                ? Blocking.await(leases.list())
+                : Blocking.await(leases.holder(NAME)).stream().toList();
         if (Blocking.await(lease.renew())
                 && call.isCurrent()
                 && listed.stream().noneMatch(holder -> holder.name().equals(NAME) && holder.token() == lease.token())) {
