@@ -1,50 +1,75 @@
 package io.annulus.camel;
 
-import io.annulus.api.Expected;
+import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
-import io.annulus.api.ReadResult;
+import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.camel.CamelContext;
 import org.apache.camel.Exchange;
 import org.apache.camel.spi.OptimisticLockingAggregationRepository;
+import org.apache.camel.spi.RecoverableAggregationRepository;
 import org.apache.camel.support.service.ServiceSupport;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * The open groups of an aggregator that runs on several nodes with {@code optimisticLocking()}. Camel's JCache repository cannot do that: it
- * compares values that have no {@code equals}, and overwrites a group that another node has just begun. Thread-safe.
+ * The groups of an aggregator that runs on several nodes with {@code optimisticLocking()}. A completed group is kept until its exchange succeeds. If that
+ * fails or its node dies, any node delivers it again. Call the setters before the route starts. Thread-safe.
  */
 public final class AnnulusAggregationRepository extends ServiceSupport
-        implements OptimisticLockingAggregationRepository {
-    /** The exchange property with the version of the key from which a group was read. */
-    private static final String VERSION = "AnnulusAggregationVersion";
+        implements OptimisticLockingAggregationRepository, RecoverableAggregationRepository {
+    private static final Logger LOG = LoggerFactory.getLogger(AnnulusAggregationRepository.class);
 
-    private final Entries entries;
-    private final ExchangeFormat format;
+    private final GroupStore store;
+    private final Recovery recovery;
+    private final AtomicBoolean hasWarned = new AtomicBoolean();
+
+    private volatile boolean useRecovery = true;
+    private volatile long recoveryIntervalMillis = 5_000;
+    private volatile int maximumRedeliveries;
+    private volatile String deadLetterUri;
+
+    /** As {@link #AnnulusAggregationRepository(Keyspace, String, String, Duration)} with a lease time of 10 s. */
+    public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed) {
+        this(keyspace, name, allowed, Duration.ofSeconds(10));
+    }
 
     /**
      * @param name shared by the repositories that share their groups; 1 to 100 letters, digits, '.', '_' or '-'
      * @param allowed the classes that bodies may have besides the JDK's value types and collections, as an {@link java.io.ObjectInputFilter}
      *     pattern such as {@code com.example.**}; may be empty
+     * @param leaseTime for how long a node must be silent before another takes its groups; 1 s to 12 hours, and the same on all nodes
      * @throws IllegalArgumentException if the keyspace is not linearizable, or an argument is invalid
      */
-    public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed) {
-        this.entries = new Entries(keyspace, "aggregation", name);
-        this.format = new ExchangeFormat(allowed);
+    public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed, Duration leaseTime) {
+        this.store = new GroupStore(keyspace, name, allowed, Claim.checkedMillis(leaseTime));
+        this.recovery = new Recovery(store, this);
     }
 
     @Override
     public Exchange get(CamelContext context, String key) {
-        ReadResult read = entries.get(key);
-        Optional<Exchange> group = read.value().map(bytes -> format.decode(context, bytes));
-        group.ifPresent(found -> found.setProperty(VERSION, Expected.versionOf(read)));
-        return group.orElse(null);
+        if (useRecovery) {
+            recovery.aggregators().track(context);
+        }
+        try {
+            return store.readOpen(context, key).orElse(null);
+        } catch (AnnulusException e) {
+            if (AggregatorTask.callerOrThrow(e) == AggregatorTask.INTERVAL) {
+                return null;
+            }
+            throw new OptimisticLockingException();
+        }
     }
 
     @Override
     public Exchange add(CamelContext context, String key, Exchange before, Exchange after) {
-        replace(key, before == null ? Expected.absent() : unchanged(before), Optional.of(format.encode(after)));
+        long version = before == null ? 0 : GroupStore.versionOf(before);
+        AggregatorTask.guard(
+                () -> store.replaceOpen(key, version, Optional.of(store.format().encode(after))));
         return before;
     }
 
@@ -54,32 +79,122 @@ public final class AnnulusAggregationRepository extends ServiceSupport
                 "Nodes would overwrite each other's groups. Add optimisticLocking() to the aggregator.");
     }
 
+    /** Completes a group, which is kept for recovery until {@link #confirm}. */
     @Override
     public void remove(CamelContext context, String key, Exchange exchange) {
-        replace(key, unchanged(exchange), Optional.empty());
+        long version = GroupStore.versionOf(exchange);
+        Exchange result = TrackingStrategy.resultOf(exchange);
+        // Camel names no cause when it discards a group, and may never confirm it.
+        boolean isDiscarded = result.getProperty(Exchange.AGGREGATED_CORRELATION_KEY) != null
+                && result.getProperty(Exchange.AGGREGATED_COMPLETED_BY) == null;
+        if (useRecovery && !isDiscarded) {
+            AggregatorTask.guard(() -> recovery.deliveries().complete(key, version, result));
+        } else {
+            AggregatorTask.guard(() -> store.replaceOpen(key, version, Optional.empty()));
+        }
     }
 
     @Override
     public void confirm(CamelContext context, String exchangeId) {
-        // A completed group is not kept for recovery.
+        recovery.confirm(exchangeId);
     }
 
     @Override
     public Set<String> getKeys() {
         Set<String> keys = new TreeSet<>();
-        entries.forEachKey(keys::add);
+        try {
+            store.open().forEachKey(keys::add);
+        } catch (AnnulusException e) {
+            AggregatorTask.callerOrThrow(e);
+        }
         return keys;
     }
 
-    private void replace(String key, Expected expected, Optional<byte[]> value) {
-        if (!entries.replace(key, expected, value, 0).applied()) {
-            throw new OptimisticLockingException();
+    /** The exchange ids of groups that need another delivery. In a large keyspace, each call searches only the next part. */
+    @Override
+    public Set<String> scan(CamelContext context) {
+        if (recovery.aggregators().track(context).isEmpty() && !hasWarned.getAndSet(true)) {
+            LOG.warn(
+                    "No aggregator of '{}' has this repository. Behind a wrapper, it recovers only groups of several messages whose strategy"
+                            + " returns the old exchange, and no timeouts. Pass the repository itself to the aggregator.",
+                    context.getName());
+        }
+        return recovery.scan(context);
+    }
+
+    /** Takes a group that {@link #scan} has reported. Returns null if another node has it, or it needs no delivery. */
+    @Override
+    public Exchange recover(CamelContext context, String exchangeId) {
+        return recovery.recover(context, exchangeId).orElse(null);
+    }
+
+    @Override
+    public void setRecoveryInterval(long interval, TimeUnit unit) {
+        setRecoveryInterval(unit.toMillis(interval));
+    }
+
+    /** Sets the pause between scans; 5,000 ms by default. */
+    @Override
+    public void setRecoveryInterval(long millis) {
+        if (millis < 1) {
+            throw new IllegalArgumentException(
+                    "The recovery interval " + millis + " ms is out of range. Use at least 1 ms.");
+        }
+        recoveryIntervalMillis = millis;
+    }
+
+    /** Camel 4's name for {@link #getRecoveryIntervalInMillis}. */
+    public long getRecoveryInterval() {
+        return recoveryIntervalMillis;
+    }
+
+    @Override
+    public long getRecoveryIntervalInMillis() {
+        return recoveryIntervalMillis;
+    }
+
+    /** True by default. Without recovery, a completed group is deleted before it is sent. */
+    @Override
+    public void setUseRecovery(boolean useRecovery) {
+        this.useRecovery = useRecovery;
+    }
+
+    @Override
+    public boolean isUseRecovery() {
+        return useRecovery;
+    }
+
+    @Override
+    public void setDeadLetterUri(String deadLetterUri) {
+        this.deadLetterUri = deadLetterUri;
+    }
+
+    @Override
+    public String getDeadLetterUri() {
+        return deadLetterUri;
+    }
+
+    /** Limits the redeliveries of a group on all nodes together, and needs a dead letter URI. Zero, the default, or less means no limit. */
+    @Override
+    public void setMaximumRedeliveries(int maximumRedeliveries) {
+        this.maximumRedeliveries = maximumRedeliveries;
+    }
+
+    @Override
+    public int getMaximumRedeliveries() {
+        return maximumRedeliveries;
+    }
+
+    @Override
+    protected void doStart() {
+        if (useRecovery && maximumRedeliveries > 0 && deadLetterUri == null) {
+            throw new IllegalArgumentException("maximumRedeliveries is " + maximumRedeliveries
+                    + ", and an exhausted group has nowhere to go. Set deadLetterUri too.");
         }
     }
 
-    private static Expected unchanged(Exchange group) {
-        return Expected.version(Optional.ofNullable(group.getProperty(VERSION, Long.class))
-                .orElseThrow(() -> new IllegalStateException("The group has lost its property " + VERSION
-                        + ". Do not remove it in the aggregation strategy.")));
+    @Override
+    protected void doStop() {
+        recovery.deliveries().stop();
     }
 }

@@ -20,7 +20,9 @@ public final class AnnulusClusterService extends AbstractCamelClusterService<Cam
     /** The header in which {@link #fence} puts the fencing token, as a {@code Long}. */
     public static final String TOKEN = "AnnulusFencingToken";
 
-    private final Locks locks;
+    private final Keyspace keyspace;
+    private final Duration leaseTime;
+    private volatile Locks locks;
 
     /** The superclass locks its own table while a view stops, which may wait for the exchanges that ask for a token. */
     private final Map<String, LeaseView> views = new ConcurrentHashMap<>();
@@ -33,7 +35,16 @@ public final class AnnulusClusterService extends AbstractCamelClusterService<Cam
     /** The arguments are those of {@link Locks#Locks}. */
     public AnnulusClusterService(Keyspace keyspace, String id, Duration leaseTime) {
         super(id);
+        this.keyspace = keyspace;
+        this.leaseTime = leaseTime;
         this.locks = new Locks(keyspace, id, leaseTime);
+    }
+
+    /** Sets the id by which followers know this node. Call it before the first route starts. */
+    @Override
+    public void setId(String id) {
+        locks = new Locks(keyspace, id, leaseTime);
+        super.setId(id);
     }
 
     /** A first step for a route. It sets the header {@value #TOKEN}, and fails the exchange if this node does not lead the namespace. */
@@ -50,6 +61,13 @@ public final class AnnulusClusterService extends AbstractCamelClusterService<Cam
 
     @Override
     protected CamelClusterView createView(String namespace) {
-        return views.computeIfAbsent(namespace, any -> new LeaseView(this, namespace, locks));
+        return views.computeIfAbsent(namespace, any -> new LeaseView(this, namespace, locks, keyspace));
+    }
+
+    /** Returns when the leases are released, because the node may be stopped next. */
+    @Override
+    protected void doStop() throws Exception {
+        super.doStop();
+        views.values().forEach(LeaseView::awaitHandOver);
     }
 }

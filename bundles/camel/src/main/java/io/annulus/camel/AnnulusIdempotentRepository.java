@@ -12,12 +12,13 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
+import org.apache.camel.Exchange;
 import org.apache.camel.spi.IdempotentRepository;
 import org.apache.camel.support.service.ServiceSupport;
 
 /**
  * The message ids that have passed an idempotent consumer on any node. Of all calls of {@link #add} for an id, at most one returns true until
- * the id expires or is removed. Without a majority, calls throw an {@link io.annulus.api.AnnulusException}. Thread-safe.
+ * the id expires or is removed, or its lease ends. Without a majority, calls throw an {@link io.annulus.api.AnnulusException}. Thread-safe.
  */
 public final class AnnulusIdempotentRepository extends ServiceSupport implements IdempotentRepository {
     private static final int MOST_UNDECIDED = 10_000;
@@ -25,6 +26,10 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
 
     private final Entries entries;
     private final long ttlMillis;
+    private final Optional<ClaimedIds> claimed;
+
+    /** With an id, the exchange property that says whether the exchange has added that id. */
+    private final String addedProperty;
 
     /**
      * The random values that failed calls may have stored, the oldest first. A redelivery takes its value out of here and recognizes it in the
@@ -33,20 +38,56 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
     private final Map<String, byte[]> undecided = new LinkedHashMap<>();
 
     /**
+     * A repository that keeps an id even if its node dies during the exchange, so the redelivered message is dropped.
+     *
      * @param name shared by the repositories that share their ids; 1 to 100 letters, digits, '.', '_' or '-'
      * @param expiry for how long an id is kept after it was added, 1 s to 36,500 days
      * @throws IllegalArgumentException if the keyspace is not linearizable, or an argument is out of range
      */
     public AnnulusIdempotentRepository(Keyspace keyspace, String name, Duration expiry) {
+        this(keyspace, name, expiry, Optional.empty());
+    }
+
+    /**
+     * A repository that frees an id whose node dies between {@link #add} and {@link #confirm}. A call that finds the unconfirmed id of another node
+     * waits until that node shows that it lives, or the id is free. The expiry counts from the confirmation.
+     *
+     * @param leaseTime for how long an unconfirmed id outlives its node, 1 s to 12 hours. It is renewed, so an exchange may take longer.
+     * @throws IllegalArgumentException if the keyspace is not linearizable, or an argument is out of range
+     */
+    public AnnulusIdempotentRepository(Keyspace keyspace, String name, Duration expiry, Duration leaseTime) {
+        this(keyspace, name, expiry, Optional.of(Claim.checkedMillis(leaseTime)));
+    }
+
+    private AnnulusIdempotentRepository(Keyspace keyspace, String name, Duration expiry, Optional<Long> leaseMillis) {
         if (expiry.toSeconds() < 1 || expiry.compareTo(LONGEST_EXPIRY) > 0) {
             throw new IllegalArgumentException("The expiry " + expiry + " is out of range. Use 1 s to 36,500 days.");
         }
         this.entries = new Entries(keyspace, "idempotent", name);
         this.ttlMillis = expiry.toMillis();
+        this.claimed = leaseMillis.map(millis -> new ClaimedIds(entries, ttlMillis, millis));
+        this.addedProperty = "AnnulusIdAdded/" + name + "/";
+    }
+
+    @Override
+    public boolean add(Exchange exchange, String key) {
+        boolean isAdded = add(key);
+        if (exchange != null && claimed.isPresent()) {
+            exchange.setProperty(
+                    addedProperty + key, isAdded || exchange.getProperty(addedProperty + key, false, Boolean.class));
+            if (isAdded) {
+                claimed.get().confirmAtTheEnd(exchange, key);
+            }
+        }
+        return isAdded;
     }
 
     @Override
     public boolean add(String key) {
+        return claimed.map(ids -> ids.add(key)).orElseGet(() -> addConfirmed(key));
+    }
+
+    private boolean addConfirmed(String key) {
         Optional<byte[]> earlier = takeUndecided(key);
         byte[] mark = earlier.orElseGet(() -> Codecs.UUID.encode(UUID.randomUUID()));
         try {
@@ -67,20 +108,36 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
 
     @Override
     public boolean contains(String key) {
-        return entries.get(key).value().isPresent();
+        return claimed.map(ids -> ids.contains(key))
+                .orElseGet(() -> entries.get(key).value().isPresent());
+    }
+
+    @Override
+    public boolean remove(Exchange exchange, String key) {
+        return !isDuplicate(exchange, key) && remove(key);
     }
 
     @Override
     public boolean remove(String key) {
+        return claimed.flatMap(ids -> ids.release(key)).orElseGet(() -> delete(key));
+    }
+
+    private boolean delete(String key) {
         ReadResult seen = entries.get(key);
         return seen.value().isPresent()
                 && entries.replace(key, Expected.unchanged(seen), Optional.empty(), 0)
                         .applied();
     }
 
-    /** Does nothing, because {@link #add} has synced the id. */
+    @Override
+    public boolean confirm(Exchange exchange, String key) {
+        return isDuplicate(exchange, key) || confirm(key);
+    }
+
+    /** Keeps the id until its expiry. Without a lease time, {@link #add} has done that already. */
     @Override
     public boolean confirm(String key) {
+        claimed.ifPresent(ids -> ids.confirm(key));
         return true;
     }
 
@@ -88,6 +145,16 @@ public final class AnnulusIdempotentRepository extends ServiceSupport implements
     @Override
     public void clear() {
         entries.forEachKey(this::remove);
+    }
+
+    @Override
+    protected void doStop() {
+        claimed.ifPresent(ClaimedIds::stop);
+    }
+
+    /** With {@code skipDuplicate(false)}, Camel also reports the end of a duplicate, which says nothing about the original. */
+    private boolean isDuplicate(Exchange exchange, String key) {
+        return exchange != null && !exchange.getProperty(addedProperty + key, true, Boolean.class);
     }
 
     private Optional<byte[]> takeUndecided(String key) {

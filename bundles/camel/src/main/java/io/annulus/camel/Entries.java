@@ -11,8 +11,10 @@ import io.annulus.api.bulk.Cursor;
 import io.annulus.api.bulk.Item;
 import io.annulus.api.map.Codecs;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.CompletionStage;
 import java.util.function.Consumer;
@@ -41,21 +43,61 @@ final class Entries {
     }
 
     ConditionalResult replace(String key, Expected expected, Optional<byte[]> value, long ttlMillis) {
-        return await(keyspace.compareAndSet(
-                stored(key), expected, value, WriteOptions.defaults().withTtlMillis(ttlMillis)));
+        return await(replaceAsync(key, expected, value, ttlMillis));
+    }
+
+    CompletionStage<ConditionalResult> replaceAsync(
+            String key, Expected expected, Optional<byte[]> value, long ttlMillis) {
+        return keyspace.compareAndSet(
+                stored(key), expected, value, WriteOptions.defaults().withTtlMillis(ttlMillis));
+    }
+
+    CompletionStage<?> putAsync(String key, byte[] value, long ttlMillis) {
+        return keyspace.put(stored(key), value, WriteOptions.defaults().withTtlMillis(ttlMillis));
+    }
+
+    void delete(String key) {
+        await(keyspace.delete(stored(key), WriteOptions.defaults()));
     }
 
     /** Reads the keys of the whole keyspace, with one timeout for each page. */
     void forEachKey(Consumer<String> action) {
         Optional<Cursor> next = Optional.of(Cursor.start().keysOnly());
         while (next.isPresent()) {
-            Chunk<Item> page = await(keyspace.iterate(next.get(), ReadOptions.defaults()));
-            page.items().stream()
-                    .map(Item::key)
-                    .filter(key -> Arrays.equals(Arrays.copyOf(key, prefix.length), prefix))
-                    .map(key -> Codecs.STRING.decode(Arrays.copyOfRange(key, prefix.length, key.length)))
-                    .forEach(action);
+            Chunk<Item> page = page(next.get());
+            page.items().forEach(item -> keyOf(item).ifPresent(action));
             next = page.next();
+        }
+    }
+
+    /** A page of the whole keyspace. */
+    Chunk<Item> page(Cursor cursor) {
+        return await(keyspace.iterate(cursor, ReadOptions.defaults()));
+    }
+
+    /** Empty if the item is not one of these entries. */
+    Optional<String> keyOf(Item item) {
+        return Optional.of(item.key())
+                .filter(key -> Arrays.equals(Arrays.copyOf(key, prefix.length), prefix))
+                .map(key -> Codecs.STRING.decode(Arrays.copyOfRange(key, prefix.length, key.length)));
+    }
+
+    /** The time by which keys expire. */
+    long nowMillis() {
+        return await(time()).toEpochMilli();
+    }
+
+    /** A future with the executor and the clock of the store's stages. That clock is virtual in the test kit. */
+    CompletableFuture<Boolean> newTimer() {
+        return time().toCompletableFuture().newIncompleteFuture();
+    }
+
+    /** A decorator that was written for an earlier release has no confirmed time. */
+    private CompletionStage<Instant> time() {
+        try {
+            return keyspace.confirmedTime();
+        } catch (UnsupportedOperationException e) {
+            return CompletableFuture.completedFuture(Instant.now());
         }
     }
 
@@ -68,7 +110,7 @@ final class Entries {
     }
 
     /** An interrupt does not end the wait, because it would leave a write undecided. */
-    private static <T> T await(CompletionStage<T> stage) {
+    static <T> T await(CompletionStage<T> stage) {
         try {
             return stage.toCompletableFuture().join();
         } catch (CompletionException e) {

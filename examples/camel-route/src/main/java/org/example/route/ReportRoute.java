@@ -23,6 +23,7 @@ public final class ReportRoute {
     public ReportRoute(BundleContext bundle, @Reference(target = "(kv.keyspace=camel)") Keyspace keyspace)
             throws Exception {
         AnnulusClusterService cluster = new AnnulusClusterService(keyspace);
+        // A timer never redelivers, so these ids need no lease time.
         AnnulusIdempotentRepository reported =
                 new AnnulusIdempotentRepository(keyspace, "reports", Duration.ofHours(1));
         camel = new OsgiDefaultCamelContext(bundle);

@@ -2,10 +2,12 @@ package io.annulus.itests.frameworks;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.map.Codecs;
 import io.annulus.testkit.TestCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import org.apache.camel.CamelContext;
 import org.apache.camel.builder.LambdaRouteBuilder;
 import org.apache.camel.builder.RouteBuilder;
@@ -24,6 +26,18 @@ abstract class OnThreeNodes {
 
     Keyspace keyspace(int node) {
         return cluster.keyspace("shared", node);
+    }
+
+    Optional<byte[]> read(String key) {
+        return keyspace(3)
+                .get(Codecs.STRING.encode(key))
+                .toCompletableFuture()
+                .join()
+                .value();
+    }
+
+    void write(String key, byte[] value) {
+        keyspace(3).put(Codecs.STRING.encode(key), value).toCompletableFuture().join();
     }
 
     CamelContext camel(LambdaRouteBuilder routes, Object... services) throws Exception {

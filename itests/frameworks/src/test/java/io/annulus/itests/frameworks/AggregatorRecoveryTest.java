@@ -1,0 +1,273 @@
+package io.annulus.itests.frameworks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.api.Keyspace;
+import io.annulus.api.ReadOptions;
+import io.annulus.api.bulk.Chunk;
+import io.annulus.api.bulk.Cursor;
+import io.annulus.api.bulk.Item;
+import io.annulus.camel.AnnulusAggregationRepository;
+import io.annulus.rig.process.Await;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
+import org.apache.camel.AggregationStrategy;
+import org.apache.camel.CamelContext;
+import org.apache.camel.CamelExecutionException;
+import org.apache.camel.Exchange;
+import org.apache.camel.Processor;
+import org.apache.camel.builder.AggregationStrategies;
+import org.apache.camel.builder.Builder;
+import org.apache.camel.model.AggregateDefinition;
+import org.apache.camel.processor.aggregate.DefaultAggregateController;
+import org.apache.camel.processor.aggregate.StringAggregationStrategy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** Recovery through Camel's own aggregator and its tasks. */
+@Tag("slow")
+class AggregatorRecoveryTest extends OnThreeNodes {
+    private static final Duration TIMEOUT = Duration.ofSeconds(20);
+
+    private final List<String> delivered = new CopyOnWriteArrayList<>();
+    private final Processor target = group -> delivered.add(group.getIn().getBody(String.class));
+    private final Processor brokenTarget = group -> {
+        throw new IOException("The target is down.");
+    };
+
+    @Test
+    void failedGroupIsDeliveredByAnotherNode() throws Exception {
+        send(node(groups(1), each -> each.completionSize(2).process(brokenTarget)), "a", "b");
+        node(groups(2), each -> each.completionSize(2).process(target));
+        assertDelivered("ab");
+    }
+
+    @Test
+    void recoveryKeepsTheLastMessageOfAnyGroup() throws Exception {
+        CamelContext camel = node(groups(1), AggregationStrategies.useLatest(), each -> each.completionPredicate(
+                        group -> group.getIn().getBody(String.class).endsWith("."))
+                .process(group -> (group.getIn().getHeader(Exchange.REDELIVERED) == null ? brokenTarget : target)
+                        .process(group)));
+        send(camel, "first", "last.", "only.");
+        assertDelivered("last.", "only.");
+    }
+
+    @Test
+    void openGroupOfAStoppedNodeTimesOutOnAnother() throws Exception {
+        Consumer<AggregateDefinition> route = each -> each.completionTimeout(TIMEOUT.toMillis())
+                .setBody(
+                        group -> group.getIn().getBody() + " by " + group.getProperty(Exchange.AGGREGATED_COMPLETED_BY))
+                .process(target);
+        node(groups(2), route);
+        Duration start = cluster.time();
+        send(node(groups(1), route), "a", "b").stop();
+        assertDelivered("ab by timeout");
+        assertTrue(cluster.time().minus(start).compareTo(TIMEOUT) > 0);
+    }
+
+    @Test
+    void orphanFollowsItsLastTimeoutAndMayBeDiscarded() throws Exception {
+        AggregationStrategy strategy = new StringAggregationStrategy() {
+            @Override
+            public void timeout(Exchange group, int index, int total, long timeout) {
+                delivered.add("notice");
+            }
+        };
+        Consumer<AggregateDefinition> route = each -> each.completionTimeout(Builder.body())
+                .discardOnCompletionTimeout()
+                .process(target);
+        node(groups(2), strategy, route);
+        send(node(groups(1), strategy, route), "999999999", "20000").stop();
+        assertDelivered("notice");
+    }
+
+    @Test
+    void redeliveriesOfAllNodesCountTowardTheDeadLetter() throws Exception {
+        List<Integer> counters = new CopyOnWriteArrayList<>();
+        List<CamelContext> nodes = new ArrayList<>();
+        for (AnnulusAggregationRepository groups : List.of(groups(1), groups(2))) {
+            groups.setMaximumRedeliveries(3);
+            groups.setDeadLetterUri("direct:dead");
+            nodes.add(node(groups, each -> each.completionSize(2)
+                    .process(group ->
+                            counters.add(group.getIn().getHeader(Exchange.REDELIVERY_COUNTER, 0, Integer.class)))
+                    .process(brokenTarget)));
+        }
+        send(nodes.get(0), "a", "b");
+        assertDelivered("dead ab");
+        assertEquals(List.of(0, 1, 2, 3), counters);
+    }
+
+    @Test
+    void slowDeliveryStaysOnItsNodeWhileThatStops() throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch end = new CountDownLatch(1);
+        CamelContext slow = node(groups(1), each -> each.completionSize(2)
+                .parallelProcessing()
+                .process(group -> {
+                    begun.countDown();
+                    end.await();
+                })
+                .process(target));
+        send(slow, "a", "b");
+        begun.await();
+        CompletableFuture<Void> stopped = CompletableFuture.runAsync(slow::stop, Await.NEW_THREAD);
+        AnnulusAggregationRepository other = groups(2);
+        CamelContext idle = camel(routes -> {});
+        Await.until("Camel stops", slow::isStopping);
+        for (int pass = 0; pass < 4; pass++) {
+            assertEquals(Set.of(), other.scan(idle));
+            cluster.advance(LEASE);
+        }
+        end.countDown();
+        stopped.get();
+        assertDelivered("ab");
+    }
+
+    @Test
+    void strategyThatThrowsOnCompletionLosesNothing() throws Exception {
+        AtomicInteger failures = new AtomicInteger(2);
+        AggregationStrategy strategy = new StringAggregationStrategy() {
+            @Override
+            public void onCompletion(Exchange group) {
+                if (failures.getAndDecrement() > 0) {
+                    throw new IllegalStateException("The strategy is down.");
+                }
+                super.onCompletion(group);
+            }
+        };
+        CamelContext camel =
+                send(node(groups(1), strategy, each -> each.completionSize(2).process(target)), "a");
+        assertThrows(CamelExecutionException.class, () -> send(camel, "b"));
+        assertDelivered("ab");
+    }
+
+    @Test
+    void groupThatCamelDropsAfterAPreCompletionIsDelivered() throws Exception {
+        AggregationStrategy strategy = new StringAggregationStrategy() {
+            @Override
+            public boolean canPreComplete() {
+                return true;
+            }
+
+            @Override
+            public boolean preComplete(Exchange group, Exchange message) {
+                return group != null;
+            }
+        };
+        CamelContext camel = send(node(groups(1), strategy, each -> each.process(target)), "a");
+        assertThrows(CamelExecutionException.class, () -> send(camel, new Object()));
+        assertDelivered("a");
+    }
+
+    @Test
+    void discardedGroupIsNotKeptAndAnUnstorableOneIsSent() throws Exception {
+        DefaultAggregateController controller = new DefaultAggregateController();
+        CamelContext camel = node(groups(1), AggregationStrategies.useLatest(), each -> each.completionSize(2)
+                .aggregateController(controller)
+                .process(target));
+        send(camel, "discarded");
+        assertEquals(1, controller.forceDiscardingOfGroup("k"));
+        send(camel, "a", Optional.of("b"));
+        assertDelivered("Optional[b]");
+    }
+
+    @Test
+    void periodicTasksOutliveAnOutage() throws Exception {
+        Set<Thread> failed = ConcurrentHashMap.newKeySet();
+        Keyspace flaky = InterceptedKeyspace.of(
+                keyspace(1),
+                method -> InterceptedKeyspace.failIf(method.equals("iterate") && failed.add(Thread.currentThread())));
+        CamelContext camel = node(groups(flaky), each -> each.completionInterval(200)
+                .process(group -> (group.getIn().getHeader(Exchange.REDELIVERED) == null ? brokenTarget : target)
+                        .process(group)));
+        Await.until("both tasks have failed", () -> failed.size() == 2);
+        send(camel, "a");
+        assertDelivered("a");
+    }
+
+    @Test
+    void retryAfterAConflictOutlivesAnOutage() throws Exception {
+        CamelContext rival = node(groups(2), each -> each.completionSize(2).process(target));
+        AtomicInteger writes = new AtomicInteger();
+        Keyspace flaky = InterceptedKeyspace.of(keyspace(1), method -> {
+            int write = method.equals("compareAndSet") ? writes.incrementAndGet() : 0;
+            if (write == 1) {
+                CompletableFuture.runAsync(() -> send(rival, "a"), Await.NEW_THREAD)
+                        .join();
+            }
+            InterceptedKeyspace.failIf(write == 2);
+        });
+        send(node(groups(flaky), each -> each.completionSize(2).process(target)), "b");
+        assertDelivered("ab");
+    }
+
+    /** Nothing can follow once the keyspace is empty. */
+    private void assertDelivered(String... bodies) throws Exception {
+        Await.until("the groups are delivered and deleted", () -> {
+            cluster.advance(Duration.ofMillis(400));
+            return delivered.size() >= bodies.length && isEmpty();
+        });
+        assertEquals(List.of(bodies), delivered.stream().sorted().toList());
+    }
+
+    private boolean isEmpty() {
+        Optional<Cursor> next = Optional.of(Cursor.start());
+        while (next.isPresent()) {
+            Chunk<Item> page = keyspace(3)
+                    .iterate(next.get(), ReadOptions.defaults())
+                    .toCompletableFuture()
+                    .join();
+            if (!page.items().isEmpty()) {
+                return false;
+            }
+            next = page.next();
+        }
+        return true;
+    }
+
+    private CamelContext node(AnnulusAggregationRepository groups, Consumer<AggregateDefinition> rest)
+            throws Exception {
+        return node(groups, AggregationStrategies.string(), rest);
+    }
+
+    private CamelContext node(
+            AnnulusAggregationRepository groups, AggregationStrategy strategy, Consumer<AggregateDefinition> rest)
+            throws Exception {
+        return camel(routes -> {
+            routes.from("direct:dead").setBody(routes.body().prepend("dead ")).process(target);
+            rest.accept(routes.from("direct:in")
+                    .split(routes.body())
+                    .aggregate(routes.constant("k"), strategy)
+                    .aggregationRepository(groups)
+                    .optimisticLocking());
+        });
+    }
+
+    private AnnulusAggregationRepository groups(int node) {
+        return groups(keyspace(node));
+    }
+
+    private static AnnulusAggregationRepository groups(Keyspace keyspace) {
+        AnnulusAggregationRepository groups = new AnnulusAggregationRepository(keyspace, "groups", "", LEASE);
+        groups.setRecoveryInterval(200);
+        return groups;
+    }
+
+    private static CamelContext send(CamelContext camel, Object... bodies) {
+        camel.createProducerTemplate().sendBody("direct:in", List.of(bodies));
+        return camel;
+    }
+}

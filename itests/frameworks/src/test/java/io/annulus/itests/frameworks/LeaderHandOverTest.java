@@ -1,0 +1,115 @@
+package io.annulus.itests.frameworks;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.annulus.camel.AnnulusClusterService;
+import io.annulus.rig.process.Await;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
+import org.apache.camel.CamelContext;
+import org.apache.camel.cluster.CamelClusterEventListener;
+import org.apache.camel.cluster.CamelClusterMember;
+import org.apache.camel.cluster.CamelClusterView;
+import org.apache.camel.impl.cluster.ClusteredRoutePolicy;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+@Tag("slow")
+class LeaderHandOverTest extends OnThreeNodes {
+    private enum Stop {
+        CONTEXT,
+        ROUTE,
+        VIEW,
+        CONTEXT_WITH_POLICY
+    }
+
+    private final AnnulusClusterService first = new AnnulusClusterService(keyspace(1), "one", LEASE);
+    private final AnnulusClusterService second = new AnnulusClusterService(keyspace(2), "two", LEASE);
+
+    @ParameterizedTest
+    @EnumSource
+    void leaderEndsItsExchangeBeforeTheNextOneStarts(Stop stop) throws Exception {
+        CountDownLatch begun = new CountDownLatch(1);
+        CountDownLatch end = new CountDownLatch(1);
+        CountDownLatch fenced = new CountDownLatch(1);
+        CamelContext leader = camel(
+                routes -> (stop == Stop.CONTEXT_WITH_POLICY
+                                ? routes.from("timer:job?delay=0").routePolicy(ClusteredRoutePolicy.forNamespace("job"))
+                                : routes.from("master:job:timer:job?delay=0"))
+                        .routeId("job")
+                        .process(exchange -> {
+                            begun.countDown();
+                            end.await();
+                        })
+                        .process(first.fence("job"))
+                        .process(exchange -> fenced.countDown()),
+                first);
+        cluster.advance(LEASE);
+        begun.await();
+        viewOf(second);
+
+        FutureTask<Boolean> stopped = new FutureTask<>(() -> {
+            switch (stop) {
+                case CONTEXT, CONTEXT_WITH_POLICY -> leader.stop();
+                case ROUTE -> leader.getRouteController().stopRoute("job");
+                case VIEW -> first.stopView("job");
+            }
+            return true;
+        });
+        Await.NEW_THREAD.execute(stopped);
+        boolean isWholeContext = stop == Stop.CONTEXT || stop == Stop.CONTEXT_WITH_POLICY;
+        Await.until("the stop has begun", () -> isWholeContext ? leader.isStopping() : !first.isLeader("job"));
+        cluster.advance(LEASE.multipliedBy(2));
+        boolean overlaps = second.isLeader("job");
+        end.countDown();
+        assertFalse(overlaps);
+
+        stopped.get();
+        if (isWholeContext) {
+            assertEquals(0, fenced.getCount(), "The exchange has missed its later steps.");
+        }
+        Await.until("the follower leads", () -> {
+            cluster.advance(Duration.ofMillis(100));
+            return second.isLeader("job");
+        });
+    }
+
+    @Test
+    void followersKnowEachLeader() throws Exception {
+        first.setId("renamed");
+        viewOf(first);
+        cluster.advance(LEASE);
+        CamelClusterView view = viewOf(second);
+        List<String> announced = new CopyOnWriteArrayList<>();
+        view.addEventListener((CamelClusterEventListener.Leadership)
+                (changed, leader) -> announced.add(leader == null ? "none" : leader.getId()));
+        Await.until("the follower knows the leader", () -> announced.contains("renamed"));
+        CamelClusterMember leader = view.getLeader().orElseThrow();
+        assertTrue(leader.isLeader());
+        assertFalse(leader.isLocal() || second.isLeader("job"));
+        assertEquals(List.of(view.getLocalMember(), leader), view.getMembers());
+
+        cluster.isolate(2);
+        Await.until("a node without a majority knows no leader", () -> view.getLeader()
+                .isEmpty());
+        cluster.heal();
+        first.stop();
+        Await.until("the follower leads", () -> {
+            cluster.advance(Duration.ofMillis(500));
+            return announced.contains("two");
+        });
+        assertEquals(List.of(view.getLeader().orElseThrow()), view.getMembers());
+    }
+
+    private CamelClusterView viewOf(AnnulusClusterService service) throws Exception {
+        camel(routes -> {}, service);
+        return service.getView("job");
+    }
+}
