@@ -13,6 +13,7 @@ import io.annulus.rig.process.Relay;
 import java.io.IOException;
 import java.util.Collections;
 import java.util.Comparator;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -100,6 +101,58 @@ class FaultsProof {
         assertTrue(
                 missing <= Member.CONSUMERS * Member.BATCHES / Failure.values().length,
                 "Only messages in flight on a killed node may be lost.");
+    }
+
+    @Test
+    void recovery() throws Exception {
+        start("recovery");
+        for (int kill = 0; kill < 2 * ROUNDS; kill++) {
+            int items = journal.read("delivered").size();
+            Await.until("groups are delivered", () -> journal.read("delivered").size() > items + 60);
+            int orders = journal.read("shipping").size();
+            Await.until("an order is begun", () -> journal.read("shipping").size() > orders);
+            int victim = journal.read("shipping").get(orders).member();
+            inflict(Failure.KILL, victim);
+            journal.append("killed", victim, 0);
+            recover(Failure.KILL, victim);
+        }
+        journal.append("end", 0, 0);
+        Await.until("every accepted item is delivered", () -> journal.values("delivered")
+                .containsAll(journal.values("accepted")));
+        Await.until("every begun order is shipped", () -> journal.values("shipped")
+                .containsAll(journal.values("shipping")));
+        Set<Long> ordered = journal.values("ordered");
+        assertTrue(journal.values("shipped").containsAll(ordered));
+        int groups = countTakeovers("begun");
+        int orders = countTakeovers("shipping");
+        System.out.printf(
+                Locale.ROOT,
+                "recovery: %d items, %d failed deliveries, %d orders; %d groups and %d orders taken from killed nodes%n",
+                journal.read("accepted").size(),
+                journal.read("refused").size(),
+                ordered.size(),
+                groups,
+                orders);
+        assertTrue(groups > 0 && orders > 0, "The kills have interrupted nothing.");
+    }
+
+    /** Work may begin again only after it has failed, or its node was killed. */
+    private int countTakeovers(String event) throws IOException {
+        List<Line> attempts = journal.read(event);
+        List<Line> failures = journal.read("refused");
+        List<Line> kills = journal.read("killed");
+        Map<Long, Line> latest = new HashMap<>();
+        int takeovers = 0;
+        for (Line next : attempts) {
+            Line last = latest.put(next.value(), next);
+            Predicate<Line> isBetween = line ->
+                    line.member() == last.member() && line.millis() >= last.millis() && line.millis() <= next.millis();
+            if (last != null && failures.stream().filter(isBetween).noneMatch(line -> line.value() == next.value())) {
+                assertTrue(kills.stream().anyMatch(isBetween), next + " repeats " + last + " of a living node");
+                takeovers++;
+            }
+        }
+        return takeovers;
     }
 
     private void replaceLeaders(String work) throws Exception {

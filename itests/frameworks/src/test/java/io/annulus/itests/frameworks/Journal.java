@@ -8,6 +8,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Files to which all processes append. Each gives one order of its events, and keeps those of a killed process. */
 record Journal(Path directory) {
@@ -21,6 +23,10 @@ record Journal(Path directory) {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    Set<Long> values(String event) throws IOException {
+        return read(event).stream().map(Line::value).collect(Collectors.toSet());
     }
 
     List<Line> read(String event) throws IOException {

@@ -123,6 +123,9 @@ final class Member {
         }));
         if (work.equals("camel")) {
             lead(camel, node.keyspace("camel"));
+        } else if (work.equals("recovery")) {
+            camel.addRoutes(new RecoveringRoutes(node.keyspace("camel"), JOURNAL, number));
+            camel.start();
         } else {
             new Thread(() -> {
                         try {
@@ -146,7 +149,7 @@ final class Member {
         camel.start();
         CamelClusterView view = cluster.getView("job");
         view.addEventListener((CamelClusterEventListener.Leadership) (changed, leader) -> {
-            if (leader != null) {
+            if (leader != null && leader.isLocal()) {
                 JOURNAL.append("grants", number, 0);
             }
         });
