@@ -56,6 +56,30 @@
         </exclusion>
       </exclusions>
     </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-camel</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <!-- BundleUpdateIT installs these and their dependencies in place of camel-karaf. -->
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-core-processor</artifactId>
+      <version>${camel-karaf.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.camel</groupId>
+      <artifactId>camel-base-engine</artifactId>
+      <version>${camel-karaf.version}</version>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>jakarta.xml.bind</groupId>
+      <artifactId>jakarta.xml.bind-api</artifactId>
+      <version>2.3.3</version>
+      <scope>test</scope>
+    </dependency>
     <!-- Named here so that the reactor builds it first. -->
     <dependency>
       <groupId>io.annulus.examples</groupId>

@@ -1,9 +1,12 @@
 package io.annulus.itests.karaf.upgrade;
 
 import static io.annulus.exam.AnnulusOptions.annulus;
+import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.junit.Assert.assertEquals;
 import static org.junit.Assert.assertNotSame;
 import static org.junit.Assert.assertTrue;
+import static org.ops4j.pax.exam.CoreOptions.bundle;
+import static org.ops4j.pax.exam.CoreOptions.composite;
 import static org.ops4j.pax.exam.CoreOptions.options;
 import static org.ops4j.pax.exam.CoreOptions.streamBundle;
 import static org.ops4j.pax.exam.CoreOptions.vmOptions;
@@ -19,8 +22,10 @@ import io.annulus.rig.process.ChildProcess;
 import io.annulus.rig.process.JavaCommand;
 import io.annulus.rig.process.Ports;
 import java.io.ByteArrayInputStream;
+import java.io.File;
 import java.io.IOException;
 import java.net.HttpURLConnection;
+import java.net.Socket;
 import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -64,6 +69,7 @@ import org.osgi.util.tracker.ServiceTracker;
 public class BundleUpdateIT {
     private static final String SEEDS = "annulus.peer.seeds";
     private static final String CLASS_PATH = "annulus.peer.classpath";
+    private static final String REDIS_PORT = "annulus.redis.port";
     private static final String OURS = "io.annulus.";
     static final long PAUSE_MILLIS = 100;
     private static final long WAIT_SECONDS = 120;
@@ -72,8 +78,8 @@ public class BundleUpdateIT {
     private static final List<String> CORE =
             List.of("replication", "ring", "membership", "transport", "versioning", "storage", "runtime", "api");
 
-    private static final List<String> BESIDE =
-            List.of("repair", "regions", "shell", "http", "jcache", "watch", "health", "dump", "json", "demo");
+    private static final List<String> BESIDE = List.of(
+            "repair", "regions", "shell", "http", "jcache", "watch", "health", "dump", "json", "demo", "resp", "camel");
 
     private final List<ChildProcess> peers = new ArrayList<>();
     private final Map<ClassLoader, String> loaders = new WeakHashMap<>();
@@ -90,12 +96,14 @@ public class BundleUpdateIT {
     @Configuration
     public static Option[] karafWithEveryBundle() throws IOException {
         String seeds = nodes().map(node -> Ports.HOST + ":" + Ports.free()).collect(Collectors.joining(","));
+        String redisPort = Integer.toString(Ports.free());
         return options(
                 ShortRun.option(),
                 // Soft references, as in the JDK's caches, are no leak.
                 vmOptions(
                         "-XX:SoftRefLRUPolicyMSPerMB=0",
                         "-D" + SEEDS + "=" + seeds,
+                        "-D" + REDIS_PORT + "=" + redisPort,
                         "-D" + CLASS_PATH + "=" + System.getProperty("java.class.path")),
                 annulus(
                         "annulus-regions",
@@ -103,13 +111,29 @@ public class BundleUpdateIT {
                         "annulus-health",
                         "annulus-jcache",
                         "annulus-json",
-                        "annulus-demo"),
+                        "annulus-demo",
+                        "annulus-resp",
+                        "annulus-camel"),
+                camel(),
+                editConfigurationFilePut("etc/annulus.resp.cfg", "port", redisPort),
+                editConfigurationFilePut("etc/annulus.resp.cfg", "databases", Load.LINEARIZABLE),
                 editConfigurationFilePut("etc/annulus.node.cfg", "port", seeds.split("[:,]")[1]),
                 editConfigurationFilePut("etc/annulus.node.cfg", "seeds", seeds),
                 streamBundle(new ByteArrayInputStream(ConsumerJars.rig())),
                 editConfigurationFilePut("etc/annulus.keyspace-" + Load.LINEARIZABLE + ".cfg", "mode", "linearizable"),
                 editConfigurationFilePut(
                         "etc/org.ops4j.pax.web.cfg", "org.ops4j.pax.web.listening.addresses", "127.0.0.1"));
+    }
+
+    /** The bundles of Camel that ours needs, all of them dependencies of this module. */
+    private static Option camel() {
+        return composite(Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
+                .map(File::new)
+                .filter(jar -> jar.getName()
+                        .matches(
+                                "(camel-(api|base|core|management|support|util)|jakarta.(xml.bind|activation)-api)-.*"))
+                .map(jar -> bundle(jar.toURI().toString()))
+                .toArray(Option[]::new));
     }
 
     @Before
@@ -124,6 +148,7 @@ public class BundleUpdateIT {
                     "reserve.bytes=64MB",
                     "annulus.keyspace-default/mode=causal",
                     "annulus.keyspace-jcache/mode=linearizable",
+                    "annulus.keyspace-camel/mode=linearizable",
                     "annulus.keyspace-" + Load.LINEARIZABLE + "/mode=linearizable");
             List<String> flags = List.of(ShortRun.FLAG, "-XX:+UseSerialGC", "-Xmx256m", "-Dnode=" + node);
             String main = getClass().getPackageName() + ".LoadedPeer";
@@ -132,6 +157,8 @@ public class BundleUpdateIT {
                     folder.resolve("node" + node + ".log")));
         }
         context.installBundle("test:load", new ByteArrayInputStream(ConsumerJars.load(folder, 1, PAUSE_MILLIS)))
+                .start();
+        context.installBundle("test:ids", new ByteArrayInputStream(ConsumerJars.ids()))
                 .start();
         context.installBundle("test:cache", new ByteArrayInputStream(ConsumerJars.cache()))
                 .start();
@@ -185,7 +212,7 @@ public class BundleUpdateIT {
         assertNotSame(old, loader(bundle));
     }
 
-    /** Nothing restarts a consumer: the load, the cache's component, the console and the web server must find the new services. */
+    /** Nothing restarts a consumer: the load, the components, the Redis port, the console and the web server must find the new services. */
     private void useEverything(String step) throws Exception {
         long now = System.currentTimeMillis();
         awaitNone("nodes without progress after " + step, () -> nodes().filter(
@@ -193,7 +220,13 @@ public class BundleUpdateIT {
                                 || entries(node, Kind.PUT, now).stream()
                                         .noneMatch(put -> put.detail().startsWith(Load.LINEARIZABLE)))
                 .toList());
-        assertEquals(cached, replaceCached(step));
+        assertEquals(cached, call("cache", step));
+        assertEquals("new", call("ids", step));
+        assertEquals("duplicate", call("ids", "start"));
+        String replies = "+PONG\r\n+OK\r\n$" + step.length() + "\r\n" + step + "\r\n+OK\r\n";
+        awaitNone(
+                "replies of the Redis port after " + step,
+                () -> without(Set.of(askRedis("PING", "SET step " + step, "GET step", "QUIT")), Set.of(replies)));
         cached = step;
         String key = entries(2, Kind.PUT, 0).stream()
                 .map(Entry::detail)
@@ -206,15 +239,27 @@ public class BundleUpdateIT {
         }
     }
 
-    private Object replaceCached(String value) throws Exception {
-        ServiceTracker<UnaryOperator<String>, UnaryOperator<String>> cache =
-                new ServiceTracker<>(context, context.createFilter("(component.name=cache)"), null);
-        cache.open();
+    private String call(String component, String value) throws Exception {
+        ServiceTracker<UnaryOperator<String>, UnaryOperator<String>> tracker =
+                new ServiceTracker<>(context, context.createFilter("(component.name=" + component + ")"), null);
+        tracker.open();
         try {
-            return Objects.requireNonNull(cache.waitForService(WAIT_SECONDS * 1000), "no cache after " + value)
+            return Objects.requireNonNull(
+                            tracker.waitForService(WAIT_SECONDS * 1000), "no " + component + " for " + value)
                     .apply(value);
         } finally {
-            cache.close();
+            tracker.close();
+        }
+    }
+
+    /** All replies, or the failure while the port is closed. */
+    private static String askRedis(String... commands) {
+        try (Socket socket = new Socket(Ports.HOST, Integer.getInteger(REDIS_PORT))) {
+            socket.setSoTimeout((int) TimeUnit.SECONDS.toMillis(WAIT_SECONDS));
+            socket.getOutputStream().write((String.join("\r\n", commands) + "\r\n").getBytes(UTF_8));
+            return new String(socket.getInputStream().readAllBytes(), UTF_8);
+        } catch (IOException e) {
+            return e.toString();
         }
     }
 

@@ -7,6 +7,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Path;
+import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.jar.JarEntry;
@@ -47,20 +48,43 @@ public final class ConsumerJars {
 
     /** A {@link CacheConsumer}. */
     static byte[] cache() throws IOException {
-        Map<String, byte[]> entries = classes(ConsumerJars.class, "CacheConsumer");
-        entries.put("OSGI-INF/cache.xml", """
-                <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="cache" init="1" immediate="true">
-                  <implementation class="CLASS"/>
+        return component(
+                "cache",
+                "CacheConsumer",
+                "javax.cache.spi.CachingProvider",
+                "(objectClass=*)",
+                "javax.cache,javax.cache.configuration,javax.cache.spi");
+    }
+
+    /** An {@link IdConsumer}. */
+    static byte[] ids() throws IOException {
+        return component(
+                "ids",
+                "IdConsumer",
+                "io.annulus.api.Keyspace",
+                "(kv.keyspace=camel)",
+                "io.annulus.api,io.annulus.camel");
+    }
+
+    private static byte[] component(String name, String type, String service, String filter, String imports)
+            throws IOException {
+        Map<String, byte[]> entries = classes(ConsumerJars.class, type);
+        String description = String.format(Locale.ROOT, """
+                <scr:component xmlns:scr="http://www.osgi.org/xmlns/scr/v1.4.0" name="%s" init="1" immediate="true">
+                  <implementation class="%s"/>
                   <service><provide interface="java.util.function.UnaryOperator"/></service>
-                  <reference name="provider" interface="javax.cache.spi.CachingProvider" parameter="0"/>
+                  <reference name="used" interface="%s" target="%s" parameter="0"/>
                 </scr:component>
-                """.replace("CLASS", PACKAGE + "CacheConsumer")
-                .getBytes(UTF_8));
+                """, name, PACKAGE + type, service, filter);
+        entries.put("OSGI-INF/component.xml", description.getBytes(UTF_8));
         return jar(
                 Map.of(
-                        "Bundle-SymbolicName", "org.example.cache",
-                        "Service-Component", "OSGI-INF/cache.xml",
-                        "Import-Package", "javax.cache,javax.cache.configuration,javax.cache.spi"),
+                        "Bundle-SymbolicName",
+                        "org.example." + name,
+                        "Service-Component",
+                        "OSGI-INF/component.xml",
+                        "Import-Package",
+                        imports),
                 entries);
     }
 
