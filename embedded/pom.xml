@@ -107,6 +107,8 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
+      <!-- Maven may prefer this version to that of the application's logging backend. The code also runs on 1.7. -->
+      <version>${spring-slf4j.version}</version>
       <scope>compile</scope>
     </dependency>
     <!-- Only so that javac finds the annotations that our classes carry. -->
@@ -126,7 +128,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>${slf4j.version}</version>
+      <version>${spring-slf4j.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
