@@ -69,7 +69,7 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
 
     @Override
     public V get(K key) {
-        return open().read(() -> entries.look(key), Entries.Kind.LOADS, slot -> {
+        return open().read(() -> entries.lookNear(key, hibernate::governs), Entries.Kind.LOADS, slot -> {
             hibernate.noteGet(slot);
             return slot.getValue();
         });
@@ -126,6 +126,10 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
     @Override
     public void put(K key, V value) {
         open().check(key, value);
+        if (!hibernate.governs(value)) {
+            entries.put(key, value);
+            return;
+        }
         Function<Slot<?, ?>, Optional<Object>> plan = hibernate.plan(value);
         entries.apply(key, Entries.Kind.BLIND, slot -> {
             plan.apply(slot).ifPresent(planned -> slot.setValue(Casts.unchecked(planned)));
@@ -220,7 +224,7 @@ public final class AnnulusCache<K, V> implements Cache<K, V> {
             }
         };
         return Frameworks.onlyFillsMisses(processor)
-                ? entries.read(() -> entries.look(key), Entries.Kind.PROCESSES, operation)
+                ? entries.read(() -> entries.lookNear(key, hibernate::governs), Entries.Kind.PROCESSES, operation)
                 : entries.apply(key, Entries.Kind.PROCESSES, operation);
     }
 

@@ -9,12 +9,16 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.LongSupplier;
 import javax.cache.Cache;
 import javax.cache.CacheException;
 import javax.cache.CacheManager;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.configuration.Configuration;
+import javax.cache.configuration.Factory;
+import javax.cache.configuration.FactoryBuilder;
 import javax.cache.configuration.MutableConfiguration;
+import javax.cache.expiry.ExpiryPolicy;
 import javax.cache.spi.CachingProvider;
 
 /** The caches that this node has created under one URI. Closing it keeps their entries. Any thread. */
@@ -72,11 +76,14 @@ public final class AnnulusCacheManager implements CacheManager {
                 : new MutableConfiguration<K, V>().setTypes(configuration.getKeyType(), configuration.getValueType());
         String allowed = properties.getProperty(
                 AnnulusCachingProvider.ALLOW, System.getProperty(AnnulusCachingProvider.ALLOW, ""));
+        Optional<NearCache> near = configuration instanceof NearCacheConfiguration<?, ?> limits
+                ? Optional.of(limits.create(provider.host()))
+                : Optional.empty();
         AnnulusCache<K, V> cache = new AnnulusCache<>(
                 this,
                 name,
                 own,
-                storeOf(name),
+                storeOf(name, () -> longestMillis(own), near),
                 new Serializer(loader, allowed, List.of(own.getKeyType(), own.getValueType())));
         caches.put(name, cache);
         return cache;
@@ -106,7 +113,7 @@ public final class AnnulusCacheManager implements CacheManager {
     @Override
     public void destroyCache(String name) {
         find(name).ifPresent(AnnulusCache::close);
-        Names.destroy(storeOf(name));
+        Names.destroy(storeOf(name, () -> 0, Optional.empty()));
     }
 
     @Override
@@ -141,9 +148,20 @@ public final class AnnulusCacheManager implements CacheManager {
         caches.remove(cache.getName(), cache);
     }
 
-    private CacheStore storeOf(String name) {
-        return new CacheStore(
-                keyspace, provider.host(), uri.equals(AnnulusCachingProvider.DEFAULT_URI) ? "" : uri.toString(), name);
+    private CacheStore storeOf(String name, LongSupplier ttlMillis, Optional<NearCache> near) {
+        String scope = uri.equals(AnnulusCachingProvider.DEFAULT_URI) ? "" : uri.toString();
+        Optional<OwnKeyspace> own = provider.allowance()
+                .map(allowance ->
+                        new OwnKeyspace(allowance, keyspace, provider.host(), scope, name, ttlMillis.getAsLong()));
+        return new CacheStore(keyspace, provider.host(), scope, name, own, near);
+    }
+
+    /** Any other factory creates a policy for each call, which would have to be closed. */
+    private static long longestMillis(CompleteConfiguration<?, ?> configuration) {
+        Factory<ExpiryPolicy> factory = configuration.getExpiryPolicyFactory();
+        return factory instanceof FactoryBuilder.SingletonFactory<?>
+                ? Expiry.longestMillis(factory.create())
+                : Stored.NEVER;
     }
 
     private Optional<AnnulusCache<?, ?>> find(String name) {

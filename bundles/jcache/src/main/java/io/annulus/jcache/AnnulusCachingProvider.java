@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import java.net.URI;
 import java.util.HashMap;
@@ -21,7 +22,7 @@ import javax.cache.spi.CachingProvider;
  */
 public final class AnnulusCachingProvider implements CachingProvider {
     /**
-     * The property of a manager, or else the system property, that lists the classes which may be serialized, as an {@link ObjectInputFilter} pattern such as
+     * The property of a manager, or else the system property, that lists the classes which may be serialized, as an {@link java.io.ObjectInputFilter} pattern such as
      * {@code com.example.**;org.acme.Id}. The JDK's value types, enums, the classes of Hibernate and Spring, and a cache's
      * configured key and value types need no entry.
      */
@@ -34,6 +35,7 @@ public final class AnnulusCachingProvider implements CachingProvider {
 
     private final Supplier<Keyspace> keyspace;
     private final Host host;
+    private final Optional<OwnKeyspace.Allowance> allowance;
 
     /** Guarded by this. */
     private final Map<Scope, AnnulusCacheManager> managers = new HashMap<>();
@@ -41,6 +43,7 @@ public final class AnnulusCachingProvider implements CachingProvider {
     /** A provider on the keyspace of {@link #use}, as {@link javax.cache.Caching} creates it. */
     public AnnulusCachingProvider() {
         this.host = new SystemHost();
+        this.allowance = Optional.empty();
         this.keyspace = () -> Optional.ofNullable(SHARED.get())
                 .orElseThrow(
                         () -> new CacheException(
@@ -52,8 +55,25 @@ public final class AnnulusCachingProvider implements CachingProvider {
         this(keyspace, new SystemHost());
     }
 
+    /**
+     * A provider that gives each new cache a keyspace of its own, with a greatest TTL if its entries expire. That needs feature level 4.
+     *
+     * @param keyspace records where each cache is, and holds those without a keyspace; new keyspaces copy its settings
+     * @param annulus the node of that keyspace
+     * @param maxKeyspaces how many caches may get a keyspace, 1 to 1,024
+     * @throws IllegalArgumentException if the keyspace is not linearizable, or the limit is out of range
+     */
+    public AnnulusCachingProvider(Keyspace keyspace, Annulus annulus, int maxKeyspaces) {
+        this(keyspace, new SystemHost(), Optional.of(new OwnKeyspace.Allowance(annulus, maxKeyspaces)));
+    }
+
     AnnulusCachingProvider(Keyspace keyspace, Host host) {
+        this(keyspace, host, Optional.empty());
+    }
+
+    AnnulusCachingProvider(Keyspace keyspace, Host host, Optional<OwnKeyspace.Allowance> allowance) {
         check(keyspace);
+        this.allowance = allowance;
         this.host = host;
         this.keyspace = () -> keyspace;
     }
@@ -123,6 +143,10 @@ public final class AnnulusCachingProvider implements CachingProvider {
     @Override
     public boolean isSupported(OptionalFeature feature) {
         return false;
+    }
+
+    Optional<OwnKeyspace.Allowance> allowance() {
+        return allowance;
     }
 
     Host host() {

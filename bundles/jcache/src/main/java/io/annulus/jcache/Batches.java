@@ -23,9 +23,11 @@ import javax.cache.integration.CacheWriterException;
 record Batches<K, V>(Entries<K, V> entries, Integration<K, V> integration) {
 
     void put(Map<? extends K, ? extends V> values) {
-        if (integration.hasWriter()) {
-            values.forEach((key, value) -> entries.encode(entries.nameOf(key), value));
+        if (!integration.hasWriter()) {
+            values.forEach(entries::put);
+            return;
         }
+        values.forEach((key, value) -> entries.encode(entries.nameOf(key), value));
         write(
                 List.copyOf(values.keySet()),
                 left -> integration.writeAll(left, values::get),

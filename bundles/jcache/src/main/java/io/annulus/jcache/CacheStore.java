@@ -5,6 +5,7 @@ import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
+import io.annulus.api.Merge;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.ReadResult;
@@ -24,7 +25,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -37,6 +37,15 @@ final class CacheStore {
     /** @param current the record after the write, or the one that made it fail */
     record Attempt(boolean isApplied, Stored current) {}
 
+    /** Ends an update without a write. */
+    private static final class Declined extends RuntimeException {
+        private static final long serialVersionUID = 1;
+
+        Declined() {
+            super(null, null, false, false);
+        }
+    }
+
     private static final int MOST_PREFIX_BYTES = 900;
     private static final int BATCH_KEYS = 1_024;
     private static final int PARALLEL_DELETES = 32;
@@ -44,18 +53,25 @@ final class CacheStore {
     /** An expired entry stays for this long, so that an access can report its expiry to listeners. */
     private static final long GRACE_MILLIS = 60_000;
 
-    private static final long MOST_TTL_MILLIS = TimeUnit.DAYS.toMillis(100L * 365);
+    private static final Name HOME = new Name(ByteBuffer.wrap(new byte[] {Name.SURVEY, 'h'}), new byte[0]);
 
-    private final Keyspace keyspace;
+    private final Keyspace shared;
     private final ClusterHost host;
-    private final TtlLimit limit;
+    private final Placement placement;
+    private final Optional<NearCache> near;
     private final String cacheName;
     private final byte[] prefix;
 
-    CacheStore(Keyspace keyspace, Host host, String scope, String name) {
-        this.keyspace = keyspace;
-        this.host = new ClusterHost(host, keyspace);
-        this.limit = new TtlLimit(keyspace);
+    CacheStore(
+            Keyspace shared,
+            Host host,
+            String scope,
+            String name,
+            Optional<OwnKeyspace> own,
+            Optional<NearCache> near) {
+        this.shared = shared;
+        this.host = new ClusterHost(host, shared);
+        this.near = near;
         this.cacheName = name;
         this.prefix = (scope + '\0' + name + '\0').getBytes(StandardCharsets.UTF_8);
         if (prefix.length > MOST_PREFIX_BYTES || name.indexOf('\0') >= 0) {
@@ -63,6 +79,7 @@ final class CacheStore {
                     "Cache name '" + name + "' is invalid. With the manager's URI it may have " + MOST_PREFIX_BYTES
                             + " bytes, and no NUL character.");
         }
+        this.placement = new Placement(shared, host, name, keyOf(HOME), own, this::hasSharedEntries);
     }
 
     static <T> Stream<List<T>> batches(List<T> all) {
@@ -82,9 +99,35 @@ final class CacheStore {
         return cacheName;
     }
 
+    Optional<NearCache> near() {
+        return near;
+    }
+
+    /** Call it after an operation that may have changed the entry, even if that wrote nothing or failed. */
+    void invalidateNear(Name name) {
+        near.ifPresent(copies -> copies.invalidate(name));
+    }
+
+    /** Blocks until the cluster's time and the cache's keyspace are known. */
+    void refresh() {
+        run(() -> {
+            host.refresh();
+            placement.refresh();
+        });
+    }
+
+    boolean hasOwnKeyspace() {
+        refresh();
+        return keyspace() != shared;
+    }
+
+    void forgetHome() {
+        run(placement::forget);
+    }
+
     /** Whether every node understands holds and canonical names. */
     boolean isUpgraded() {
-        return call(keyspace::featureLevel) >= FeatureLevel.THIRD;
+        return call(shared::featureLevel) >= FeatureLevel.THIRD;
     }
 
     /** The name that consists of a key's serialized bytes. */
@@ -95,13 +138,13 @@ final class CacheStore {
     }
 
     Stored read(Name name) {
-        return storedOf(name, await(() -> keyspace.get(keyOf(name))));
+        return storedOf(name, await(() -> keyspace().get(keyOf(name))));
     }
 
     /** Of several records, the one that was written last. */
     Optional<Stored> readNewest(List<Name> names) {
         return names.stream()
-                .map(name -> Map.entry(name, await(() -> keyspace.get(keyOf(name)))))
+                .map(name -> Map.entry(name, await(() -> keyspace().get(keyOf(name)))))
                 .max(Comparator.comparingLong(read -> read.getValue() instanceof ReadResult.Found found
                         ? found.siblings().get(0).writtenMillis()
                         : 0))
@@ -116,7 +159,7 @@ final class CacheStore {
                 .map(ByteBuffer::array)
                 .toList();
         Map<ByteBuffer, ReadResult> found = new HashMap<>();
-        await(() -> keyspace.getAll(keys, ReadOptions.defaults()))
+        await(() -> keyspace().getAll(keys, ReadOptions.defaults()))
                 .forEach(each -> found.put(ByteBuffer.wrap(each.key()), call(each::orElseThrow)));
         return names.stream()
                 .map(name -> storedOf(name, found.get(ByteBuffer.wrap(keyOf(name)))))
@@ -124,35 +167,58 @@ final class CacheStore {
     }
 
     boolean fits(Stored stored) {
-        return stored.bytes() <= keyspace.settings().maxValueBytes();
+        return stored.bytes() <= keyspace().settings().maxValueBytes();
     }
 
     void checkSize(Name name, byte[] value) {
         Stored entry = Stored.absent(name).with(Optional.of(value), Stored.NEVER);
         if (!fits(entry)) {
             throw new CacheException("The entry has " + entry.bytes() + " bytes, but the limit is "
-                    + keyspace.settings().maxValueBytes() + ". It was not stored. Raise maxValueBytes of keyspace '"
-                    + keyspace.settings().name() + "'.");
+                    + keyspace().settings().maxValueBytes() + ". It was not stored. Raise maxValueBytes of keyspace '"
+                    + shared.settings().name() + "'.");
         }
     }
 
     /** Stores a record if the key still has its version. A value that leaves no room for a guard is stored without it. */
     Attempt write(Stored next) {
         ConditionalResult result = await(() -> compareAndSet(next));
+        invalidateNear(next.name());
         Optional<byte[]> current = result.applied() ? fitted(next).encode() : result.current();
         return new Attempt(result.applied(), storedOf(next.name(), current, result.version()));
     }
 
+    /**
+     * Changes a record in one consensus round, whose first phase shows it. False if nothing was written, because the record is guarded or malformed, or
+     * the change is empty.
+     *
+     * @param untilMillis no earlier than the expiry of the changed record
+     * @param change runs on a callback thread, possibly more than once
+     */
+    boolean update(Name name, long untilMillis, Function<Stored, Optional<Stored>> change) {
+        Merge merge =
+                values -> (values.isEmpty() ? Optional.of(Stored.absent(name)) : Stored.decode(name, values.get(0), 0))
+                        .filter(stored -> stored.guard().equals(Guard.NONE))
+                        .flatMap(change)
+                        .orElseThrow(Declined::new)
+                        .encode();
+        try {
+            await(() -> keyspace().update(keyOf(name), merge, ReadOptions.defaults(), keptUntil(untilMillis)));
+            return true;
+        } catch (Declined e) {
+            return false;
+        }
+    }
+
     /** Tries a change once without blocking. Completes with false if another write came between. An empty change writes nothing. */
     CompletionStage<Boolean> tryChange(Name name, Function<Stored, Optional<Stored>> change) {
-        return keyspace.get(keyOf(name)).thenCompose(read -> change.apply(storedOf(name, read))
+        return keyspace().get(keyOf(name)).thenCompose(read -> change.apply(storedOf(name, read))
                 .map(next -> compareAndSet(next).thenApply(ConditionalResult::applied))
                 .orElseGet(() -> CompletableFuture.completedFuture(true)));
     }
 
     /** Only for records that nobody holds. */
     void delete(Name name) {
-        await(() -> keyspace.delete(keyOf(name), WriteOptions.defaults()));
+        await(() -> keyspace().delete(keyOf(name), WriteOptions.defaults()));
     }
 
     /** The pages of all records of entries. It iterates over the whole keyspace. */
@@ -199,11 +265,19 @@ final class CacheStore {
 
     private CompletionStage<ConditionalResult> compareAndSet(Stored next) {
         Optional<byte[]> bytes = fitted(next).encode();
-        long untilMillis = next.neededUntilMillis();
-        long ttlMillis = Math.min(MOST_TTL_MILLIS, Math.max(0, untilMillis - host.millis())) + GRACE_MILLIS;
-        WriteOptions options = WriteOptions.defaults()
-                .withTtlMillis(bytes.isEmpty() || untilMillis == Stored.NEVER ? 0 : limit.limited(ttlMillis));
-        return keyspace.compareAndSet(keyOf(next.name()), Expected.version(next.version()), bytes, options);
+        WriteOptions options = keptUntil(bytes.isEmpty() ? Stored.NEVER : next.neededUntilMillis());
+        return keyspace().compareAndSet(keyOf(next.name()), Expected.version(next.version()), bytes, options);
+    }
+
+    private WriteOptions keptUntil(long untilMillis) {
+        long ttlMillis = Math.min(TtlLimit.MOST_MILLIS, Math.max(0, untilMillis - host.millis())) + GRACE_MILLIS;
+        return WriteOptions.defaults()
+                .withTtlMillis(
+                        untilMillis == Stored.NEVER ? 0 : placement.limit().limited(ttlMillis));
+    }
+
+    private Keyspace keyspace() {
+        return placement.keyspace();
     }
 
     private Stored fitted(Stored next) {
@@ -214,7 +288,15 @@ final class CacheStore {
     }
 
     private Stream<List<Item>> items() {
-        Function<Cursor, Chunk<Item>> read = cursor -> await(() -> keyspace.iterate(cursor, ReadOptions.quorum()));
+        return items(cursor -> await(() -> keyspace().iterate(cursor, ReadOptions.quorum())));
+    }
+
+    private boolean hasSharedEntries() {
+        return items(cursor -> Blocking.await(shared.iterate(cursor.keysOnly(), ReadOptions.quorum())))
+                .anyMatch(page -> !page.isEmpty());
+    }
+
+    private Stream<List<Item>> items(Function<Cursor, Chunk<Item>> read) {
         return Stream.iterate(
                         Optional.of(read.apply(Cursor.start())), Optional::isPresent, page -> page.flatMap(Chunk::next)
                                 .map(read))
@@ -238,7 +320,7 @@ final class CacheStore {
         }
         return Stored.decode(name, bytes.get(), version)
                 .orElseThrow(() ->
-                        new CacheException("Keyspace '" + keyspace.settings().name()
+                        new CacheException("Keyspace '" + keyspace().settings().name()
                                 + "' has a value under this cache's name that is not a cache entry. Clear the cache."));
     }
 
@@ -256,9 +338,14 @@ final class CacheStore {
     }
 
     private <T> T await(Supplier<CompletionStage<T>> operation) {
-        return call(() -> {
-            host.refresh();
-            return Blocking.await(operation.get());
+        refresh();
+        return call(() -> Blocking.await(operation.get()));
+    }
+
+    private static void run(Runnable operation) {
+        call(() -> {
+            operation.run();
+            return true;
         });
     }
 

@@ -146,7 +146,11 @@ final class CanonicalForm {
                 throw refusal(object.getClass().getName()
                         + " does not equal its serialized copy, and has fields that are not serialized");
             }
-            out.writeObject(representative.simplest());
+            Object simplest = Surrogate.replace(representative.simplest());
+            out.writeObject(
+                    simplest instanceof Surrogate plain
+                            ? new Object[] {plain.type().getName(), plain.shape(), plain.parts()}
+                            : simplest);
             if (identityHashed > before && representative.comparesOwnHash()) {
                 throw refusal(object.getClass().getName()
                         + " stores and compares a hash code, and that of an enum or class differs between JVMs");

@@ -1,7 +1,9 @@
 package io.annulus.jcache;
 
+import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
+import java.lang.reflect.RecordComponent;
 import java.util.Comparator;
 import java.util.stream.Stream;
 
@@ -26,6 +28,14 @@ final class Classes {
         return lineage(type)
                 .flatMap(each -> Stream.of(each.getDeclaredFields()).sorted(Comparator.comparing(Field::getName)))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    static Object newRecord(Class<?> type, Object[] components) throws ReflectiveOperationException {
+        Constructor<?> constructor = type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
+                .map(RecordComponent::getType)
+                .toArray(Class<?>[]::new));
+        constructor.setAccessible(true);
+        return constructor.newInstance(components);
     }
 
     private static Stream<Class<?>> lineage(Class<?> type) {

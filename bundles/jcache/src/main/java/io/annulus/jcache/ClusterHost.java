@@ -55,7 +55,7 @@ final class ClusterHost implements Host {
         }
     }
 
-    /** Never blocks. Every operation reads its entry first, which calls {@link #refresh}. */
+    /** Never blocks. Every operation calls {@link #refresh} first, or uses a near copy from one that did. */
     @Override
     public long millis() {
         return machine.uptimeMillis() + last.orElseThrow().offsetMillis();

@@ -18,6 +18,15 @@ final class Copies {
         Map<String, Class<?>> classes = new HashMap<>();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
+            {
+                enableReplaceObject(true);
+            }
+
+            @Override
+            protected Object replaceObject(Object part) throws IOException {
+                return Surrogate.replace(part);
+            }
+
             @Override
             protected void annotateClass(Class<?> type) {
                 classes.put(type.getName(), type);
@@ -46,6 +55,15 @@ final class Copies {
 
     private static Object read(ByteArrayOutputStream bytes, Map<String, Class<?>> classes) throws IOException {
         try (ObjectInputStream in = new ObjectInputStream(new ByteArrayInputStream(bytes.toByteArray())) {
+            {
+                enableResolveObject(true);
+            }
+
+            @Override
+            protected Object resolveObject(Object part) throws IOException {
+                return part instanceof Surrogate surrogate ? surrogate.resolve() : part;
+            }
+
             @Override
             protected Class<?> resolveClass(ObjectStreamClass description) {
                 return classes.get(description.getName());

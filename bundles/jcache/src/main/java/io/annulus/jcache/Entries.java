@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import javax.cache.configuration.CompleteConfiguration;
 import javax.cache.event.EventType;
@@ -105,6 +106,22 @@ final class Entries<K, V> {
         return look(key, store.read(nameOf(key)));
     }
 
+    /** As {@link #look(Object)}, but from the near cache if that has a live copy. No absent or held entry is copied. */
+    Slot<K, V> lookNear(K key, Predicate<Object> mustBeCurrent) {
+        if (store.near().isEmpty()) {
+            return look(key);
+        }
+        NearCache near = store.near().get();
+        Name name = nameOf(key);
+        return near.find(name)
+                .map(copy -> slotOf(key, copy))
+                .filter(slot -> slot.existed)
+                .orElseGet(() -> near.load(name, () -> look(key, store.read(name)), slot -> Optional.of(slot.stored)
+                        .filter(stored -> slot.existed
+                                && stored.guard().equals(Guard.NONE)
+                                && !mustBeCurrent.test(slot.peek()))));
+    }
+
     /** Applies an operation that only reads an entry which exists. Readers of a hot key do not queue. */
     <R> R read(Supplier<Slot<K, V>> look, Kind kind, Function<Slot<K, V>, R> operation) {
         long startNanos = System.nanoTime();
@@ -125,6 +142,20 @@ final class Entries<K, V> {
         }
         statistics.read(slot.existed, System.nanoTime() - startNanos);
         return result;
+    }
+
+    void put(K key, V value) {
+        Name name = nameOf(key);
+        try (Turn turn = turns.enter(name)) {
+            boolean isUnobserved =
+                    !integration.hasWriter() && listeners.isEmpty() && Expiry.isStandard(expiry.policy());
+            if (!isUnobserved || turn.hold().isPresent() || name.isFormer() || !overwrite(name, value)) {
+                apply(key, turn, Kind.BLIND, slot -> {
+                    slot.setValue(value);
+                    return value;
+                });
+            }
+        }
     }
 
     <R> R apply(K key, Kind kind, Function<Slot<K, V>, R> operation) {
@@ -170,6 +201,29 @@ final class Entries<K, V> {
     void close() {
         integration.close();
         expiry.close();
+        store.near().ifPresent(NearCache::invalidateAll);
+    }
+
+    /** Puts without a read. The record's TTL is chosen beforehand, so this declines an entry that needs another TTL, and a guarded one. */
+    private boolean overwrite(Name name, V value) {
+        long startNanos = System.nanoTime();
+        store.refresh();
+        Stored created = Stored.absent(name).with(Optional.of(encode(name, value)), expiry.afterCreation());
+        boolean keepsExpiry = expiry.policy().getExpiryForUpdate() == null;
+        boolean isStored = created.expiryMillis() != 0
+                && store.update(name, created.expiryMillis(), before -> {
+                    boolean inherits = keepsExpiry
+                            && before.value().isPresent()
+                            && before.expiryMillis() > store.host().millis();
+                    return Optional.of(inherits ? created.with(created.value(), before.expiryMillis()) : created)
+                            .filter(next -> next.expiryMillis() == created.expiryMillis()
+                                    || next.expiryMillis() < created.expiryMillis()
+                                            && created.expiryMillis() != Stored.NEVER);
+                });
+        if (isStored) {
+            statistics.put(System.nanoTime() - startNanos);
+        }
+        return isStored;
     }
 
     private boolean callsOut(Slot<K, V> slot, Kind kind) {

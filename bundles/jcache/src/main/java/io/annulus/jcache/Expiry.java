@@ -17,6 +17,17 @@ record Expiry(ExpiryPolicy policy, Host host) {
     /** Covers the difference between the clocks of nodes, which would otherwise move an expiry back and forth. */
     private static final long SKEW_MILLIS = 500;
 
+    /** The longest life of an entry after a write of its record, or {@link Stored#NEVER} if there is no known limit. */
+    static long longestMillis(ExpiryPolicy policy) {
+        Duration duration = isStandard(policy) ? policy.getExpiryForCreation() : null;
+        return duration == null ? Stored.NEVER : duration.getAdjustedTime(0);
+    }
+
+    /** The policies of the specification have one constant duration, so they may be asked at any time and on any thread. */
+    static boolean isStandard(ExpiryPolicy policy) {
+        return policy.getClass().getPackageName().equals(ExpiryPolicy.class.getPackageName());
+    }
+
     long afterCreation() {
         return timeOf(policy::getExpiryForCreation, Stored.NEVER);
     }

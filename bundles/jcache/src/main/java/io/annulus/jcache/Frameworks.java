@@ -14,6 +14,12 @@ final class Frameworks {
     static final String CLASSES = "!org.hibernate.property.access.spi.*;org.hibernate.**;jakarta.persistence.*;"
             + "org.springframework.cache.**;org.springframework.data.domain.*";
 
+    /** Spring's maps, among them the rows of its JDBC support, and the serial form of Jackson's trees. */
+    static final String CONTAINERS =
+            "org.springframework.util.LinkedCaseInsensitiveMap*;org.springframework.util.LinkedMultiValueMap;"
+                    + "org.springframework.util.MultiValueMapAdapter;org.springframework.util.UnmodifiableMultiValueMap;"
+                    + "tools.jackson.databind.node.NodeSerialization;com.fasterxml.jackson.databind.node.NodeSerialization";
+
     private Frameworks() {}
 
     /** Whether a class is known to compare all its fields, of which a hash code follows from the others. */

@@ -48,6 +48,11 @@ final class HibernatePuts {
         this.keepsTimestamps = cacheName.endsWith("default-update-timestamps-region");
     }
 
+    /** Whether a value belongs to Hibernate's protocol, so that its reads must be current and its puts need a {@link #plan}. */
+    boolean governs(Object value) {
+        return keepsTimestamps || is(value, ITEM) || is(value, LOCK);
+    }
+
     void noteGet(Slot<?, ?> slot) {
         Seen seen = Seen.of(slot);
         lastGet.set(new long[] {seen.nameHash(), seen.version(), seen.holders(), seen.timeout()});

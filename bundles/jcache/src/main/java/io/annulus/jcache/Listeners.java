@@ -45,6 +45,10 @@ final class Listeners<K, V> {
         this.background = background;
     }
 
+    boolean isEmpty() {
+        return registrations.isEmpty();
+    }
+
     void add(CacheEntryListenerConfiguration<K, V> configuration) {
         registrations.add(new Registration<>(
                 configuration,

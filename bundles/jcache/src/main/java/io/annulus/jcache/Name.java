@@ -17,7 +17,7 @@ record Name(ByteBuffer id, byte[] key) {
     /** Tags the digest of a key's canonical form. */
     static final byte CANONICAL = 1;
 
-    /** The whole id of the record that says whether a cache has entries under former names. */
+    /** Begins the ids that are not entries. It is the whole id of the record that says whether a cache has entries under former names. */
     static final byte SURVEY = 2;
 
     static Name digested(byte tag, byte[] digest, byte[] key) {

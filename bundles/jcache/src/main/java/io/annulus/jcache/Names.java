@@ -43,13 +43,18 @@ final class Names {
         if (store.read(SURVEY).version() != 0) {
             store.delete(SURVEY);
         }
+        store.forgetHome();
     }
 
     /** Runs a pass over all entries, and again if it may have missed one because that moved. */
     static void sweep(CacheStore store, Runnable pass) {
-        pass.run();
-        if (says(store.read(SURVEY), MOVING)) {
+        try {
             pass.run();
+            if (says(store.read(SURVEY), MOVING)) {
+                pass.run();
+            }
+        } finally {
+            store.near().ifPresent(NearCache::invalidateAll);
         }
     }
 
@@ -83,7 +88,7 @@ final class Names {
 
     private void survey() {
         try (Turn turn = turns.enter(SURVEY)) {
-            if (!isSurveyed && !says(turn.read(), NONE_LEFT)) {
+            if (!isSurveyed && !store.hasOwnKeyspace() && !says(turn.read(), NONE_LEFT)) {
                 note(turn, MOVING);
                 former.clear();
                 if (store.pages().mapToInt(this::remember).sum() == 0) {

@@ -3,7 +3,6 @@ package io.annulus.jcache;
 import java.io.IOException;
 import java.io.Serializable;
 import java.lang.reflect.Array;
-import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
 import java.lang.reflect.RecordComponent;
@@ -201,16 +200,13 @@ final class Representative {
             field.setAccessible(true);
             arguments.add(values.getOrDefault(field, field.get(original)));
         }
-        Constructor<?> constructor = type.getDeclaredConstructor(Stream.of(type.getRecordComponents())
-                .map(RecordComponent::getType)
-                .toArray(Class<?>[]::new));
-        constructor.setAccessible(true);
-        return constructor.newInstance(arguments.toArray());
+        return Classes.newRecord(type, arguments.toArray());
     }
 
     private static boolean isSerialized(Field field) {
         return !Modifier.isTransient(field.getModifiers())
-                && Serializable.class.isAssignableFrom(field.getDeclaringClass());
+                && (field.getDeclaringClass().isRecord()
+                        || Serializable.class.isAssignableFrom(field.getDeclaringClass()));
     }
 
     private static boolean isHash(Field field) {

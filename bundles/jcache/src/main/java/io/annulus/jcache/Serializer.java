@@ -11,6 +11,7 @@ import java.io.ObjectInputStream;
 import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.io.OutputStream;
+import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -21,6 +22,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 import org.slf4j.Logger;
@@ -35,6 +37,25 @@ final class Serializer {
     private static final String VALUE_TYPES =
             "java.lang.*;java.math.*;java.time.*;java.util.*;java.sql.*;java.io.Serializable;java.net.URI;sun.util.calendar.ZoneInfo";
 
+    /** With the locks that are part of their serial forms. */
+    private static final String CONCURRENT_COLLECTIONS = Stream.of(
+                    "Concurrent*",
+                    "CopyOnWrite*",
+                    "Linked*",
+                    "ArrayBlockingQueue",
+                    "PriorityBlockingQueue",
+                    "atomic.*",
+                    "locks.*")
+            .map(name -> "java.util.concurrent." + name)
+            .collect(Collectors.joining(";"));
+
+    /** The classes that earlier releases refuse with an exception. */
+    private static final ObjectInputFilter EXTENDED_TYPES = ObjectInputFilter.Config.createFilter(
+            String.join(";", CONCURRENT_COLLECTIONS, Frameworks.CONTAINERS, Surrogate.class.getName()));
+
+    /** Precedes a stream that needs one of the extended types. Earlier releases then find no stream header, and take the entry for a miss. */
+    private static final byte EXTENDED = 1;
+
     private static final byte STRING = 's';
     private static final byte BYTES = 'b';
     private static final byte INT = 'i';
@@ -43,14 +64,16 @@ final class Serializer {
 
     private final ClassLoader loader;
     private final ObjectInputFilter patterns;
+    private final Optional<ObjectInputFilter> listed;
     private final List<Class<?>> declared;
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     /** @param declared the configured types, which are allowed with their superclasses */
     Serializer(ClassLoader loader, String allowed, List<Class<?>> declared) {
         this.loader = loader;
-        this.patterns = ObjectInputFilter.Config.createFilter(
-                allowed.replaceAll("[\\s,]+", ";") + ";" + VALUE_TYPES + ";" + Frameworks.CLASSES);
+        String own = allowed.replaceAll("[\\s,]+", ";");
+        this.listed = Optional.ofNullable(ObjectInputFilter.Config.createFilter(own));
+        this.patterns = ObjectInputFilter.Config.createFilter(own + ";" + VALUE_TYPES + ";" + Frameworks.CLASSES);
         this.declared = declared;
     }
 
@@ -69,16 +92,16 @@ final class Serializer {
             return tagged(value instanceof Long ? LONG : INT, Codecs.STRING.encode(value.toString()));
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        bytes.write(JAVA);
         try (Output out = new Output(bytes)) {
             out.writeObject(value);
             for (int shape : out.shapes) {
                 out.writeInt(shape);
             }
+            out.flush();
+            return tagged(JAVA, out.isExtended ? tagged(EXTENDED, bytes.toByteArray()) : bytes.toByteArray());
         } catch (IOException e) {
             throw new CacheException("A " + value.getClass().getName() + " cannot be serialized: " + e, e);
         }
-        return bytes.toByteArray();
     }
 
     /**
@@ -98,7 +121,8 @@ final class Serializer {
     }
 
     private Optional<Object> deserialize(byte[] bytes) {
-        try (Input in = new Input(new ByteArrayInputStream(bytes))) {
+        int start = bytes.length > 0 && bytes[0] == EXTENDED ? 1 : 0;
+        try (Input in = new Input(new ByteArrayInputStream(bytes, start, bytes.length - start))) {
             // Hash tables have up to eight slots for each element.
             ObjectInputFilter own = ObjectInputFilter.merge(
                     info -> info.arrayLength() > 16 + 8L * bytes.length
@@ -137,7 +161,7 @@ final class Serializer {
                 .toList();
     }
 
-    private void requireAllowed(Class<?> type) {
+    private Admission admissionOf(Class<?> type) {
         Class<?> element = type;
         while (element.isArray()) {
             element = element.getComponentType();
@@ -145,14 +169,51 @@ final class Serializer {
         ObjectInputFilter.Status status = patterns.checkInput(new ClassOnly(element));
         boolean isKnown =
                 element.isPrimitive() || element.isEnum() || declared.stream().anyMatch(element::isAssignableFrom);
-        if (status == ObjectInputFilter.Status.REJECTED || status == ObjectInputFilter.Status.UNDECIDED && !isKnown) {
-            throw new CacheException(element.getName() + " is not allowed. Add it to the property "
-                    + AnnulusCachingProvider.ALLOW + " on every node.");
+        if (status == ObjectInputFilter.Status.UNDECIDED && !isKnown) {
+            return allows(EXTENDED_TYPES, element) ? Admission.EXTENDED : Admission.REFUSED;
         }
+        return status == ObjectInputFilter.Status.REJECTED ? Admission.REFUSED : Admission.ALLOWED;
+    }
+
+    private Admission requireAllowed(Class<?> type) {
+        Admission admission = admissionOf(type);
+        if (admission == Admission.REFUSED) {
+            throw notAllowed(type);
+        }
+        return admission;
+    }
+
+    /** The built-in patterns cover whole libraries, but only the classes that those have made serializable. */
+    private Surrogate requireListed(Surrogate surrogate) {
+        Class<?> type = surrogate.type();
+        if (type != Optional.class
+                && !declared.contains(type)
+                && listed.filter(filter -> allows(filter, type)).isEmpty()) {
+            throw notAllowed(type);
+        }
+        return surrogate;
+    }
+
+    private static boolean allows(ObjectInputFilter filter, Class<?> type) {
+        return filter.checkInput(new ClassOnly(type)) == ObjectInputFilter.Status.ALLOWED;
+    }
+
+    private static CacheException notAllowed(Class<?> type) {
+        return new CacheException(type.getTypeName().replace("[]", "") + " is not allowed. Add it to the property "
+                + AnnulusCachingProvider.ALLOW + " on every node.");
     }
 
     static byte[] tagged(byte tag, byte[] bytes) {
         return ByteBuffer.allocate(1 + bytes.length).put(tag).put(bytes).array();
+    }
+
+    private enum Admission {
+        /** Every release reads the class. */
+        ALLOWED,
+        /** It is allowed only as one of the extended types. */
+        EXTENDED,
+        /** It is neither written nor read. */
+        REFUSED
     }
 
     private record ClassOnly(Class<?> serialClass, long arrayLength, long depth, long references, long streamBytes)
@@ -165,6 +226,8 @@ final class Serializer {
     private final class Output extends ObjectOutputStream {
         private final Map<Object, Object> values = new HashMap<>();
         private final List<Integer> shapes = new ArrayList<>();
+        private final Cycles cycles = new Cycles();
+        private boolean isExtended;
 
         Output(OutputStream out) throws IOException {
             super(out);
@@ -173,19 +236,36 @@ final class Serializer {
 
         /** Below feature level 3 these bytes name a key, so equal strings and numbers must be one instance. */
         @Override
-        protected Object replaceObject(Object object) {
+        protected Object replaceObject(Object object) throws IOException {
             Frameworks.entityShape(object, loader).ifPresent(shapes::add);
             boolean isValue = object instanceof String
                     || object instanceof Boolean
                     || object instanceof Character
                     || object instanceof Number
                             && object.getClass().getPackageName().equals("java.lang");
-            return isValue ? values.computeIfAbsent(object, Function.identity()) : object;
+            return isValue ? values.computeIfAbsent(object, Function.identity()) : serializable(object);
+        }
+
+        private Object serializable(Object object) throws IOException {
+            // A stream that fails writes the exception too, whose refusal would hide the cause.
+            if (object instanceof IOException failure && admissionOf(failure.getClass()) == Admission.REFUSED) {
+                throw new CacheException("An object cannot be serialized, so it was not stored: " + failure, failure);
+            }
+            Object written = Surrogate.replace(object);
+            if (written != null && !(written instanceof Serializable)) {
+                throw new CacheException("A " + written.getClass().getName()
+                        + " cannot be cached. Make it a record, or implement Serializable.");
+            }
+            if (written instanceof Surrogate surrogate) {
+                requireListed(surrogate);
+                cycles.refuse(object);
+            }
+            return written;
         }
 
         @Override
         protected void annotateClass(Class<?> type) throws IOException {
-            requireAllowed(type);
+            isExtended |= requireAllowed(type) == Admission.EXTENDED;
         }
 
         @Override
@@ -214,9 +294,11 @@ final class Serializer {
         }
 
         @Override
-        protected Object resolveObject(Object object) {
+        protected Object resolveObject(Object object) throws IOException {
             Frameworks.entityShape(object, loader).ifPresent(shapes::add);
-            return object;
+            return object instanceof Surrogate surrogate
+                    ? requireListed(surrogate).resolve()
+                    : object;
         }
 
         @Override
@@ -237,7 +319,7 @@ final class Serializer {
 
         /** No class is initialized before it is checked. */
         private Class<?> load(ObjectStreamClass description) throws IOException, ClassNotFoundException {
-            Optional<Class<?>> configured = declared.stream()
+            Optional<Class<?>> configured = Stream.concat(Stream.<Class<?>>of(Surrogate.class), declared.stream())
                     .filter(type -> type.getName().equals(description.getName()))
                     .findAny();
             try {

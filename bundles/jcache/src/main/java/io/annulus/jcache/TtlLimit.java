@@ -3,9 +3,11 @@ package io.annulus.jcache;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 
 /** Keeps the TTL of a record within the greatest TTL of its keyspace, which may be set while a cache is open. Any thread. */
 final class TtlLimit {
+    static final long MOST_MILLIS = TimeUnit.DAYS.toMillis(100L * 365);
 
     /** A keyspace has a new instance of its settings after each change of its definition. */
     private record Reading(KeyspaceSettings settings, long mostMillis) {}

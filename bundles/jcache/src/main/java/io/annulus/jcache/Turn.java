@@ -96,6 +96,7 @@ final class Turn implements AutoCloseable {
         try {
             hold.filter(any -> !isBorrowed).ifPresent(Hold::close);
         } finally {
+            store.invalidateNear(name);
             leave.run();
         }
     }

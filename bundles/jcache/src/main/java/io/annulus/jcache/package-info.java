@@ -8,6 +8,7 @@
  * 0, SHA-256           of such a key that is too long
  * 1, SHA-256           of the canonical form of any other key
  * 2                    not an entry: its value is 0 if no object key has one of the first two forms, else 1
+ * 2, 'h'               not an entry: the cache's home, always in the provider's shared keyspace
  * </pre>
  *
  * <p>Its record is big endian:
@@ -20,9 +21,19 @@
  * bytes        the serialized value, which format 2 may lack
  * </pre>
  *
- * <p>The Java serialization stream of a Hibernate entity ends with an i32, a hash of the fields of the entity's class.
+ * <p>The Java serialization stream of a Hibernate entity ends with an i32, a hash of the fields of the entity's class. A stream with a
+ * class that format 9 did not allow follows the byte 1.
+ *
+ * <p>The record of a home is big endian too:
+ *
+ * <pre>
+ * u8      3 during a move, else 4
+ * i64     the keyspace's greatest TTL in milliseconds, or 0
+ * i32     its greatest value in bytes
+ * bytes   its name in UTF-8; empty, after two zeros, for the shared keyspace
+ * </pre>
  */
-@Version("0.1.0")
+@Version("0.2.0")
 package io.annulus.jcache;
 
 import org.osgi.annotation.versioning.Version;

@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.Receipt;
@@ -18,6 +19,7 @@ import java.util.Optional;
 import java.util.Properties;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.LongSupplier;
 import javax.cache.Cache;
 import javax.cache.CacheManager;
 import javax.cache.configuration.MutableConfiguration;
@@ -28,6 +30,12 @@ final class CacheRing {
     final SimulatedWorld world;
     final VirtualHost host;
     int conditionalWrites;
+
+    /** The requests of all providers, each as its method and keyspace. */
+    final List<String> requests = new ArrayList<>();
+
+    /** How long the result of each read takes to reach its caller. */
+    LongSupplier readDelayMillis = () -> 0;
 
     private final SimulatedRing nodes;
     private final Map<Integer, List<CompletableFuture<?>>> callsOfIncarnation = new HashMap<>();
@@ -72,9 +80,32 @@ final class CacheRing {
         return new AnnulusCachingProvider(keyspace(node), host).getCacheManager(null, loader, properties);
     }
 
+    /** A manager that gives new caches their own keyspaces. */
+    CacheManager separating(int node, int mostKeyspaces) {
+        return new AnnulusCachingProvider(
+                        keyspace(node), host, Optional.of(new OwnKeyspace.Allowance(annulus(node), mostKeyspaces)))
+                .getCacheManager();
+    }
+
+    /** Its calls wait in virtual time. */
+    Annulus annulus(int node) {
+        Annulus real = nodes.annulus(node + 1);
+        return (Annulus) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {Annulus.class}, (proxy, method, arguments) -> {
+                    if (method.getName().equals("keyspace")) {
+                        return real.keyspace((String) arguments[0]).map(keyspace -> waiting(node, keyspace));
+                    }
+                    Object result = method.invoke(real, arguments);
+                    return result instanceof CompletionStage<?> stage ? host.joinable(stage) : result;
+                });
+    }
+
     /** It fails all calls once the node was killed. */
     Keyspace keyspace(int node) {
-        Keyspace real = nodes.keyspace(node + 1);
+        return waiting(node, nodes.annulus(node + 1).keyspace("jcache").orElseThrow());
+    }
+
+    private Keyspace waiting(int node, Keyspace real) {
         List<CompletableFuture<?>> calls = callsOfIncarnation.computeIfAbsent(node, any -> new ArrayList<>());
         return (Keyspace) Proxy.newProxyInstance(
                 getClass().getClassLoader(), new Class<?>[] {Keyspace.class}, (proxy, method, arguments) -> {
@@ -84,14 +115,24 @@ final class CacheRing {
                     if (callsOfIncarnation.get(node) != calls) {
                         return CompletableFuture.failedFuture(killed());
                     }
+                    requests.add(method.getName() + " " + real.settings().name());
                     conditionalWrites += method.getName().equals("compareAndSet") ? 1 : 0;
                     CompletableFuture<?> call = method.getName().equals("confirmedTime")
                             ? host.joinable(real.confirmedTime().thenApply(host::withSkips))
                             : host.joinable((CompletionStage<?>) method.invoke(real, arguments));
                     calls.removeIf(CompletableFuture::isDone);
                     calls.add(call);
-                    return call;
+                    return method.getName().equals("get") ? delayed(call, readDelayMillis.getAsLong()) : call;
                 });
+    }
+
+    private CompletableFuture<?> delayed(CompletableFuture<?> call, long millis) {
+        if (millis == 0) {
+            return call;
+        }
+        CompletableFuture<Boolean> due = new CompletableFuture<>();
+        host.schedule(millis, () -> due.complete(true));
+        return host.joinable(due.thenCompose(any -> call));
     }
 
     void kill(int node) {

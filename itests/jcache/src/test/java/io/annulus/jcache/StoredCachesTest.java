@@ -117,7 +117,7 @@ class StoredCachesTest {
                 .collect(Collectors.toMap(Cache.Entry::getKey, Cache.Entry::getValue));
     }
 
-    private static CacheRing filled(CacheRing ring, String file) throws IOException {
+    static CacheRing filled(CacheRing ring, String file) throws IOException {
         for (String line : sample(file)) {
             List<byte[]> parts =
                     Stream.of(line.split("\t")).map(Base64.getDecoder()::decode).toList();

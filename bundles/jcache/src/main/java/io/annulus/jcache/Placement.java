@@ -1,0 +1,206 @@
+package io.annulus.jcache;
+
+import io.annulus.api.AnnulusException;
+import io.annulus.api.Expected;
+import io.annulus.api.Keyspace;
+import io.annulus.api.ReadResult;
+import io.annulus.api.WriteOptions;
+import io.annulus.api.admin.FeatureLevel;
+import io.annulus.spi.health.Blocking;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.BooleanSupplier;
+import javax.cache.CacheException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Makes all nodes use the same keyspace for a cache, through the record of its {@link Home} in the shared keyspace. Any thread.
+ *
+ * <p>A reading of that record is a lease: a request may begin in the home that it names for {@link #LEASE_MILLIS}. A node that cannot use the home records
+ * another, and nobody uses that until the leases have ended. The new home is empty, so a move loses entries but no removal. A cache never leaves the
+ * shared keyspace, where earlier releases and providers without an {@link OwnKeyspace} expect it.
+ */
+final class Placement {
+    private static final Logger LOG = LoggerFactory.getLogger(Placement.class);
+    private static final long LEASE_MILLIS = 1_000;
+
+    /** Allows for clocks that run at different rates. */
+    private static final long MOVE_MILLIS = LEASE_MILLIS + LEASE_MILLIS / 10;
+
+    /** A provider that only uses the shared keyspace reads again to replace a record that a truncation has removed. */
+    private static final long SHARED_ONLY_MILLIS = 60_000;
+
+    private static final long MOST_WAIT_MILLIS = 120_000;
+    private static final int MOST_ATTEMPTS = 20;
+
+    private record Reading(Moment sent, Home home, Keyspace keyspace, TtlLimit limit) {}
+
+    private final Keyspace shared;
+    private final TtlLimit sharedLimit;
+    private final Host machine;
+    private final String cacheName;
+    private final byte[] key;
+    private final Optional<OwnKeyspace> own;
+    private final BooleanSupplier hasSharedEntries;
+    private final AtomicReference<CompletableFuture<Reading>> inFlight = new AtomicReference<>();
+
+    /** Written by the caller that reads the record, and read by all callers and timers. */
+    private volatile Optional<Reading> last = Optional.empty();
+
+    Placement(
+            Keyspace shared,
+            Host machine,
+            String cacheName,
+            byte[] key,
+            Optional<OwnKeyspace> own,
+            BooleanSupplier hasSharedEntries) {
+        this.shared = shared;
+        this.sharedLimit = new TtlLimit(shared);
+        this.machine = machine;
+        this.cacheName = cacheName;
+        this.key = key;
+        this.own = own;
+        this.hasSharedEntries = hasSharedEntries;
+    }
+
+    /** Blocks until the lease covers a request that begins now. Concurrent callers share one reading, and its failure. */
+    void refresh() {
+        if (own.isEmpty() && shared.featureLevel() < FeatureLevel.THIRD) {
+            return;
+        }
+        Moment begun = Moment.now(machine);
+        long validMillis = own.isPresent() ? LEASE_MILLIS : SHARED_ONLY_MILLIS;
+        while (last.filter(reading -> begun.millisSince(reading.sent()) < validMillis)
+                .isEmpty()) {
+            CompletableFuture<Reading> mine = new CompletableFuture<>();
+            CompletableFuture<Reading> other = inFlight.compareAndExchange(null, mine);
+            if (other == null) {
+                renew(mine);
+                return;
+            }
+            if (!machine.await(other, MOST_WAIT_MILLIS)) {
+                throw unresolved("was not found within " + MOST_WAIT_MILLIS + " ms");
+            }
+            Blocking.await(other);
+        }
+    }
+
+    /** As of the last {@link #refresh}. Never blocks. */
+    Keyspace keyspace() {
+        return last.map(Reading::keyspace).orElse(shared);
+    }
+
+    TtlLimit limit() {
+        return last.map(Reading::limit).orElse(sharedLimit);
+    }
+
+    /** Removes the record of a destroyed cache, unless other nodes need it to find its keyspace. */
+    void forget() {
+        if (own.isEmpty() && last.isPresent()) {
+            Blocking.await(shared.deleteIf(key, Expected.value(Home.SHARED.encode())));
+        }
+    }
+
+    private void renew(CompletableFuture<Reading> result) {
+        try {
+            Reading reading = readOrKeep();
+            last = Optional.of(reading);
+            inFlight.set(null);
+            result.complete(reading);
+        } catch (RuntimeException | Error e) {
+            inFlight.set(null);
+            result.completeExceptionally(e);
+            throw e;
+        }
+    }
+
+    /** A cache in the shared keyspace stays there, so its entries need not depend on the owners of this record. */
+    private Reading readOrKeep() {
+        try {
+            return read();
+        } catch (AnnulusException e) {
+            if (!wasShared()) {
+                throw e;
+            }
+            LOG.debug("The home of cache '{}' was not confirmed.", cacheName, e);
+            return new Reading(Moment.now(machine), Home.SHARED, shared, sharedLimit);
+        }
+    }
+
+    private Reading read() {
+        // Listed before the record is read, so that none of them is a later home.
+        List<String> existing = own.map(OwnKeyspace::existing).orElse(List.of());
+        for (int attempt = 0; attempt < MOST_ATTEMPTS; attempt++) {
+            Moment sent = Moment.now(machine);
+            ReadResult found = Blocking.await(shared.get(key));
+            Optional<Home> stored = found.value().map(this::decode);
+            Home next = stored.map(this::successorOf).orElseGet(this::firstHome);
+            if ((stored.equals(Optional.of(next)) || replace(found, next)) && next.isSettled()) {
+                return enter(next, sent, existing);
+            }
+        }
+        throw unresolved("changed " + MOST_ATTEMPTS + " times in a row");
+    }
+
+    private Home firstHome() {
+        return own.filter(it -> !wasShared() && it.isPossible() && !hasSharedEntries.getAsBoolean())
+                .map(OwnKeyspace::newHome)
+                .orElse(Home.SHARED);
+    }
+
+    private Home successorOf(Home home) {
+        if (!home.isSettled()) {
+            machine.await(new CompletableFuture<>(), MOVE_MILLIS);
+            return home.settled();
+        }
+        if (home.isShared()) {
+            return home;
+        }
+        Optional<Home> other = own.isPresent() ? own.get().largerThan(home) : Optional.of(Home.SHARED);
+        other.ifPresent(any -> LOG.warn(
+                "Cache '{}' leaves keyspace '{}' and starts empty, because this node {}.",
+                cacheName,
+                home.keyspace(),
+                own.isPresent() ? "needs a longer TTL or larger values" : "uses only the shared keyspace"));
+        return other.map(Home::moving).orElse(home);
+    }
+
+    /** The TTL overrides a default TTL of the keyspace. */
+    private boolean replace(ReadResult found, Home next) {
+        WriteOptions options =
+                WriteOptions.defaults().withTtlMillis(next.isShared() ? 0 : sharedLimit.limited(TtlLimit.MOST_MILLIS));
+        return Blocking.await(shared.compareAndSet(key, Expected.unchanged(found), Optional.of(next.encode()), options))
+                .applied();
+    }
+
+    private Reading enter(Home home, Moment sent, List<String> existing) {
+        Keyspace keyspace = home.isShared() ? shared : own.orElseThrow().open(home);
+        if (own.isPresent()
+                && last.filter(reading -> reading.home().equals(home)).isEmpty()) {
+            existing.stream().filter(name -> !name.equals(home.keyspace())).forEach(own.get()::dropLater);
+            if (!home.isShared()) {
+                own.get().warnOfOtherSettings(home, keyspace);
+            }
+        }
+        return new Reading(sent, home, keyspace, keyspace == keyspace() ? limit() : new TtlLimit(keyspace));
+    }
+
+    private boolean wasShared() {
+        return last.filter(reading -> reading.home().isShared()).isPresent();
+    }
+
+    private Home decode(byte[] bytes) {
+        return Home.decode(bytes)
+                .orElseThrow(() -> new CacheException("Keyspace '"
+                        + shared.settings().name() + "' has an unknown record in place of the home of cache '"
+                        + cacheName + "'. Truncate the keyspace, or rename the cache."));
+    }
+
+    private CacheException unresolved(String why) {
+        return new CacheException(
+                "The keyspace of cache '" + cacheName + "' " + why + ". The operation was not applied; retry.");
+    }
+}

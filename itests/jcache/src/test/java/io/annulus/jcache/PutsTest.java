@@ -1,0 +1,62 @@
+package io.annulus.jcache;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import javax.cache.Cache;
+import javax.cache.configuration.MutableConfiguration;
+import javax.cache.expiry.CreatedExpiryPolicy;
+import org.junit.jupiter.api.Test;
+
+class PutsTest {
+    private final CacheRing ring = new CacheRing(1);
+
+    @Test
+    void aPutIsOneRequest() {
+        Cache<Object, Object> cache = ring.cache(0, PlacementTest.expiring(60_000));
+        cache.get("k");
+        ring.requests.clear();
+
+        cache.put("k", 1);
+        cache.put("k", 2);
+
+        assertEquals(List.of("update jcache", "update jcache"), ring.requests);
+        assertEquals(2, ring.cache(1).get("k"));
+    }
+
+    @Test
+    void aPutWaitsForTheHolderOnAnotherNode() {
+        CompletableFuture<Void> holder = ring.host.start(() -> ring.cache(1).invoke("k", (entry, none) -> {
+            ring.host.pass(1_000);
+            entry.setValue("processed");
+            return null;
+        }));
+        ring.host.pass(500);
+
+        ring.cache(0).put("k", "put");
+
+        holder.join();
+        assertEquals("put", ring.cache(2).get("k"));
+    }
+
+    @Test
+    void anUpdateKeepsTheExpiryOfTheCreation() {
+        Cache<Object, Object> cache = ring.cache(
+                0,
+                new MutableConfiguration<>()
+                        .setExpiryPolicyFactory(CreatedExpiryPolicy.factoryOf(javax.cache.expiry.Duration.ONE_MINUTE)));
+        cache.put("brief", 1);
+        ring.cache(1).put("eternal", 1);
+        ring.host.skip(40_000);
+
+        cache.putAll(Map.of("brief", 2, "eternal", 2));
+
+        ring.host.skip(30_000);
+        assertNull(cache.get("brief"));
+        ring.host.pass(130_000);
+        assertEquals(2, cache.get("eternal"));
+    }
+}
