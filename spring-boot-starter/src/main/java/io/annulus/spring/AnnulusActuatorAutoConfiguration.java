@@ -12,10 +12,12 @@ import org.springframework.boot.availability.ApplicationAvailabilityBean;
 import org.springframework.boot.health.autoconfigure.contributor.ConditionalOnEnabledHealthIndicator;
 import org.springframework.boot.health.contributor.HealthIndicator;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 
 /** Offers the health indicator and the meters of a real node, if the application has Spring Boot's health support or Micrometer. */
 @AutoConfiguration(after = AnnulusAutoConfiguration.class, before = ApplicationAvailabilityAutoConfiguration.class)
+@Conditional(StarterEnabled.class)
 @ConditionalOnBean(AnnulusNode.class)
 public final class AnnulusActuatorAutoConfiguration {
     AnnulusActuatorAutoConfiguration() {}
@@ -43,7 +45,7 @@ public final class AnnulusActuatorAutoConfiguration {
     static final class Meters {
         @Bean
         MeterBinder annulusMeters(AnnulusNode node) {
-            return new NodeMeters(node.annulus(), node.annulus().keyspaces());
+            return new NodeMeters(node.annulus(), node.monitor());
         }
     }
 }

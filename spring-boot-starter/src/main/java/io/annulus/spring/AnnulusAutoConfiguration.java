@@ -8,21 +8,24 @@ import io.annulus.api.type.MergeFunction;
 import io.annulus.embedded.AnnulusConfig;
 import io.annulus.embedded.AnnulusConfigBuilder;
 import io.annulus.embedded.AnnulusNode;
-import io.annulus.jcache.AnnulusCachingProvider;
-import java.util.ArrayList;
-import java.util.List;
+import io.micrometer.core.instrument.MeterRegistry;
+import io.micrometer.core.instrument.binder.MeterBinder;
 import java.util.UUID;
 import org.springframework.beans.factory.BeanFactoryInitializer;
 import org.springframework.beans.factory.ListableBeanFactory;
 import org.springframework.beans.factory.ObjectProvider;
+import org.springframework.beans.factory.SmartInitializingSingleton;
 import org.springframework.beans.factory.config.ConfigurableListableBeanFactory;
 import org.springframework.boot.autoconfigure.AutoConfiguration;
-import org.springframework.boot.autoconfigure.AutoConfigurationPackages;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnClass;
-import org.springframework.boot.autoconfigure.condition.ConditionalOnExpression;
 import org.springframework.boot.autoconfigure.condition.ConditionalOnMissingBean;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizer;
+import org.springframework.boot.cache.autoconfigure.CacheManagerCustomizers;
+import org.springframework.boot.cache.metrics.CacheMeterBinderProvider;
 import org.springframework.cache.CacheManager;
+import org.springframework.context.ApplicationContext;
 import org.springframework.context.annotation.Bean;
+import org.springframework.context.annotation.Conditional;
 import org.springframework.context.annotation.Configuration;
 import org.springframework.context.annotation.Import;
 import org.springframework.context.annotation.Lazy;
@@ -30,7 +33,14 @@ import org.springframework.core.env.Environment;
 import org.springframework.integration.support.locks.LockRegistry;
 
 /** Offers keyspaces, maps, locks, a leader and caches. Each bean method yields to a bean of the same type in the application. */
-@AutoConfiguration(beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration")
+@AutoConfiguration(
+        beforeName = "org.springframework.boot.cache.autoconfigure.CacheAutoConfiguration",
+        afterName = {
+            "org.springframework.boot.data.couchbase.autoconfigure.DataCouchbaseAutoConfiguration",
+            "org.springframework.boot.data.redis.autoconfigure.DataRedisAutoConfiguration",
+            "org.springframework.boot.hazelcast.autoconfigure.HazelcastAutoConfiguration"
+        })
+@Conditional(StarterEnabled.class)
 @Import(StoreBeans.class)
 public final class AnnulusAutoConfiguration {
     AnnulusAutoConfiguration() {}
@@ -108,17 +118,49 @@ public final class AnnulusAutoConfiguration {
 
     @Bean
     @ConditionalOnMissingBean(value = CacheManager.class, name = "cacheResolver")
-    @ConditionalOnExpression("'${spring.cache.type:}' == ''")
-    SharedCaches cacheManager(Keyspaces keyspaces, ConfigurableListableBeanFactory beans, Environment environment) {
-        List<String> allowed = new ArrayList<>(List.of(environment.getProperty(AnnulusCachingProvider.ALLOW, "")));
-        if (AutoConfigurationPackages.has(beans)) {
-            AutoConfigurationPackages.get(beans).forEach(name -> allowed.add(name + ".**"));
+    @Conditional(CacheChoice.OfStarter.class)
+    SharedCaches cacheManager(
+            Keyspaces keyspaces,
+            ConfigurableListableBeanFactory beans,
+            Environment environment,
+            ObjectProvider<CacheManagerCustomizer<?>> customizers) {
+        return new CacheManagerCustomizers(customizers.orderedStream().toList())
+                .customize(SharedCaches.of(keyspaces.get(Keyspaces.CACHES), beans, environment));
+    }
+
+    @Bean
+    SmartInitializingSingleton annulusFallThrough(ConfigurableListableBeanFactory beans) {
+        return () -> beans.getBeanProvider(SharedCaches.class).stream()
+                .filter(caches -> caches.settings().common().cacheFallThrough())
+                .forEach(caches -> FallThroughResolver.install(beans, caches));
+    }
+
+    @Bean
+    UnusedProperties annulusUnusedProperties(ConfigurableListableBeanFactory beans, Environment environment) {
+        return new UnusedProperties(beans, environment);
+    }
+
+    @Bean
+    TestContexts annulusTestContexts(ApplicationContext context, AnnulusConfig config) {
+        return new TestContexts(context, config.node().dataDirectory());
+    }
+
+    @Configuration(proxyBeanMethods = false)
+    @ConditionalOnClass(MeterBinder.class)
+    static final class Meters {
+        /** Spring Boot binds only the caches that exist at the start. */
+        @Bean
+        SmartInitializingSingleton annulusCacheMeters(
+                ObjectProvider<SharedCaches> caches, ObjectProvider<MeterRegistry> registries) {
+            return () -> caches.ifAvailable(manager ->
+                    registries.ifUnique(registry -> manager.observe(cache -> new CacheMeters(cache).bindTo(registry))));
         }
-        return new SharedCaches(
-                keyspaces.get(Keyspaces.CACHES),
-                beans.getBeanClassLoader(),
-                String.join(";", allowed),
-                StarterProperties.of(environment));
+
+        /** Keeps Spring Boot from binding the same names to the JMX statistics of JCache, which are off. */
+        @Bean
+        CacheMeterBinderProvider<SharedCache> annulusCacheMeterBinderProvider() {
+            return (cache, tags) -> registry -> {};
+        }
     }
 
     @Configuration(proxyBeanMethods = false)

@@ -5,17 +5,38 @@ import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.NodeStatus;
 import io.annulus.api.Operation;
 import io.annulus.api.OperationFigures;
+import io.annulus.embedded.NodeMonitor;
 import io.micrometer.core.instrument.MeterRegistry;
 import io.micrometer.core.instrument.Tags;
 import io.micrometer.core.instrument.binder.MeterBinder;
-import java.util.List;
+import java.util.HashSet;
 import java.util.Locale;
+import java.util.Set;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToDoubleFunction;
 import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
+import org.springframework.scheduling.support.TaskUtils;
 
-/** The node's state, and the operations of the keyspaces that it has at the start. */
-record NodeMeters(Annulus annulus, List<KeyspaceSettings> keyspaces) implements MeterBinder {
+/** A summary of the node's state and operations, and its own metrics. A timer adds the meters of later keyspaces and series. Any thread. */
+final class NodeMeters implements MeterBinder, AutoCloseable {
+    private static final int UPDATE_SECONDS = 5;
+
+    private final Annulus annulus;
+    private final NodeMonitor monitor;
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor(task -> {
+        Thread thread = new Thread(task, "kv-spring-meters");
+        thread.setDaemon(true);
+        return thread;
+    });
+
+    NodeMeters(Annulus annulus, NodeMonitor monitor) {
+        this.annulus = annulus;
+        this.monitor = monitor;
+    }
+
     @Override
     public void bindTo(MeterRegistry registry) {
         gauge(registry, "annulus.serving", status -> status.serving() ? 1 : 0);
@@ -27,9 +48,29 @@ record NodeMeters(Annulus annulus, List<KeyspaceSettings> keyspaces) implements 
         registry.more().counter("annulus.operations.refused", Tags.empty(), annulus, node -> node.status()
                 .load()
                 .refused());
-        for (KeyspaceSettings keyspace : keyspaces) {
-            for (Operation operation : Operation.values()) {
-                bindOperation(registry, keyspace.name(), operation);
+        SeriesMeters series = new SeriesMeters(monitor, registry);
+        Set<String> bound = new HashSet<>();
+        Runnable update = () -> {
+            bindNewKeyspaces(registry, bound);
+            series.update();
+        };
+        update.run();
+        timer.scheduleWithFixedDelay(
+                TaskUtils.decorateTaskWithErrorHandler(update, TaskUtils.LOG_AND_SUPPRESS_ERROR_HANDLER, true),
+                UPDATE_SECONDS,
+                UPDATE_SECONDS,
+                TimeUnit.SECONDS);
+    }
+
+    @Override
+    public void close() {
+        timer.shutdown();
+    }
+
+    private void bindNewKeyspaces(MeterRegistry registry, Set<String> bound) {
+        for (KeyspaceSettings keyspace : annulus.keyspaces()) {
+            if (bound.add(keyspace.name())) {
+                Stream.of(Operation.values()).forEach(operation -> bindOperation(registry, keyspace.name(), operation));
             }
         }
     }

@@ -2,19 +2,18 @@ package io.annulus.spring;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.embedded.AnnulusConfig;
-import io.annulus.jcache.AnnulusCachingProvider;
+import java.io.UncheckedIOException;
+import java.net.DatagramSocket;
+import java.net.SocketException;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
-import org.springframework.boot.context.properties.bind.Bindable;
-import org.springframework.boot.context.properties.bind.Binder;
-import org.springframework.boot.context.properties.bind.PropertySourcesPlaceholdersResolver;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySource;
 import org.springframework.boot.context.properties.source.ConfigurationPropertySources;
 import org.springframework.boot.context.properties.source.UnboundElementsSourceFilter;
@@ -29,38 +28,100 @@ final class NodeProperties {
     private static final Pattern SETTING =
             Pattern.compile("(" + FILES + "|(?:keyspace|client)\\.[^.]+)\\.(.+?)(?:\\.\\d+)?");
 
+    /** The properties under {@code annulus} that other classes read. */
+    private static final Pattern OF_STARTER = Pattern.compile("enabled|spring\\..*|jcache\\.allow(\\.\\d+)?");
+
+    /** The settings that tie a node to a deployment. */
+    private static final Pattern OF_DEPLOYMENT = Pattern.compile(
+            "annulus\\.(node/(seeds|host|port|weight)|ring/disposablemembers|transport/(bindaddress|keyfile)|(backup|regions)/.*)");
+
+    private static final String IN_MEMORY = "annulus.node/inmemory";
+    private static final String PORT = "annulus.node/port";
+    private static final List<String> OF_REAL_NODE =
+            List.of(PORT, "annulus.node/seeds", "annulus.node/datadirectory", "annulus.backup/path");
+
     private NodeProperties() {}
 
     /** @throws IllegalArgumentException naming the property, if one is unknown or invalid */
     static AnnulusConfig read(Environment environment) {
-        Map<String, String> settings = new TreeMap<>();
-        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
-            settingsOf(source, environment).forEach(settings::putIfAbsent);
+        Map<String, String> settings = settingsOf(environment, source -> true);
+        if (TestContexts.isStartingOne() && isTestInMemory(settings, environment)) {
+            LOG.info(
+                    "This test context gets an empty node in memory. Set annulus.node.in-memory=false for the configured node.");
+            settings.keySet().removeIf(OF_DEPLOYMENT.asMatchPredicate());
+            settings.put(IN_MEMORY, "true");
         }
+        settings.computeIfPresent(PORT, (key, port) -> port.strip().equals("0") ? freePort() : port);
+        AnnulusConfig config = configOf(settings);
+        if (!settings.containsKey(IN_MEMORY)
+                && config.node().seeds().isEmpty()
+                && TestContexts.isHeldByPausedOne(config.node().dataDirectory())) {
+            LOG.warn(
+                    "A paused context of this JVM uses {}, so this one gets an empty node in memory.",
+                    config.node().dataDirectory());
+            return config.with(IN_MEMORY, "true");
+        }
+        return config;
+    }
+
+    /** Needs no address, so it also works during a build. */
+    static List<KeyspaceSettings> keyspaces(Environment environment) {
+        Map<String, String> settings = settingsOf(environment, source -> true);
+        settings.keySet().removeIf(key -> !key.startsWith("annulus.keyspace-"));
+        return configOf(settings).keyspaces();
+    }
+
+    /** A test that itself names a port, seeds or a directory wants a real node. */
+    private static boolean isTestInMemory(Map<String, String> settings, Environment environment) {
+        if (settings.containsKey(IN_MEMORY)) {
+            return Boolean.parseBoolean(settings.get(IN_MEMORY).strip());
+        }
+        Map<String, String> own = settingsOf(environment, TestContexts::isOfTheTest);
+        own.remove(PORT, "0");
+        return OF_REAL_NODE.stream().allMatch(key -> own.getOrDefault(key, "").isBlank());
+    }
+
+    private static String freePort() {
+        try (DatagramSocket probe = new DatagramSocket(0)) {
+            return Integer.toString(probe.getLocalPort());
+        } catch (SocketException e) {
+            throw new UncheckedIOException("No free UDP port was found for annulus.node.port = 0. Set a port.", e);
+        }
+    }
+
+    private static AnnulusConfig configOf(Map<String, String> settings) {
         for (String keyspace : List.of(Keyspaces.SPRING, Keyspaces.CACHES)) {
             settings.putIfAbsent("annulus.keyspace-" + keyspace + "/mode", KeyspaceSettings.LINEARIZABLE);
         }
         return apply(AnnulusConfig.in(Path.of("annulus-data")), settings);
     }
 
+    private static Map<String, String> settingsOf(
+            Environment environment, Predicate<ConfigurationPropertySource> counts) {
+        Map<String, String> settings = new TreeMap<>();
+        for (ConfigurationPropertySource source : ConfigurationPropertySources.get(environment)) {
+            if (counts.test(source)) {
+                settingsOf(source, environment).forEach(settings::putIfAbsent);
+            }
+        }
+        return settings;
+    }
+
     /** Each source is read by itself, so that a list or another spelling in one overrides the whole value in another. */
     private static Map<String, String> settingsOf(ConfigurationPropertySource source, Environment environment) {
         Map<String, String> settings = new TreeMap<>();
-        new Binder(List.of(source), new PropertySourcesPlaceholdersResolver(environment))
-                .bind("annulus", Bindable.mapOf(String.class, String.class))
-                .orElse(Map.of())
-                .forEach((name, value) -> {
-                    Matcher setting = SETTING.matcher(name);
-                    if (setting.matches()) {
-                        String key = setting.group(2).toLowerCase(Locale.ROOT).replaceAll("[._-]", "");
-                        settings.merge(
-                                "annulus." + setting.group(1).replace('.', '-') + "/" + key,
-                                value,
-                                (list, next) -> list + "," + next);
-                    } else if (!name.startsWith("spring.") && !AnnulusCachingProvider.ALLOW.equals("annulus." + name)) {
-                        refuse(name, source);
-                    }
-                });
+        Spellings.under("annulus", source, environment).forEach((name, value) -> {
+            Matcher setting = SETTING.matcher(name);
+            if (setting.matches()) {
+                String key = Spellings.plain(setting.group(2));
+                settings.merge(
+                        "annulus." + setting.group(1).replace('.', '-') + "/" + key,
+                        value,
+                        (list, next) -> list + "," + next);
+            } else if (!OF_STARTER.matcher(name).matches()) {
+                refuse(name, source);
+            }
+        });
         return settings;
     }
 

@@ -8,8 +8,6 @@ import io.annulus.api.map.Siblings;
 import io.annulus.api.map.TypedMap;
 import java.util.Map;
 import java.util.UUID;
-import java.util.function.Supplier;
-import org.springframework.beans.factory.BeanFactory;
 import org.springframework.beans.factory.support.BeanDefinitionRegistry;
 import org.springframework.beans.factory.support.RootBeanDefinition;
 import org.springframework.context.annotation.ImportBeanDefinitionRegistrar;
@@ -36,21 +34,19 @@ final class StoreBeans implements ImportBeanDefinitionRegistrar {
             Codecs.UUID);
 
     private final Environment environment;
-    private final BeanFactory beans;
     private final ClassLoader loader;
 
-    StoreBeans(Environment environment, BeanFactory beans, ClassLoader loader) {
+    StoreBeans(Environment environment, ClassLoader loader) {
         this.environment = environment;
-        this.beans = beans;
         this.loader = loader;
     }
 
     @Override
     public void registerBeanDefinitions(AnnotationMetadata importing, BeanDefinitionRegistry registry) {
-        for (KeyspaceSettings settings : NodeProperties.read(environment).keyspaces()) {
+        for (KeyspaceSettings settings : NodeProperties.keyspaces(environment)) {
             registry.registerBeanDefinition(
                     settings.name() + "Keyspace",
-                    definition(ResolvableType.forClass(Keyspace.class), () -> keyspace(settings.name())));
+                    definition(ResolvableType.forClass(Keyspace.class), "keyspace", settings.name()));
         }
         StarterProperties.of(environment).maps().forEach((name, map) -> {
             Class<?> keys = type(map.keyType());
@@ -59,23 +55,35 @@ final class StoreBeans implements ImportBeanDefinitionRegistrar {
                     name,
                     definition(
                             ResolvableType.forClassWithGenerics(TypedMap.class, keys, values),
-                            () -> TypedMap.named(
-                                    keyspace(map.keyspace()), name, codec(keys), codec(values), Siblings.error())));
+                            "map",
+                            map.keyspace(),
+                            name,
+                            keys.getName(),
+                            values.getName()));
         });
     }
 
-    private Keyspace keyspace(String name) {
-        return beans.getBean(Keyspaces.class).get(name);
+    static Keyspace keyspace(String name, Keyspaces keyspaces) {
+        return keyspaces.get(name);
+    }
+
+    static TypedMap<?, ?> map(String keyspace, String name, Class<?> keys, Class<?> values, Keyspaces keyspaces) {
+        return TypedMap.named(keyspaces.get(keyspace), name, codec(keys), codec(values), Siblings.error());
     }
 
     private Class<?> type(String name) {
         return ClassUtils.resolvePrimitiveIfNecessary(ClassUtils.resolveClassName(name, loader));
     }
 
-    private static RootBeanDefinition definition(ResolvableType type, Supplier<?> instance) {
-        RootBeanDefinition definition = new RootBeanDefinition(type.toClass());
+    /** AOT processing can generate the call of a factory method, but not of a supplier. */
+    private static RootBeanDefinition definition(ResolvableType type, String factoryMethod, String... arguments) {
+        RootBeanDefinition definition = new RootBeanDefinition(StoreBeans.class);
         definition.setTargetType(type);
-        definition.setInstanceSupplier(instance);
+        definition.setUniqueFactoryMethodName(factoryMethod);
+        definition.setAutowireMode(RootBeanDefinition.AUTOWIRE_CONSTRUCTOR);
+        for (int i = 0; i < arguments.length; i++) {
+            definition.getConstructorArgumentValues().addIndexedArgumentValue(i, arguments[i]);
+        }
         return definition;
     }
 

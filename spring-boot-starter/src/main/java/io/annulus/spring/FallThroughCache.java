@@ -1,0 +1,132 @@
+package io.annulus.spring;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.LongAdder;
+import java.util.function.Supplier;
+import javax.cache.CacheException;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+import org.springframework.cache.Cache;
+import org.springframework.cache.support.NoOpCache;
+import org.springframework.util.function.SingletonSupplier;
+
+/** A cache as {@code @Cacheable} sees it if failures fall through: a failed read is a miss, and a failed fill is only logged. Thread-safe. */
+final class FallThroughCache implements Cache {
+    private static final Logger LOG = LoggerFactory.getLogger(FallThroughCache.class);
+    private static final long WARN_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    final LongAdder failures = new LongAdder();
+
+    private final SharedCache cache;
+
+    /** Guarded by this. */
+    private long warnedNanos = System.nanoTime() - WARN_NANOS;
+
+    FallThroughCache(SharedCache cache) {
+        this.cache = cache;
+    }
+
+    SharedCache strict() {
+        return cache;
+    }
+
+    @Override
+    public String getName() {
+        return cache.getName();
+    }
+
+    @Override
+    public Object getNativeCache() {
+        return cache.getNativeCache();
+    }
+
+    @Override
+    public ValueWrapper get(Object key) {
+        return attempt(() -> cache.get(key), () -> null);
+    }
+
+    @Override
+    public <T> T get(Object key, Class<T> type) {
+        return attempt(() -> cache.get(key, type), () -> null);
+    }
+
+    /** The method does not run again if only the fill has failed. */
+    @Override
+    public <T> T get(Object key, Callable<T> loader) {
+        List<T> loaded = new ArrayList<>();
+        Callable<T> remembering = () -> {
+            loaded.add(0, loader.call());
+            return loaded.get(0);
+        };
+        return attempt(
+                () -> cache.get(key, remembering),
+                () -> loaded.isEmpty() ? new NoOpCache(getName()).get(key, loader) : loaded.get(0));
+    }
+
+    @Override
+    public CompletableFuture<ValueWrapper> retrieve(Object key) {
+        return recover(cache.retrieve(key), () -> CompletableFuture.completedFuture(null));
+    }
+
+    @Override
+    public <T> CompletableFuture<T> retrieve(Object key, Supplier<CompletableFuture<T>> loader) {
+        Supplier<CompletableFuture<T>> once = SingletonSupplier.of(
+                () -> CompletableFuture.completedFuture(loader).thenCompose(Supplier::get));
+        return recover(cache.retrieve(key, once), once);
+    }
+
+    @Override
+    public void put(Object key, Object value) {
+        try {
+            cache.put(key, value);
+        } catch (CacheException e) {
+            report(e);
+        }
+    }
+
+    @Override
+    public void evict(Object key) {
+        cache.evict(key);
+    }
+
+    @Override
+    public void clear() {
+        cache.clear();
+    }
+
+    private <T> T attempt(Supplier<T> call, Supplier<T> otherwise) {
+        try {
+            return call.get();
+        } catch (CacheException e) {
+            report(e);
+            return otherwise.get();
+        }
+    }
+
+    private <T> CompletableFuture<T> recover(CompletableFuture<T> call, Supplier<CompletableFuture<T>> otherwise) {
+        return call.exceptionallyCompose(failure -> {
+            if ((failure instanceof CompletionException ? failure.getCause() : failure) instanceof CacheException e) {
+                report(e);
+                return otherwise.get();
+            }
+            return call;
+        });
+    }
+
+    private synchronized void report(CacheException failure) {
+        failures.increment();
+        if (System.nanoTime() - warnedNanos >= WARN_NANOS) {
+            warnedNanos = System.nanoTime();
+            LOG.warn(
+                    "Cache '{}' failed, so the method's result is used uncached ({} failures so far). {}",
+                    getName(),
+                    failures,
+                    failure.getMessage());
+        }
+    }
+}
