@@ -241,10 +241,10 @@ class RestoredContentsTest {
     private Keyspace blocking(Keyspace real) {
         return (Keyspace) Proxy.newProxyInstance(
                 Keyspace.class.getClassLoader(), new Class<?>[] {Keyspace.class}, (self, method, arguments) -> {
-                    Object result = method.isDefault()
-                                    && method.getReturnType().getPackage().equals(MapView.class.getPackage())
-                            ? InvocationHandler.invokeDefault(self, method, arguments)
-                            : method.invoke(real, arguments);
+                    Object result =
+                            method.isDefault() && method.getReturnType().getPackage() == MapView.class.getPackage()
+                                    ? InvocationHandler.invokeDefault(self, method, arguments)
+                                    : method.invoke(real, arguments);
                     if (result instanceof CompletionStage<?> stage) {
                         return CompletableFuture.completedFuture(ring.await(stage));
                     }
