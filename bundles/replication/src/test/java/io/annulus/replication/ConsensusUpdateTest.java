@@ -232,8 +232,8 @@ class ConsensusUpdateTest extends ConsensusFixture {
     private KeyCommand append(String suffix, int millis) {
         KeyFunction function = new KeyFunction() {
             @Override
-            public void call(Optional<byte[]> current, Consumer<KeyFunction.Result> returned) {
-                String input = current.map(Cluster::text).orElse("");
+            public void call(Input current, Consumer<KeyFunction.Result> returned) {
+                String input = current.value().map(Cluster::text).orElse("");
                 inputs.add(input);
                 KeyFunction.Result result = suffix.isEmpty()
                         ? KeyFunction.Result.FAILED

@@ -19,7 +19,7 @@ final class Batch {
     private static final int MOST_COMMANDS = 256;
 
     /** An update whose function must be called. */
-    record Call(PendingFunction update, Optional<byte[]> input) {}
+    record Call(PendingFunction update, KeyFunction.Input input) {}
 
     private final List<PendingFunction> updates = new ArrayList<>();
     private final List<PendingCommand> commands = new ArrayList<>();
@@ -94,11 +94,14 @@ final class Batch {
             if (update.isEnded() || writers.size() == mostWriters) {
                 continue;
             }
-            Optional<KeyFunction.Result> own = update.lookUp(stored, ballots.proposer())
-                    ? Optional.empty()
-                    : update.resultFor(stored, result.value());
+            KeyFunction.Input input = new KeyFunction.Input(
+                    result.value(),
+                    result.value().isPresent() ? result.expiryMillis() : 0,
+                    writers.isEmpty() ? stored.version() : 0);
+            Optional<KeyFunction.Result> own =
+                    update.lookUp(stored, ballots.proposer()) ? Optional.empty() : update.resultFor(stored, input);
             if (own.isEmpty() && !update.isProposed()) {
-                return Optional.of(new Call(update, result.value()));
+                return Optional.of(new Call(update, input));
             }
             included.add(update);
             if (own.filter(KeyFunction.Result::writes).isPresent()) {

@@ -6,6 +6,7 @@ import io.annulus.api.Receipt;
 import io.annulus.api.UnavailableException;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.replication.lease.Claims;
 import io.annulus.spi.consensus.KeyValue;
@@ -47,12 +48,17 @@ abstract sealed class Pending permits PendingCommand, PendingFunction {
         return isEnded;
     }
 
+    /** When the value that it would write now expires. */
+    Lifetime lifetime() {
+        return command.lifetime();
+    }
+
     /** The key with this command's value and expiry, but its old version. A value whose expiry has passed is a delete. */
     KeyValue changed(KeyValue before, Optional<byte[]> value) {
         long nowMillis = node.time().millis();
         OptionalLong current =
                 before.value().isPresent() ? OptionalLong.of(before.expiryMillis()) : OptionalLong.empty();
-        long expiryMillis = value.isEmpty() ? 0 : command.lifetime().expiryMillis(current, () -> nowMillis);
+        long expiryMillis = value.isEmpty() ? 0 : lifetime().expiryMillis(current, () -> nowMillis);
         return new KeyValue(value, before.version(), before.timestamp(), expiryMillis, before.recent()).at(nowMillis);
     }
 

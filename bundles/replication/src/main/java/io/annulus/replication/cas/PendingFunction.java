@@ -3,6 +3,7 @@ package io.annulus.replication.cas;
 import io.annulus.api.OverloadedException;
 import io.annulus.api.Receipt;
 import io.annulus.api.runtime.Completion;
+import io.annulus.replication.context.Lifetime;
 import io.annulus.replication.context.NodeContext;
 import io.annulus.spi.consensus.KeyValue;
 import io.annulus.spi.consensus.RecentWrites;
@@ -18,7 +19,7 @@ import java.util.concurrent.TimeUnit;
  * always that of the last call. Owned by the event loop.
  */
 final class PendingFunction extends Pending {
-    private record Call(long storedVersion, Optional<byte[]> input, KeyFunction.Result result) {}
+    private record Call(long storedVersion, KeyFunction.Input input, KeyFunction.Result result) {}
 
     /** Its version in each proposal that may still be decided, by the timestamp under which the key lists that proposal. */
     private final SortedMap<Long, Long> proposals = new TreeMap<>();
@@ -52,7 +53,7 @@ final class PendingFunction extends Pending {
         return !isCalling && (last.isPresent() || leftMillis >= Math.min(expectedMillis, deadline.timeoutMillis() / 2));
     }
 
-    void call(KeyValue stored, Optional<byte[]> input, Runnable returned) {
+    void call(KeyValue stored, KeyFunction.Input input, Runnable returned) {
         long startNanos = node.now();
         isCalling = true;
         command.function().orElseThrow().call(input, result -> {
@@ -64,11 +65,21 @@ final class PendingFunction extends Pending {
     }
 
     /** The result of the last call, if that had this input and the key has not changed. */
-    Optional<KeyFunction.Result> resultFor(KeyValue stored, Optional<byte[]> input) {
-        return last.filter(call -> !isCalling
-                        && call.storedVersion() == stored.version()
-                        && Arrays.equals(call.input().orElse(null), input.orElse(null)))
+    Optional<KeyFunction.Result> resultFor(KeyValue stored, KeyFunction.Input input) {
+        return last.filter(call ->
+                        !isCalling && call.storedVersion() == stored.version() && looksSame(call.input(), input))
                 .map(Call::result);
+    }
+
+    private boolean looksSame(KeyFunction.Input one, KeyFunction.Input other) {
+        return Arrays.equals(one.value().orElse(null), other.value().orElse(null))
+                && (!command.function().orElseThrow().isTimed()
+                        || one.expiryMillis() == other.expiryMillis() && one.version() == other.version());
+    }
+
+    @Override
+    Lifetime lifetime() {
+        return last.flatMap(call -> call.result().lifetime()).orElse(command.lifetime());
     }
 
     /** Looks for its earlier proposals in the key, and returns whether one was or may have been applied. */

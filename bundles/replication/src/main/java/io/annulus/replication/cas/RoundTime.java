@@ -56,7 +56,7 @@ record RoundTime(NodeContext node, KeyspaceState keyspace, byte[] key) {
             if (!command.isOfLease()
                     && !pending.isProposed()
                     && (command.value().isPresent() || command.function().isPresent())) {
-                maxTtl.refusal(keyspace.name(), command.lifetime(), nowMillis).ifPresent(pending::fail);
+                maxTtl.refusal(keyspace.name(), pending.lifetime(), nowMillis).ifPresent(pending::fail);
             }
         }
         return !waiting.stream().allMatch(Pending::isEnded);

@@ -153,10 +153,12 @@ public record ConsensusKeys(NodeContext node, StoredKeys stored, WriteIds writeI
             caller.checks().checkSize(value, write);
             access.checkSize((long) key.length + value.length);
         };
-        UpdateFunction function = new UpdateFunction(merge, checkSize, access, node.loop(), decided);
+        UpdateFunction function = new UpdateFunction(merge, checkSize, caller, caller.lifetime(write), decided);
         StoreStage<WriteResult> stage = decided.mapped(outcome -> {
             Optional<byte[]> value = function.value();
-            return writeResult(outcome.applied().orElseThrow(), value, outcome.receipt());
+            return outcome.applied().isPresent()
+                    ? writeResult(outcome.applied().getAsLong(), value, outcome.receipt())
+                    : writeResult(outcome.seen().version(), outcome.seen().value(), outcome.receipt());
         });
         decide(
                 caller,

@@ -116,8 +116,8 @@ final class SharedKeyCommand {
         }
 
         @Override
-        public void call(Optional<byte[]> current, Consumer<KeyFunction.Result> returned) {
-            if (isLease(current)) {
+        public void call(Input current, Consumer<KeyFunction.Result> returned) {
+            if (isLease(current.value())) {
                 keys.node().loop().execute(() -> returned.accept(KeyFunction.Result.FAILED));
                 return;
             }
@@ -125,6 +125,11 @@ final class SharedKeyCommand {
                 isResultRefused = isLease(result.value());
                 returned.accept(isResultRefused ? KeyFunction.Result.FAILED : result);
             });
+        }
+
+        @Override
+        public boolean isTimed() {
+            return function.isTimed();
         }
 
         @Override

@@ -1,12 +1,18 @@
 package io.annulus.replication.keys;
 
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.annulus.api.Expiry;
 import io.annulus.api.Merge;
-import io.annulus.api.runtime.EventLoop;
 import io.annulus.replication.cas.KeyFunction;
 import io.annulus.replication.client.Access;
+import io.annulus.replication.context.Lifetime;
+import io.annulus.replication.operation.Caller;
+import io.annulus.spi.consensus.TimedMerge;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Future;
 import java.util.function.Consumer;
 
@@ -14,51 +20,80 @@ import java.util.function.Consumer;
 final class UpdateFunction implements KeyFunction {
     private final Merge merge;
     private final Consumer<byte[]> checkSize;
+    private final Caller caller;
     private final Access access;
-    private final EventLoop loop;
+    private final Lifetime lifetime;
     private final Future<?> update;
 
     private Result last = Result.FAILED;
-    private Throwable failure;
+    private Optional<Throwable> failure = Optional.empty();
 
     /** Set by the event loop, read by the callback thread. */
     private volatile boolean isReleased;
 
     /** @param update once it is done, the function is not called any more */
-    UpdateFunction(Merge merge, Consumer<byte[]> checkSize, Access access, EventLoop loop, Future<?> update) {
+    UpdateFunction(Merge merge, Consumer<byte[]> checkSize, Caller caller, Lifetime lifetime, Future<?> update) {
         this.merge = merge;
         this.checkSize = checkSize;
-        this.access = access;
-        this.loop = loop;
+        this.caller = caller;
+        this.access = caller.access();
+        this.lifetime = lifetime;
         this.update = update;
     }
 
     @Override
-    public void call(Optional<byte[]> current, Consumer<Result> returned) {
-        access.callbacks().execute(() -> {
-            Result result = isReleased || update.isDone() ? Result.FAILED : apply(current);
-            loop.execute(() -> {
-                if (!isReleased) {
-                    access.resize(result.bytes() - last.bytes());
-                    last = result;
-                }
-                returned.accept(result);
-            });
-        });
+    public boolean isTimed() {
+        return merge instanceof TimedMerge;
+    }
+
+    @Override
+    public void call(Input current, Consumer<Result> returned) {
+        long nowMillis = isTimed() ? caller.node().time().millis() : 0;
+        access.callbacks().execute(() -> completedFuture(current)
+                .thenCompose(input -> apply(input, nowMillis))
+                .whenComplete((result, thrown) ->
+                        caller.node().loop().execute(() -> returned.accept(ended(result, thrown)))));
     }
 
     /** The function may modify the array that it receives, and reuse the one that it returns. */
-    private Result apply(Optional<byte[]> current) {
-        try {
-            Optional<byte[]> value = Objects.requireNonNull(
-                    merge.apply(current.map(byte[]::clone).stream().toList()), "The update function returned null.");
-            value.ifPresent(checkSize);
-            return new Result(true, value.map(byte[]::clone));
-        } catch (Throwable e) {
-            // As in CompletableFuture, anything that a consumer's function throws belongs to its stage.
-            failure = e;
+    private CompletionStage<Result> apply(Input input, long nowMillis) {
+        if (isReleased || update.isDone()) {
+            return completedFuture(Result.FAILED);
+        }
+        Optional<byte[]> value = input.value().map(byte[]::clone);
+        if (merge instanceof TimedMerge timed) {
+            return timed.next(new TimedMerge.Current(
+                            value, input.expiryMillis(), input.version(), nowMillis, lifetime.ttlMillis()))
+                    .thenApply(next -> next.map(this::writing).orElse(Result.FAILED));
+        }
+        return completedFuture(
+                new Result(true, checked(merge.apply(value.stream().toList()))));
+    }
+
+    private Result writing(TimedMerge.Next next) {
+        long ttlMillis = next.expiry().equals(Expiry.keep()) ? lifetime.ttlMillis() : 0;
+        return new Result(
+                true,
+                checked(next.value()),
+                next.value().map(any -> new Lifetime(ttlMillis, Optional.of(next.expiry()))));
+    }
+
+    private Optional<byte[]> checked(Optional<byte[]> value) {
+        Objects.requireNonNull(value, "The update function returned null.").ifPresent(checkSize);
+        return value.map(byte[]::clone);
+    }
+
+    private Result ended(Result result, Throwable thrown) {
+        if (isReleased) {
             return Result.FAILED;
         }
+        failure = Optional.ofNullable(thrown).or(() -> result.lifetime().flatMap(own -> caller.rules()
+                .maxTtl()
+                .refusal(caller.settings().name(), own, caller.node().time().estimateMillis())));
+        Result next = failure.isPresent() ? Result.FAILED : result;
+        access.resize(next.bytes() - last.bytes());
+        last = next;
+        return next;
     }
 
     @Override
@@ -77,10 +112,10 @@ final class UpdateFunction implements KeyFunction {
      * @throws CompletionException with what it threw
      */
     Optional<byte[]> value() {
-        if (!last.writes()) {
-            throw failure instanceof CompletionException wrapped && wrapped.getCause() != null
+        if (failure.isPresent()) {
+            throw failure.get() instanceof CompletionException wrapped && wrapped.getCause() != null
                     ? wrapped
-                    : new CompletionException(failure);
+                    : new CompletionException(failure.get());
         }
         return last.value();
     }
