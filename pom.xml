@@ -53,6 +53,7 @@
     <module>bundles/json</module>
     <module>bundles/jcache</module>
     <module>bundles/resp</module>
+    <module>bundles/lua</module>
     <module>bundles/camel</module>
     <module>testing/simulator</module>
     <module>testing/testkit</module>
@@ -133,6 +134,7 @@
     <sbe.version>1.38.1</sbe.version>
     <chronicle-queue.version>2026.4</chronicle-queue.version>
     <jctools.version>4.0.7</jctools.version>
+    <luaj.version>3.0.1</luaj.version>
     <lz4.version>1.13.0</lz4.version>
     <aircompressor.version>2.0.3</aircompressor.version>
     <!-- Karaf 4.4 exports org.slf4j 1.7.36 and 2.0; compiling against the older one lets both resolve. -->
@@ -264,6 +266,11 @@
       <dependency>
         <groupId>io.annulus</groupId>
         <artifactId>annulus-resp</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.annulus</groupId>
+        <artifactId>annulus-lua</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>
@@ -704,6 +711,7 @@
                 <exclude>io/annulus/transport/aeron/**</exclude>
                 <exclude>io/annulus/regions/tls/**</exclude>
                 <exclude>io/annulus/resp/**</exclude>
+                <exclude>io/annulus/lua/**</exclude>
                 <exclude>io/annulus/http/server/**</exclude>
                 <exclude>io/annulus/rig/process/**</exclude>
                 <exclude>io/annulus/rig/load/**</exclude>

@@ -101,6 +101,10 @@
     </dependency>
     <dependency>
       <groupId>io.annulus</groupId>
+      <artifactId>annulus-lua</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
       <artifactId>annulus-dump</artifactId>
     </dependency>
     <dependency>
@@ -173,6 +177,7 @@
                 <feature>annulus-json</feature>
                 <feature>annulus-jcache</feature>
                 <feature>annulus-resp</feature>
+                <feature>annulus-lua</feature>
                 <feature>annulus-regions</feature>
               </features>
             </configuration>

@@ -72,6 +72,7 @@
                 <feature>annulus-json</feature>
                 <feature>annulus-jcache</feature>
                 <feature>annulus-resp</feature>
+                <feature>annulus-lua</feature>
                 <feature>annulus-camel</feature>
                 <feature>annulus-regions</feature>
               </features>

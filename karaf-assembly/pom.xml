@@ -109,6 +109,7 @@
             <feature>annulus</feature>
             <feature>annulus-regions</feature>
             <feature>annulus-resp</feature>
+            <feature>annulus-lua</feature>
           </bootFeatures>
           <installedFeatures>
             <feature>annulus-http</feature>

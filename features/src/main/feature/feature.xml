@@ -197,6 +197,11 @@ mode = linearizable
     <bundle>mvn:io.annulus/annulus-resp/${project.version}</bundle>
   </feature>
 
+  <feature name="annulus-lua" version="${project.version}" description="Lua scripts on one key, for the Redis port">
+    <feature version="${project.version}">annulus-resp</feature>
+    <bundle>mvn:io.annulus/annulus-lua/${project.version}</bundle>
+  </feature>
+
   <feature name="annulus-demo" version="${project.version}" description="The command kv:demo: a trial Annulus cluster on this machine">
     <details>Each node runs in its own Karaf instance. The node of this Karaf does not take part. Commands:
   kv:demo 3

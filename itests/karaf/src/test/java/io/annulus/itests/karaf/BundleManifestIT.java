@@ -47,6 +47,7 @@ class BundleManifestIT {
                         "annulus-http",
                         "annulus-jcache",
                         "annulus-json",
+                        "annulus-lua",
                         "annulus-membership",
                         "annulus-regions",
                         "annulus-repair",

@@ -1,0 +1,63 @@
+package io.annulus.lua;
+
+import java.util.List;
+import java.util.function.Function;
+import java.util.stream.Stream;
+import org.luaj.vm2.LuaError;
+import org.luaj.vm2.LuaTable;
+import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Varargs;
+import org.luaj.vm2.lib.VarArgFunction;
+
+/** A table that all runs share and none can change. */
+final class Library extends LuaTable {
+
+    static LuaValue function(Function<Varargs, Varargs> body) {
+        return new VarArgFunction() {
+            @Override
+            public Varargs invoke(Varargs args) {
+                Run.meter().tick();
+                return body.apply(args);
+            }
+        };
+    }
+
+    /** Several results of a function. */
+    static Varargs values(List<? extends LuaValue> values) {
+        return varargsOf(values.toArray(LuaValue[]::new));
+    }
+
+    static LuaError readOnly() {
+        return new LuaError("Attempt to modify a readonly table");
+    }
+
+    Library with(String name, LuaValue value) {
+        super.rawset(valueOf(name), value);
+        return this;
+    }
+
+    Library with(String name, Function<Varargs, Varargs> body) {
+        return with(name, function(body));
+    }
+
+    /** Takes functions of LuaJ. */
+    Library with(LuaValue source, String names) {
+        Stream.of(names.split(" ")).forEach(name -> with(name, source.get(name).checknotnil()));
+        return this;
+    }
+
+    @Override
+    public void rawset(int key, LuaValue value) {
+        throw readOnly();
+    }
+
+    @Override
+    public void rawset(LuaValue key, LuaValue value) {
+        throw readOnly();
+    }
+
+    @Override
+    public LuaValue setmetatable(LuaValue metatable) {
+        throw readOnly();
+    }
+}

@@ -1,0 +1,77 @@
+package io.annulus.lua;
+
+import static org.luaj.vm2.LuaValue.valueOf;
+
+import java.util.HexFormat;
+import java.util.Random;
+import java.util.function.IntBinaryOperator;
+import java.util.stream.IntStream;
+import org.luaj.vm2.LuaTable;
+import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Varargs;
+import org.luaj.vm2.lib.jse.JseMathLib;
+
+/** The libraries {@code math} of Lua 5.1 and {@code bit} of Redis. */
+final class MathFunctions {
+    private MathFunctions() {}
+
+    static Library math() {
+        LuaTable host = new LuaTable();
+        host.set("package", LuaValue.tableOf(new LuaValue[] {valueOf("loaded"), new LuaTable()}));
+        LuaValue remainder = Library.function(args -> valueOf(args.checkdouble(1) % args.checkdouble(2)));
+        return new Library()
+                .with(
+                        host.load(new JseMathLib()),
+                        "abs acos asin atan atan2 ceil cos cosh deg exp floor frexp huge ldexp log max min modf pi pow rad sin sinh sqrt tan tanh")
+                .with("fmod", remainder)
+                .with("mod", remainder)
+                .with("log10", args -> valueOf(Math.log10(args.checkdouble(1))))
+                .with("random", MathFunctions::random)
+                .with("randomseed", args -> {
+                    Run.current().random.setSeed(args.checklong(1));
+                    return LuaValue.NONE;
+                });
+    }
+
+    private static LuaValue random(Varargs args) {
+        Random random = Run.current().random;
+        if (args.narg() == 0) {
+            return valueOf(random.nextDouble());
+        }
+        int least = args.narg() == 1 ? 1 : args.checkint(1);
+        int most = args.checkint(args.narg());
+        args.argcheck(least <= most, args.narg(), "interval is empty");
+        return valueOf((int) random.nextLong(least, most + 1L));
+    }
+
+    static Library bit() {
+        return new Library()
+                .with("tobit", args -> valueOf(bits(args, 1)))
+                .with("bnot", args -> valueOf(~bits(args, 1)))
+                .with("bswap", args -> valueOf(Integer.reverseBytes(bits(args, 1))))
+                .with("band", args -> fold(args, (a, b) -> a & b))
+                .with("bor", args -> fold(args, (a, b) -> a | b))
+                .with("bxor", args -> fold(args, (a, b) -> a ^ b))
+                .with("lshift", args -> valueOf(bits(args, 1) << bits(args, 2)))
+                .with("rshift", args -> valueOf(bits(args, 1) >>> bits(args, 2)))
+                .with("arshift", args -> valueOf(bits(args, 1) >> bits(args, 2)))
+                .with("rol", args -> valueOf(Integer.rotateLeft(bits(args, 1), bits(args, 2))))
+                .with("ror", args -> valueOf(Integer.rotateRight(bits(args, 1), bits(args, 2))))
+                .with("tohex", MathFunctions::toHex);
+    }
+
+    private static LuaValue fold(Varargs args, IntBinaryOperator operator) {
+        return valueOf(
+                IntStream.rangeClosed(2, args.narg()).map(i -> bits(args, i)).reduce(bits(args, 1), operator));
+    }
+
+    private static LuaValue toHex(Varargs args) {
+        long digits = args.optint(2, 8);
+        HexFormat format = digits < 0 ? HexFormat.of().withUpperCase() : HexFormat.of();
+        return Strings.of(format.toHexDigits(bits(args, 1), (int) Math.min(8, Math.abs(digits))));
+    }
+
+    private static int bits(Varargs args, int index) {
+        return (int) (long) Math.rint(args.checkdouble(index));
+    }
+}

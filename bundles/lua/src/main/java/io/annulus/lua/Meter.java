@@ -1,0 +1,62 @@
+package io.annulus.lua;
+
+import io.annulus.spi.resp.ScriptEngine;
+import java.util.concurrent.TimeUnit;
+import org.luaj.vm2.LuaError;
+
+/** The limits of one run. Memory is never given back, because the JVM does not say what a script has dropped. */
+final class Meter {
+    /** A reference with the number that it may point to. */
+    static final int SLOT_BYTES = 32;
+
+    /** A string, table or function without its contents. */
+    static final int OBJECT_BYTES = 64;
+
+    private static final int MOST_DEPTH = 200;
+    private static final int MOST_VALUES = 8000;
+    private static final int TICKS_PER_LOOK = 32;
+
+    private final ScriptEngine.Limits limits;
+    private final long deadlineNanos;
+    private long bytes;
+    private int ticks;
+
+    Meter(ScriptEngine.Limits limits) {
+        this.limits = limits;
+        deadlineNanos = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(limits.millis());
+    }
+
+    /** Precedes work that is at most linear in the script's memory. */
+    void tick() {
+        if (++ticks % TICKS_PER_LOOK == 0 && System.nanoTime() - deadlineNanos > 0) {
+            throw new Abort(
+                    "The script ran for over " + limits.millis() + " ms; see script.timeout.millis in annulus.resp.");
+        }
+    }
+
+    void charge(long more) {
+        tick();
+        bytes += more;
+        if (bytes > limits.bytes()) {
+            throw new Abort(
+                    "The script allocated over " + limits.bytes() + " bytes; see script.max.bytes in annulus.resp.");
+        }
+    }
+
+    long bytes() {
+        return bytes;
+    }
+
+    static void checkDepth(int depth) {
+        if (depth > MOST_DEPTH) {
+            throw new Abort("The script nests calls, tables or patterns over " + MOST_DEPTH + " levels deep.");
+        }
+    }
+
+    /** Lua has the same limit for the results of a library function. */
+    static void checkValues(long count) {
+        if (count > MOST_VALUES) {
+            throw new LuaError("too many results to unpack");
+        }
+    }
+}
