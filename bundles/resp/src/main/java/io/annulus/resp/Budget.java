@@ -22,6 +22,11 @@ final class Budget {
         return used() < limit / 2;
     }
 
+    /** The unparsed input of one connection. With that connection's share, it is the half for work ahead. */
+    long mostBacklogBytes() {
+        return limit / 2 - limit / 8;
+    }
+
     /** The share of one connection. */
     final class Account {
         private long held;

@@ -3,10 +3,9 @@ package io.annulus.resp;
 import static java.util.concurrent.CompletableFuture.failedFuture;
 
 import io.annulus.api.Receipt;
-import java.util.List;
+import io.annulus.spi.resp.Reply;
 import java.util.Optional;
 import java.util.concurrent.CompletionStage;
-import java.util.function.LongPredicate;
 
 /** One attempt at a command, as its handler sees it. Started on the listener's thread, and continued on any. */
 final class Call {
@@ -15,81 +14,69 @@ final class Call {
         private static final long serialVersionUID = 1L;
 
         NoRoom() {
-            super(null, null, false, false);
+            super("The port has no memory for the reply.", null, false, false);
         }
     }
 
     static final int MOST_REPLY_BYTES = 12 << 20;
 
-    private static final int VALUE_OVERHEAD = 3 * Output.PIECE_OVERHEAD + 16;
-
-    final Command command;
-    final List<byte[]> words;
+    final Job job;
     final ClientState client;
 
-    private final LongPredicate memory;
-    private Database database;
+    private final Budget.Account account;
+    private Store store;
     private long reserved;
     private long needed;
+    private boolean isFirst;
     private boolean isEnded;
     private Optional<Receipt> receipt = Optional.empty();
 
-    /** @param memory grants what the reply needs beyond the reserved bytes */
-    Call(Command command, List<byte[]> words, ClientState client, long reserved, LongPredicate memory) {
-        this.command = command;
-        this.words = words;
+    /** @param account grants what the reply needs beyond the reserved bytes */
+    Call(Job job, ClientState client, long reserved, Budget.Account account, boolean isFirst) {
+        this.job = job;
         this.client = client;
         this.reserved = reserved;
-        this.memory = memory;
+        this.account = account;
+        this.isFirst = isFirst;
     }
 
     CompletionStage<Reply> start() {
         try {
-            if (command.usesKeyspace()) {
-                database = client.server.databases().open(client.keyspace());
+            if (job.access().usesKeyspace()) {
+                store = client.server.databases().open(client.keyspace());
             }
-            return command.handler().apply(this);
+            return job.handler().apply(this);
         } catch (RuntimeException e) {
             return failedFuture(e);
         }
     }
 
-    byte[] word(int index) {
-        if (index >= words.size()) {
-            throw Refusal.syntax();
+    Store store() {
+        return store;
+    }
+
+    /** Gets memory like the first command of a pipeline, because it could not start again. */
+    synchronized void goFirst() {
+        isFirst = true;
+    }
+
+    /** Stops the work of an attempt that has already failed, and of a read whose client is gone. */
+    synchronized void checkWanted() {
+        if (isEnded || client.isGone && !job.access().writes()) {
+            throw new Refusal("NOTAPPLIED Nobody waits for the reply.");
         }
-        return words.get(index);
     }
 
-    byte[] key() {
-        return words.get(1);
-    }
-
-    Database database() {
-        return database;
-    }
-
-    /** Accounts for one more value of the reply. A handler must call this before it has any effect. */
-    byte[] keep(byte[] value) {
-        reserve(value.length + VALUE_OVERHEAD);
-        return value;
-    }
-
+    /** Accounts for more of the reply. A handler must call this before it has any effect. */
     synchronized void reserve(long bytes) {
         needed += bytes;
         if (needed > MOST_REPLY_BYTES) {
-            throw new Refusal("ERR The reply exceeds " + MOST_REPLY_BYTES + " bytes. Ask for fewer keys, or use SCAN.");
+            throw Refusal.refused("The reply exceeds " + MOST_REPLY_BYTES + " bytes. Ask for fewer keys, or use SCAN.");
         }
-        if (isEnded || needed > reserved && !memory.test(needed - reserved)) {
+        if (isEnded || needed > reserved && !account.take(needed - reserved, isFirst)) {
             throw new NoRoom();
         }
         reserved = Math.max(reserved, needed);
-    }
-
-    /** As {@link #keep}, for a value that replaces the earlier ones. */
-    synchronized byte[] keepOnly(byte[] value) {
-        needed = 0;
-        return keep(value);
     }
 
     synchronized long neededBytes() {

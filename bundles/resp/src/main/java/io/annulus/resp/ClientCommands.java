@@ -5,7 +5,8 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.ReadOptions;
 import io.annulus.api.WriteOptions;
-import java.util.ArrayList;
+import io.annulus.spi.resp.Reply;
+import java.net.InetAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,37 +14,45 @@ import java.util.Optional;
 /** The commands that concern a connection and no key. They run on the listener's thread. */
 final class ClientCommands {
     /** Clients choose their commands by this version. It is the first whose SET takes both NX and GET. */
-    private static final String REDIS_VERSION = "7.0.0";
+    static final String REDIS_VERSION = "7.0.0";
 
     private static final int MOST_FAILED_LOGINS = 3;
+    private static final int MOST_FAILED_LOGINS_OF_ADDRESS = 10;
+    private static final int DATABASES_OF_REDIS = 16;
     private static final int MOST_NAME_BYTES = 256;
 
     private ClientCommands() {}
 
-    static Reply ping(Call call) {
-        if (call.words.size() > 2) {
-            throw call.command.wrongArity();
+    static Reply ping(Arguments args) {
+        if (args.size() > 2) {
+            throw args.wrongArity();
         }
-        return call.words.size() == 1 ? Reply.status("PONG") : Reply.of(call.word(1));
+        if (args.client().protocol == 2 && args.client().subscriptions.count() > 0) {
+            return Reply.array(List.of(Reply.of("pong"), Reply.of(args.size() == 1 ? new byte[0] : args.word(1))));
+        }
+        return args.size() == 1 ? Reply.status("PONG") : Reply.of(args.word(1));
     }
 
-    static Reply quit(Call call) {
-        call.client.isEnding = true;
+    static Reply quit(Arguments args) {
+        args.client().isEnding = true;
         return Reply.OK;
     }
 
-    static Reply auth(Call call) {
-        if (call.words.size() > 3) {
+    static Reply auth(Arguments args) {
+        if (args.size() > 3) {
             throw Refusal.syntax();
         }
-        logIn(
-                call.client,
-                call.words.size() == 2 ? "default".getBytes(UTF_8) : call.word(1),
-                call.word(call.words.size() - 1));
+        logIn(args.client(), args.size() == 2 ? "default".getBytes(UTF_8) : args.word(1), args.word(args.size() - 1));
         return Reply.OK;
     }
 
     private static void logIn(ClientState client, byte[] name, byte[] password) {
+        RecentCounts<InetAddress> failures = client.server.statistics().failedAddresses;
+        if (failures.of(client.remote) >= MOST_FAILED_LOGINS_OF_ADDRESS) {
+            client.isEnding = true;
+            throw new Refusal("NOAUTH Too many logins from " + client.remote.getHostAddress()
+                    + " have failed. Retry in a minute.");
+        }
         Optional<Users.User> user = client.server
                 .config()
                 .users()
@@ -52,28 +61,29 @@ final class ClientCommands {
                 .authenticate(name, password);
         if (user.isEmpty()) {
             client.server.statistics().failedLogins.incrementAndGet();
+            failures.add(client.remote);
             client.isEnding |= ++client.failedLogins >= MOST_FAILED_LOGINS;
             throw new Refusal("WRONGPASS invalid username-password pair or user is disabled.");
         }
         client.user = user;
     }
 
-    static Reply hello(Call call) {
-        ClientState client = call.client;
-        long protocol = call.words.size() == 1 ? client.protocol : Words.integer(call.word(1));
+    static Reply hello(Arguments args) {
+        ClientState client = args.client();
+        long protocol = args.size() == 1 ? client.protocol : Words.integer(args.word(1));
         if (protocol != 2 && protocol != 3) {
             throw new Refusal("NOPROTO unsupported protocol version");
         }
         Optional<byte[]> name = client.name;
         Runnable login = () -> {};
-        for (int i = 2; i < call.words.size(); i++) {
-            switch (Words.keyword(call.word(i))) {
+        for (int i = 2; i < args.size(); i++) {
+            switch (args.keyword(i)) {
                 case "AUTH" -> {
-                    byte[] user = call.word(++i);
-                    byte[] password = call.word(++i);
+                    byte[] user = args.word(++i);
+                    byte[] password = args.word(++i);
                     login = () -> logIn(client, user, password);
                 }
-                case "SETNAME" -> name = nameOf(call.word(++i));
+                case "SETNAME" -> name = nameOf(args.word(++i));
                 default -> throw Refusal.syntax();
             }
         }
@@ -93,36 +103,36 @@ final class ClientCommands {
                 Map.entry("modules", Reply.array(List.of()))));
     }
 
-    static Reply select(Call call) {
-        long index = Words.integer(call.word(1));
-        if (index < 0 || index >= call.client.server.config().databases().size()) {
-            throw new Refusal("ERR DB index is out of range");
+    static Reply select(Arguments args) {
+        long index = Words.integer(args.word(1));
+        if (index < 0 || index >= args.client().server.config().databases().size()) {
+            throw index >= 0 && index < DATABASES_OF_REDIS
+                    ? Refusal.refused("DB index is out of range. List a keyspace for database " + index
+                            + " in databases of annulus.resp.")
+                    : new Refusal("ERR DB index is out of range");
         }
         // Each command checks the user's access. A refusal here would send the rest of a pipeline to the previous
         // database.
-        call.client.database = (int) index;
+        args.client().database = (int) index;
         return Reply.OK;
     }
 
-    static Reply client(Call call) {
-        String subcommand = Words.keyword(call.word(1));
-        return switch (subcommand) {
-            case "ID" -> Reply.of(call.client.id);
-            case "GETNAME" -> Reply.orNull(call.client.name);
+    static Reply client(Arguments args) {
+        return switch (args.keyword(1)) {
+            case "ID" -> Reply.of(args.client().id);
+            case "GETNAME" -> Reply.orNull(args.client().name);
             case "SETINFO" -> Reply.OK;
             case "SETNAME" -> {
-                call.client.name = nameOf(call.word(2));
+                args.client().name = nameOf(args.word(2));
                 yield Reply.OK;
             }
-            default ->
-                throw new Refusal(
-                        "ERR unknown subcommand '" + subcommand + "'. CLIENT has ID, GETNAME, SETNAME and SETINFO.");
+            default -> throw Unsupported.subcommand(args, "ID, GETNAME, SETNAME and SETINFO");
         };
     }
 
     private static Optional<byte[]> nameOf(byte[] name) {
         if (name.length > MOST_NAME_BYTES) {
-            throw new Refusal("ERR The name has " + name.length + " bytes. Use at most " + MOST_NAME_BYTES + ".");
+            throw Refusal.refused("The name has " + name.length + " bytes. Use at most " + MOST_NAME_BYTES + ".");
         }
         if (!Words.text(name).matches("[!-~]*")) {
             throw new Refusal("ERR Client names cannot contain spaces, newlines or special characters.");
@@ -130,40 +140,22 @@ final class ClientCommands {
         return Optional.of(name).filter(bytes -> bytes.length > 0);
     }
 
-    static Reply info(Call call) {
-        Shared server = call.client.server;
-        List<String> lines = new ArrayList<>(List.of(
-                "# Server",
-                "server_name:annulus",
-                "redis_version:" + REDIS_VERSION,
-                "redis_mode:standalone",
-                "role:master",
-                "loading:0",
-                "cluster_enabled:0",
-                "connected_clients:" + server.statistics().connections,
-                "maxclients:" + server.config().maxConnections()));
-        server.statistics()
-                .with(server.budget())
-                .forEach((name, value) -> lines.add(name.replace('.', '_') + ":" + value));
-        return Reply.of(String.join("\r\n", lines) + "\r\n");
-    }
-
-    static Reply consistency(Call call) {
+    static Reply consistency(Arguments args) {
         ReadOptions read =
-                switch (Words.keyword(call.word(1))) {
+                switch (args.keyword(1)) {
                     case "DEFAULT" -> ReadOptions.defaults();
                     case "QUORUM" -> ReadOptions.quorum();
                     case "ALL" -> ReadOptions.all();
                     case "ATOMIC" -> ReadOptions.atomic();
-                    default -> ReadOptions.of(replicas(call.word(1)));
+                    default -> ReadOptions.of(replicas(args.word(1)));
                 };
-        call.client.write = switch (Words.keyword(call.word(2))) {
+        args.client().write = switch (args.keyword(2)) {
             case "DEFAULT" -> WriteOptions.defaults();
             case "QUORUM" -> WriteOptions.quorum();
             case "ALL" -> WriteOptions.all();
-            default -> WriteOptions.acks(replicas(call.word(2)));
+            default -> WriteOptions.acks(replicas(args.word(2)));
         };
-        call.client.read = read;
+        args.client().read = read;
         return Reply.OK;
     }
 
@@ -176,8 +168,8 @@ final class ClientCommands {
         return Integer.parseInt(text);
     }
 
-    static Reply receipt(Call call) {
-        return call.client
+    static Reply receipt(Arguments args) {
+        return args.client()
                 .lastReceipt
                 .map(receipt -> Reply.map(List.of(
                         Map.entry("guarantee", Reply.of(receipt.guarantee().name())),

@@ -1,67 +1,69 @@
 package io.annulus.resp;
 
-import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.CompletionStage;
+import java.util.Optional;
 import java.util.function.Function;
 
 /**
  * A supported command.
  *
  * @param arity the number of words with the name or, if negative, the least number
+ * @param job called when the command is parsed outside a transaction
+ * @param planner present if it can run in a transaction or script
  */
-record Command(String name, int arity, Access access, Scope scope, Function<Call, CompletionStage<Reply>> handler) {
-    /** What a command needs: nothing, a login, or the right to read or write the selected keyspace. */
+record Command(
+        String name,
+        int arity,
+        Access access,
+        Keys keys,
+        Function<Arguments, Job> job,
+        Optional<Function<Arguments, Plan>> planner) {
+    /** What a command needs: nothing, a login, or the right to read, write or empty the selected keyspace. Each includes those before it. */
     enum Access {
         ANYONE,
         USER,
         READ,
-        WRITE
-    }
+        WRITE,
+        FLUSH;
 
-    /** What a command touches, and so which others of its pipeline it is ordered with. */
-    enum Scope {
-        NOTHING,
-        FIRST_KEY,
-        ALL_KEYS,
-        EVERYTHING
-    }
-
-    List<byte[]> keys(List<byte[]> words) {
-        return switch (scope) {
-            case NOTHING, EVERYTHING -> List.of();
-            case FIRST_KEY -> words.subList(1, 2);
-            case ALL_KEYS -> words.subList(1, words.size());
-        };
-    }
-
-    boolean usesKeyspace() {
-        return access == Access.READ || access == Access.WRITE;
-    }
-
-    void check(List<byte[]> words, ClientState client) {
-        if (arity > 0 ? words.size() != arity : words.size() < -arity) {
-            throw wrongArity();
+        boolean usesKeyspace() {
+            return compareTo(READ) >= 0;
         }
-        if (usesKeyspace()) {
-            Users.User user = client.user.orElseThrow();
-            user.checkAccess(client.keyspace());
-            if (access == Access.WRITE && !user.writes()) {
-                throw new Refusal("NOPERM User " + user.name() + " is read-only and cannot run " + name + ".");
-            }
+
+        boolean writes() {
+            return compareTo(WRITE) >= 0;
         }
-        for (byte[] key : keys(words)) {
-            if (key.length == 0 || key.length > Words.MOST_KEY_BYTES) {
-                throw new Refusal("ERR The key has " + key.length + " bytes. Use 1 to " + Words.MOST_KEY_BYTES + ".");
-            }
+    }
+
+    /** Which words are keys, as {@code COMMAND} reports it. */
+    record Keys(int first, int last, int step) {
+        static final Keys NONE = new Keys(0, 0, 0);
+        static final Keys FIRST = new Keys(1, 1, 1);
+        static final Keys ALL = new Keys(1, -1, 1);
+        static final Keys PAIRS = new Keys(1, -1, 2);
+    }
+
+    void check(Arguments args) {
+        if (arity > 0 ? args.size() != arity : args.size() < -arity) {
+            throw args.wrongArity();
+        }
+        if (access.usesKeyspace()) {
+            args.client().user.orElseThrow().check(this, args.client().keyspace());
+        }
+    }
+
+    /** Its part of a transaction or script, in which a bad argument is an error among the results. */
+    Plan plan(Arguments args) {
+        try {
+            return planner.orElseThrow(() ->
+                            Refusal.unsupported(name, "a transaction or script takes only commands for named keys"))
+                    .apply(args);
+        } catch (Refusal error) {
+            return Plan.of(error.asResult());
         }
     }
 
     String lowerName() {
         return name.toLowerCase(Locale.ROOT);
-    }
-
-    Refusal wrongArity() {
-        return new Refusal("ERR wrong number of arguments for '" + lowerName() + "' command");
     }
 }

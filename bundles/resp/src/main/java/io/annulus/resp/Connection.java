@@ -4,11 +4,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.SelectionKey;
 import java.nio.channels.SocketChannel;
-import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
 
-/** Moves the bytes of one client, and stops reading while its pipeline or its share of memory is full. Owned by the listener's thread. */
+/**
+ * Moves the bytes of one client, and stops reading while its pipeline or its share of memory is full. A client that takes no replies may be waiting
+ * to finish its own write, so its input is read into a backlog. Owned by the listener's thread.
+ */
 final class Connection {
     /** What a connection needs next from the listener. */
     enum Need {
@@ -24,7 +26,6 @@ final class Connection {
 
     private static final int READ_BYTES = 32 << 10;
     private static final int SCARCE_READ_BYTES = 256;
-    private static final ByteBuffer NOTHING = ByteBuffer.allocate(0);
 
     final ClientState client;
     final long openedNanos = System.nanoTime();
@@ -35,9 +36,10 @@ final class Connection {
     private final Output output;
     private final Pipeline pipeline;
     private final Parser parser;
-    private ByteBuffer unparsed = NOTHING;
+    private final Input unparsed;
     private long progressNanos = openedNanos;
     private boolean isReadable;
+    private boolean isInputOver;
     private boolean isLingering;
 
     /** @param listener runs a task on the listener's thread, and then gives the connection a turn */
@@ -46,6 +48,7 @@ final class Connection {
         this.wire = wire;
         this.client = client;
         account = client.server.budget().new Account();
+        unparsed = new Input(client.server.budget());
         output = new Output(account);
         pipeline = new Pipeline(client, account, output, task -> listener.accept(this, task));
         parser = new Parser(bytes -> account.take(bytes, isAnswered()));
@@ -63,19 +66,22 @@ final class Connection {
         if (isLingering) {
             return ((SocketChannel) key.channel()).read(scratch.clear()) < 0 ? Need.CLOSE : Need.EVENT;
         }
-        boolean owedNothing = account.held() == 0;
+        boolean owedNothing = !holdsMemory();
         pipeline.answer();
+        if (pipeline.isSkipping()) {
+            skip(scratch);
+        }
         if (output.writeTo(wire, scratch) || owedNothing) {
             progressNanos = System.nanoTime();
         }
         receive(scratch);
-        boolean isStarved = !pipeline.advance() || unparsed.hasRemaining() && isAnswered();
+        boolean isStarved = !pipeline.advance() || !unparsed.isEmpty() && isAnswered();
         boolean isFlushed = wire.flush();
         if (client.isEnding && isAnswered() && isFlushed) {
             linger();
             return Need.EVENT;
         }
-        boolean reads = wantsInput() && isFlushed;
+        boolean reads = wantsInput() && isFlushed || wantsBacklog();
         key.interestOps(
                 (reads ? SelectionKey.OP_READ : 0) | (output.isEmpty() && isFlushed ? 0 : SelectionKey.OP_WRITE));
         if (reads && wire.hasInput()) {
@@ -85,23 +91,35 @@ final class Connection {
     }
 
     private void receive(ByteBuffer scratch) throws IOException {
-        parse(unparsed);
-        if (unparsed != NOTHING && (client.isEnding || !unparsed.hasRemaining())) {
-            account.adjust(-unparsed.capacity());
-            unparsed = NOTHING;
+        unparsed.feed(this::parse);
+        if (!isInputOver && (wantsInput() || wantsBacklog()) && (isReadable || wire.hasInput())) {
+            read(scratch);
         }
-        if (!wantsInput() || !isReadable && !wire.hasInput()) {
-            return;
+        client.isEnding |= isInputOver && unparsed.isEmpty();
+        if (client.isEnding) {
+            unparsed.clear();
         }
+    }
+
+    /** It looks for more of a failed pipeline before the last error leaves, because what follows that may be the client's retry. */
+    private void skip(ByteBuffer scratch) throws IOException {
+        isReadable = true;
+        receive(scratch);
+        if (pipeline.isEmpty() && unparsed.isEmpty() && parser.isBetweenCommands() && client.transaction.bytes() == 0) {
+            pipeline.caughtUp();
+        }
+    }
+
+    private void read(ByteBuffer scratch) throws IOException {
         isReadable = false;
         int ahead = client.user.isPresent() && client.server.budget().isAmple() ? READ_BYTES : SCARCE_READ_BYTES;
         scratch.clear().limit(Math.min(scratch.capacity(), parser.expectedBytes() + ahead));
-        client.isEnding = wire.read(scratch) < 0;
-        parse(scratch.flip());
-        if (scratch.hasRemaining()) {
-            unparsed = ByteBuffer.allocate(scratch.remaining()).put(scratch).flip();
-            account.adjust(unparsed.capacity());
+        isInputOver = wire.read(scratch) < 0;
+        scratch.flip();
+        if (unparsed.isEmpty()) {
+            parse(scratch);
         }
+        unparsed.add(scratch);
     }
 
     private void parse(ByteBuffer in) {
@@ -115,18 +133,42 @@ final class Connection {
                 if (next.get().words().isEmpty()) {
                     account.adjust(-next.get().bytes());
                 } else {
-                    pipeline.add(next.get(), Commands.resolve(next.get().words(), client));
+                    add(next.get());
                 }
             }
         } catch (Refusal malformed) {
-            pipeline.add(new Parser.Request(List.of(), 0), Commands.refusing(malformed));
+            pipeline.add(Job.refusing("", malformed), 0);
             client.isEnding = true;
         }
     }
 
+    /** The memory of a queued command is returned with the command that ends its transaction. */
+    private void add(Parser.Request request) {
+        long queuedBytes = client.transaction.bytes();
+        Job job = Commands.resolve(request, client);
+        pipeline.add(job, request.bytes() + queuedBytes - client.transaction.bytes());
+    }
+
+    private boolean wantsBacklog() {
+        return !output.isEmpty()
+                && !client.isEnding
+                && !isInputOver
+                && client.user.isPresent()
+                && unparsed.hasRoom()
+                && !wire.mustFlush();
+    }
+
+    boolean hasBacklog() {
+        return !unparsed.isEmpty() && !output.isEmpty();
+    }
+
+    private boolean holdsMemory() {
+        return account.held() > 0 || !unparsed.isEmpty();
+    }
+
     private boolean wantsInput() {
         return !client.isEnding
-                && !unparsed.hasRemaining()
+                && unparsed.isEmpty()
                 && pipeline.takesMore()
                 && (client.user.isPresent() || output.isEmpty());
     }
@@ -152,12 +194,13 @@ final class Connection {
         if (pipeline.isRunning() && output.isEmpty()) {
             progressNanos = nowNanos;
         }
-        return client.isEnding || account.held() > 0 ? nowNanos - progressNanos : 0;
+        return client.isEnding || holdsMemory() ? nowNanos - progressNanos : 0;
     }
 
     /** Commands that have not started never do. The memory is returned by the call that follows the last running one. */
     void close() throws IOException {
         client.isGone = true;
+        unparsed.clear();
         pipeline.abandon();
         if (!pipeline.isRunning()) {
             account.close();

@@ -2,13 +2,15 @@ package io.annulus.resp;
 
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
+import io.annulus.spi.health.Quorums;
+import io.annulus.spi.ring.RingKeyspaces;
 import java.util.HashMap;
 import java.util.Map;
-import java.util.function.Supplier;
+import java.util.Optional;
 
 /** Finds the keyspaces, which may be created and dropped while the server runs. Owned by the listener's thread. */
 final class Databases {
-    private record Opened(Keyspace served, Database database) {}
+    private record Opened(Keyspace served, Store store, Census census) {}
 
     private final Annulus annulus;
     private final Map<String, Opened> opened = new HashMap<>();
@@ -17,16 +19,37 @@ final class Databases {
         this.annulus = annulus;
     }
 
-    Database open(String name) {
-        Supplier<Refusal> missing = () -> new Refusal("NOTAPPLIED " + missing(name));
-        Keyspace served = annulus.keyspace(name).orElseThrow(missing);
-        Opened known = opened.get(name);
-        if (known == null || known.served() != served) {
-            Store store = new Store(annulus.keyspace(name, "resp").orElseThrow(missing));
-            known = new Opened(served, new Database(store, new Edits(store)));
-            opened.put(name, known);
-        }
-        return known.database();
+    Store open(String name) {
+        return find(name).map(Opened::store).orElseThrow(() -> {
+            boolean mayCome = annulus.ring()
+                    .ring()
+                    .filter(ring -> RingKeyspaces.rulesOut(ring, name))
+                    .isEmpty();
+            return mayCome ? new Refusal("NOTAPPLIED " + missing(name)) : Refusal.refused(missing(name));
+        });
+    }
+
+    Optional<Census> census(String name) {
+        return find(name).map(Opened::census);
+    }
+
+    private Optional<Opened> find(String name) {
+        return annulus.keyspace(name).flatMap(served -> Optional.ofNullable(opened.get(name))
+                .filter(known -> known.served() == served)
+                .or(() -> reopen(name, served)));
+    }
+
+    private Optional<Opened> reopen(String name, Keyspace served) {
+        Optional<Opened> next = annulus.keyspace(name, "resp")
+                .map(Store::new)
+                .map(store -> new Opened(served, store, new Census(store)));
+        next.ifPresent(known -> opened.put(name, known));
+        return next;
+    }
+
+    /** Whether this node sees too few owners of most keys; empty if it does not serve the keyspace. */
+    Optional<Boolean> isCutOff(String name) {
+        return annulus.keyspace(name).map(served -> Quorums.missing(annulus, served.settings()) > 0.5);
     }
 
     /** What a call may load for one key. Consensus fetches the value from a majority, also for a write. */

@@ -4,8 +4,8 @@ package io.annulus.resp;
 record Glob(String pattern) {
     static Glob of(byte[] pattern) {
         if (pattern.length > Words.MOST_KEY_BYTES) {
-            throw new Refusal(
-                    "ERR The pattern has " + pattern.length + " bytes. Use at most " + Words.MOST_KEY_BYTES + ".");
+            throw Refusal.refused(
+                    "The pattern has " + pattern.length + " bytes. Use at most " + Words.MOST_KEY_BYTES + ".");
         }
         return new Glob(Words.text(pattern));
     }

@@ -51,7 +51,6 @@ final class Listener {
     private final Set<Connection> anonymous = new LinkedHashSet<>();
     private final Set<Connection> starved = new LinkedHashSet<>();
     private Set<Connection> due = new LinkedHashSet<>();
-    private long lastId;
     private long sweptNanos = System.nanoTime();
     private long retriedNanos = sweptNanos;
 
@@ -106,6 +105,7 @@ final class Listener {
                 due = new LinkedHashSet<>();
                 now.forEach(this::turn);
                 server.window().resume();
+                server.scriptWindow().resume();
             }
         } finally {
             List.copyOf(connections).forEach(this::close);
@@ -206,7 +206,11 @@ final class Listener {
                 .<Wire>map(tls -> new TlsWire(channel, tls))
                 .orElseGet(() -> new Wire.Plain(channel));
         SelectionKey key = channel.register(selector, SelectionKey.OP_READ);
-        Connection connection = new Connection(key, wire, new ClientState(++lastId, server), this::post);
+        Connection connection = new Connection(
+                key,
+                wire,
+                new ClientState(server.statistics().accepted.incrementAndGet(), server, channel.socket()),
+                this::post);
         key.attach(connection);
         connections.add(connection);
         if (connection.client.user.isEmpty()) {
@@ -245,7 +249,7 @@ final class Listener {
             sweptNanos = nowNanos;
             socket.keyFor(selector).interestOps(SelectionKey.OP_ACCEPT);
             List.copyOf(connections).forEach(connection -> checkLimits(connection, nowNanos));
-            if (isEnding()) {
+            if (isEnding() || server.sentinel().dismissesClients()) {
                 connections.forEach(connection -> connection.client.isEnding = true);
                 due.addAll(connections);
             }
@@ -262,6 +266,12 @@ final class Listener {
                     "The Redis port disconnected a stalled client because its "
                             + server.config().maxBufferBytes()
                             + " bytes of buffers were full. Fix clients that do not read, or raise max.buffer.bytes in annulus.resp.");
+            evict(connection);
+        } else if (stalled > STALL_NANOS && connection.hasBacklog()) {
+            overloaded(
+                    "The Redis port disconnected a client that sent commands and read no replies. Keep such a pipeline below "
+                            + server.budget().mostBacklogBytes()
+                            + " bytes, or raise max.buffer.bytes in annulus.resp.");
             evict(connection);
         } else if (stalled > STALL_NANOS
                 || connection.client.user.isEmpty() && nowNanos - connection.openedNanos > LOGIN_NANOS) {

@@ -77,6 +77,10 @@ final class Parser {
         return Optional.empty();
     }
 
+    boolean isBetweenCommands() {
+        return state == State.START;
+    }
+
     /** The input for which memory is already allocated. */
     int expectedBytes() {
         return state == State.BODY ? body.length - filled : 0;

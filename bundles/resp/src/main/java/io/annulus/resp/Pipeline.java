@@ -1,7 +1,10 @@
 package io.annulus.resp;
 
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Receipt;
+import io.annulus.spi.resp.Reply;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -9,19 +12,17 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
 /**
  * The unanswered commands of one connection. They run concurrently, except that each waits for the earlier ones that share a key with it,
- * and they are answered in order. Owned by the listener's thread.
+ * and they are answered in order. With {@code ordered.pipelines}, each waits for all earlier ones. Owned by the listener's thread.
  *
  * <p>The size of a value is unknown until it is read. A command reserves an estimate, and if its value then does not fit, the value is
  * dropped and the command starts again when there is room. It keeps its place in the order of its keys meanwhile.
  */
 final class Pipeline {
-    private static final Logger LOG = LoggerFactory.getLogger(Pipeline.class);
     private static final int MOST_COMMANDS = 128;
 
     /** Covers the objects of a running command, and a reply without values. */
@@ -37,6 +38,9 @@ final class Pipeline {
     private long estimatedBytes = 256 << 10;
     private int running;
 
+    /** Whether a write of an ordered pipeline has failed, so that those behind it must not become visible. */
+    private boolean isSkipping;
+
     private enum State {
         WAITING,
         RUNNING,
@@ -44,8 +48,8 @@ final class Pipeline {
     }
 
     private static final class Slot {
-        final Parser.Request request;
-        final Command command;
+        final Job job;
+        final long requestBytes;
         final List<String> keys = new ArrayList<>(1);
         final List<Slot> followers = new ArrayList<>();
         State state = State.WAITING;
@@ -55,9 +59,9 @@ final class Pipeline {
         Reply reply;
         Optional<Receipt> receipt;
 
-        Slot(Parser.Request request, Command command) {
-            this.request = request;
-            this.command = command;
+        Slot(Job job, long requestBytes) {
+            this.job = job;
+            this.requestBytes = requestBytes;
         }
     }
 
@@ -75,21 +79,34 @@ final class Pipeline {
 
     /** Whether it waits for the store. */
     boolean isRunning() {
-        return running > 0 || client.server.window().isWaiting(resume);
+        return running > 0
+                || client.server.window().isWaiting(resume)
+                || client.server.scriptWindow().isWaiting(resume);
     }
 
     /** Nothing is parsed behind a command that may change the user, the database or the protocol. */
     boolean takesMore() {
-        return isEmpty()
-                || slots.size() < MOST_COMMANDS && slots.getLast().command.scope() != Command.Scope.EVERYTHING;
+        return isEmpty() || slots.size() < MOST_COMMANDS && slots.getLast().job.kind() != Job.Kind.EXCLUSIVE;
     }
 
-    void add(Parser.Request request, Command command) {
-        Slot slot = new Slot(request, command);
-        for (byte[] bytes : command.keys(request.words())) {
+    boolean isSkipping() {
+        return isSkipping;
+    }
+
+    /** Everything that the client has sent is answered. */
+    void caughtUp() {
+        isSkipping = false;
+    }
+
+    /** @param requestBytes the memory to return when it is answered */
+    void add(Job job, long requestBytes) {
+        Slot slot = new Slot(job, requestBytes);
+        for (byte[] bytes : job.keys()) {
             String key = Words.text(bytes);
-            slot.keys.add(key);
             Slot before = lastOfKey.put(key, slot);
+            if (before != slot) {
+                slot.keys.add(key);
+            }
             if (before != null && before != slot) {
                 before.followers.add(slot);
                 slot.blockers++;
@@ -102,9 +119,9 @@ final class Pipeline {
     void answer() {
         while (!isEmpty() && slots.getFirst().state == State.DONE) {
             Slot slot = slots.removeFirst();
-            slot.reply.writeTo(output::add, client.protocol);
-            account.adjust(-slot.request.bytes() - slot.replyBytes);
-            if (slot.command.usesKeyspace()) {
+            Replies.write(slot.reply, client.protocol, output::add);
+            account.adjust(-slot.requestBytes - slot.replyBytes);
+            if (slot.job.access().usesKeyspace()) {
                 client.lastReceipt = slot.receipt;
             }
             if (isEmpty()) {
@@ -118,35 +135,40 @@ final class Pipeline {
     boolean advance() {
         for (Slot slot : slots) {
             boolean isHead = slot == slots.getFirst();
-            if (slot.state == State.WAITING
-                    && slot.blockers == 0
-                    && (isHead || slot.command.scope() != Command.Scope.EVERYTHING)) {
+            if (slot.state == State.WAITING && slot.blockers == 0 && (isHead || !waitsForAll(slot.job))) {
                 boolean isFirst = isHead && output.isEmpty();
                 long bytes = isFirst ? slot.replyBytes : Math.max(slot.replyBytes, estimatedBytes);
                 if (!account.take(bytes, isFirst)) {
                     return !isFirst;
                 }
                 slot.windowBytes = windowBytes(slot);
-                if (!client.server.window().enter(resume, slot.windowBytes)) {
+                if (!windowOf(slot).enter(resume, slot.windowBytes)) {
                     account.adjust(-bytes);
                     return true;
                 }
-                start(
-                        slot,
-                        new Call(
-                                slot.command,
-                                slot.request.words(),
-                                client,
-                                bytes,
-                                more -> account.take(more, isFirst)));
+                start(slot, new Call(slot.job, client, bytes, account, isFirst));
             }
         }
         return true;
     }
 
+    private boolean waitsForAll(Job job) {
+        return job.kind() == Job.Kind.EXCLUSIVE || isOrdered() && job.access().usesKeyspace();
+    }
+
+    private boolean isOrdered() {
+        return client.server.config().commands().isOrdered();
+    }
+
+    private Window windowOf(Slot slot) {
+        return slot.job.kind() == Job.Kind.SCRIPT ? client.server.scriptWindow() : client.server.window();
+    }
+
     private long windowBytes(Slot slot) {
         int keys = Math.max(1, Math.min(slot.keys.size(), EachKey.AT_ONCE));
-        return slot.command.usesKeyspace() ? keys * client.server.databases().mostBytesOfKey(client.keyspace()) : 0;
+        return slot.job.access().usesKeyspace()
+                ? keys * client.server.databases().mostBytesOfKey(client.keyspace())
+                : 0;
     }
 
     private void resume() {
@@ -159,19 +181,23 @@ final class Pipeline {
     /** Gives up its place in the queue of the window. */
     void abandon() {
         client.server.window().forget(resume);
+        client.server.scriptWindow().forget(resume);
     }
 
     private void start(Slot slot, Call call) {
         slot.state = State.RUNNING;
         running++;
-        call.start()
-                .whenComplete(
-                        (reply, failure) -> listener.execute(() -> ended(slot, call, reply, Refusal.causeOf(failure))));
+        CompletionStage<Reply> result = isSkipping && slot.job.access().usesKeyspace()
+                ? failedFuture(
+                        new Refusal("NOTAPPLIED An earlier write of this ordered pipeline failed. Retry from there."))
+                : call.start();
+        result.whenComplete(
+                (reply, failure) -> listener.execute(() -> ended(slot, call, reply, Refusal.causeOf(failure))));
     }
 
     private void ended(Slot slot, Call call, Reply reply, Throwable failure) {
         running--;
-        client.server.window().leave(slot.windowBytes);
+        windowOf(slot).leave(slot.windowBytes);
         long reserved = call.end();
         long needed = Math.min(Math.max(LEAST_BYTES, call.neededBytes()), Call.MOST_REPLY_BYTES);
         estimatedBytes = Math.max(needed, estimatedBytes / 2);
@@ -183,7 +209,10 @@ final class Pipeline {
         }
         slot.replyBytes = Math.min(reserved, needed);
         account.adjust(slot.replyBytes - reserved);
-        slot.reply = failure == null ? reply : Reply.error(describe(failure));
+        slot.reply = failure == null ? reply : failed(slot.job, Refusal.of(failure));
+        if (Replies.isError(slot.reply)) {
+            client.server.statistics().errors.incrementAndGet();
+        }
         slot.receipt = failure instanceof AnnulusException known ? Optional.of(known.receipt()) : call.receipt();
         slot.state = State.DONE;
         slot.keys.forEach(key -> lastOfKey.remove(key, slot));
@@ -191,16 +220,9 @@ final class Pipeline {
         client.server.statistics().commands.incrementAndGet();
     }
 
-    private String describe(Throwable failure) {
-        client.server.statistics().errors.incrementAndGet();
-        if (failure instanceof Refusal) {
-            return failure.getMessage();
-        }
-        if (failure instanceof AnnulusException known) {
-            return (known.effect() == AnnulusException.Effect.NOT_APPLIED ? "NOTAPPLIED " : "UNKNOWN ")
-                    + known.getMessage();
-        }
-        LOG.error("A Redis command failed unexpectedly.", failure);
-        return "UNKNOWN The command failed unexpectedly and may have been applied. See the node's log.";
+    private Reply failed(Job job, Refusal refusal) {
+        refusal.listedAs(job.name()).ifPresent(client.server.statistics()::countRefused);
+        isSkipping |= isOrdered() && job.access().writes() && refusal.isFault();
+        return Reply.error(refusal.getMessage());
     }
 }

@@ -1,7 +1,5 @@
 package io.annulus.resp;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RespKeys;
@@ -22,7 +20,7 @@ import javax.net.ssl.SSLContext;
 record RespConfig(
         InetSocketAddress address,
         List<String> databases,
-        boolean readsNewest,
+        CommandConfig commands,
         Optional<Users> users,
         Optional<SSLContext> tls,
         int maxConnections,
@@ -58,8 +56,11 @@ record RespConfig(
                 .orElse("");
         Optional<SSLContext> tls =
                 load(values, RespKeys.TLS_KEYSTORE, file -> TlsWire.context(file, password.toCharArray()));
-        if (!address.getAddress().isLoopbackAddress() && (users.isEmpty() || tls.isEmpty())) {
-            throw values.invalid(RespKeys.HOST, "is not a loopback address. Set both tls.keystore and users.file.");
+        boolean lacksTls = tls.isEmpty() && !values.get(RespKeys.ALLOW_UNENCRYPTED);
+        if (!address.getAddress().isLoopbackAddress() && (users.isEmpty() || lacksTls)) {
+            throw values.invalid(
+                    RespKeys.HOST,
+                    "is not a loopback address. Set users.file, and either tls.keystore or allow.unencrypted.passwords.");
         }
         long bytes = values.get(RespKeys.MAX_BUFFER_BYTES)
                 .orElse(Math.max(16 << 20, Runtime.getRuntime().maxMemory() / 8));
@@ -68,7 +69,7 @@ record RespConfig(
         return new RespConfig(
                 address,
                 List.of(values.get(RespKeys.DATABASES).split("[,; ]+")),
-                values.get(RespKeys.SIBLINGS).equals("newest"),
+                CommandConfig.of(values),
                 users,
                 tls,
                 (int) (tls.isPresent() ? Math.min(connections, bytes / BUDGET_PER_TLS_CONNECTION) : connections),
@@ -90,7 +91,7 @@ record RespConfig(
     }
 
     private static List<String> lines(Path file) throws IOException {
-        return Files.readString(file, UTF_8)
+        return Words.decoded(Files.readAllBytes(file))
                 .replaceFirst("^\\uFEFF", "")
                 .lines()
                 .toList();

@@ -6,6 +6,7 @@ import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.spi.health.ClassLoaders;
 import io.annulus.spi.health.Monitored;
+import io.annulus.spi.resp.PortMetrics;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public final class RespServer implements AutoCloseable {
 
     private RespServer(Annulus annulus, RespConfig config) throws IOException {
         this.annulus = annulus;
-        shared = new Shared(annulus, config);
+        shared = Shared.of(annulus, config);
         listener = new Listener(shared, () -> annulus.drainStatus().phase() != DrainStatus.Phase.NONE);
         reports = annulus instanceof Monitored node
                 ? List.of(node.board().add(this::problems), node.board().addMetrics(this::metrics))
@@ -43,7 +44,7 @@ public final class RespServer implements AutoCloseable {
     }
 
     /**
-     * Starts to listen.
+     * Starts to listen. It runs scripts if the context class loader, or its own, has {@code annulus-lua}.
      *
      * @param settings keys of {@code annulus.resp.cfg}; with the default {@code port} of 0, the system chooses a free port
      * @throws IllegalArgumentException if a setting is invalid, or the host is not a loopback address and TLS or users are missing
@@ -78,6 +79,7 @@ public final class RespServer implements AutoCloseable {
         } catch (IOException | RuntimeException e) {
             LOG.error("The Redis port has failed.", e);
         } finally {
+            shared.scripts().close();
             ended.complete(false);
         }
     }
@@ -89,7 +91,12 @@ public final class RespServer implements AutoCloseable {
 
     /** Counters and gauges, by names such as {@code resp.connections}. */
     public Map<String, Long> metrics() {
-        return shared.statistics().with(shared.budget());
+        Map<String, Long> all = shared.statistics().with(shared.budget());
+        all.put(
+                PortMetrics.MEMORY_LIMIT,
+                shared.config().maxBufferBytes() + shared.scripts().mostBytes());
+        shared.statistics().refusedCommands.all().forEach((name, count) -> all.put(PortMetrics.REFUSED + name, count));
+        return all;
     }
 
     /** What an operator must fix, with the kind {@code resp}. It never blocks. */

@@ -1,17 +1,16 @@
 package io.annulus.resp;
 
-import io.annulus.api.Expiry;
-import java.time.Instant;
 import java.util.Arrays;
 import java.util.Optional;
-import java.util.concurrent.TimeUnit;
+import java.util.Set;
 
 /**
- * The options of {@code SET}.
+ * The options of {@code SET} and {@code GETEX}.
  *
  * @param operand the value of {@code IFEQ}
+ * @param expiry the name of the option for the expiry, or empty
  */
-record SetOptions(Condition condition, byte[] operand, boolean returnsOld, Lifetime lifetime) {
+record SetOptions(Condition condition, byte[] operand, boolean returnsOld, String expiry, byte[] time) {
     /** When to write, by the name of the option. */
     enum Condition {
         ALWAYS,
@@ -20,16 +19,28 @@ record SetOptions(Condition condition, byte[] operand, boolean returnsOld, Lifet
         IFEQ
     }
 
-    private static final long MOST_TTL_MILLIS = TimeUnit.DAYS.toMillis(36_525);
+    private static final Set<String> OF_SET = Set.of("NX", "XX", "IFEQ", "GET", "EX", "PX", "EXAT", "PXAT", "KEEPTTL");
+    private static final Set<String> OF_GETEX = Set.of("EX", "PX", "EXAT", "PXAT", "PERSIST");
 
-    static SetOptions of(Call call) {
+    static SetOptions ofSet(Arguments args) {
+        return of(args, 3, OF_SET);
+    }
+
+    static SetOptions ofGetEx(Arguments args) {
+        return of(args, 2, OF_GETEX);
+    }
+
+    private static SetOptions of(Arguments args, int first, Set<String> allowed) {
         Condition condition = Condition.ALWAYS;
         byte[] operand = {};
         boolean returnsOld = false;
-        String unit = "";
+        String expiry = "";
         byte[] time = {};
-        for (int i = 3; i < call.words.size(); i++) {
-            String option = Words.keyword(call.word(i));
+        for (int i = first; i < args.size(); i++) {
+            String option = args.keyword(i);
+            if (!allowed.contains(option)) {
+                throw Refusal.syntax();
+            }
             switch (option) {
                 case "NX", "XX", "IFEQ" -> {
                     Condition next = Condition.valueOf(option);
@@ -37,39 +48,27 @@ record SetOptions(Condition condition, byte[] operand, boolean returnsOld, Lifet
                         throw Refusal.syntax();
                     }
                     condition = next;
-                    operand = next == Condition.IFEQ ? call.word(++i) : operand;
-                }
-                case "EX", "PX", "EXAT", "PXAT", "KEEPTTL" -> {
-                    if (!unit.isEmpty() && !unit.equals(option)) {
-                        throw Refusal.syntax();
-                    }
-                    unit = option;
-                    time = option.equals("KEEPTTL") ? time : call.word(++i);
+                    operand = next == Condition.IFEQ ? args.word(++i) : operand;
                 }
                 case "GET" -> returnsOld = true;
-                default -> throw Refusal.syntax();
+                default -> {
+                    if (!expiry.isEmpty() && !expiry.equals(option)) {
+                        throw Refusal.syntax();
+                    }
+                    expiry = option;
+                    time = option.equals("KEEPTTL") || option.equals("PERSIST") ? time : args.word(++i);
+                }
             }
         }
-        return new SetOptions(condition, operand, returnsOld, lifetime(call, unit, time));
+        return new SetOptions(condition, operand, returnsOld, expiry, time);
     }
 
-    private static Lifetime lifetime(Call call, String option, byte[] time) {
-        int unitMillis = option.startsWith("EX") ? 1000 : 1;
-        return switch (option) {
-            case "EX", "PX" -> Lifetime.ofTtl(positiveMillis(call, time, unitMillis));
-            case "EXAT", "PXAT" -> until(call, Words.integer(time), unitMillis);
+    Lifetime lifetime(Arguments args) {
+        return switch (expiry) {
+            case "", "PERSIST" -> Lifetime.DEFAULT;
             case "KEEPTTL" -> Lifetime.KEPT;
-            default -> Lifetime.DEFAULT;
+            default -> Lifetime.positive(args, time, Lifetime.Unit.valueOf(expiry));
         };
-    }
-
-    /** @param units since 1970 */
-    static Lifetime until(Call call, long units, int unitMillis) {
-        try {
-            return new Lifetime(0, Optional.of(Expiry.at(Instant.ofEpochMilli(Math.multiplyExact(units, unitMillis)))));
-        } catch (ArithmeticException | IllegalArgumentException outOfRange) {
-            throw invalidTime(call);
-        }
     }
 
     boolean allows(Optional<byte[]> current) {
@@ -79,25 +78,5 @@ record SetOptions(Condition condition, byte[] operand, boolean returnsOld, Lifet
             case XX -> current.isPresent();
             case IFEQ -> current.isPresent() && Arrays.equals(current.get(), operand);
         };
-    }
-
-    static long positiveMillis(Call call, byte[] time, int unitMillis) {
-        long millis = millis(call, time, unitMillis);
-        if (millis <= 0) {
-            throw invalidTime(call);
-        }
-        return millis;
-    }
-
-    static long millis(Call call, byte[] time, int unitMillis) {
-        long units = Words.integer(time);
-        if (units > MOST_TTL_MILLIS / unitMillis || units < Long.MIN_VALUE / unitMillis) {
-            throw invalidTime(call);
-        }
-        return units * unitMillis;
-    }
-
-    private static Refusal invalidTime(Call call) {
-        return new Refusal("ERR invalid expire time in '" + call.command.lowerName() + "' command");
     }
 }

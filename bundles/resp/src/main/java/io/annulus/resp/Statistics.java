@@ -1,11 +1,18 @@
 package io.annulus.resp;
 
+import java.net.InetAddress;
+import java.time.Duration;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 /** The counters of a server. Any thread. */
 final class Statistics {
+    private static final Pattern COMMAND_NAME = Pattern.compile("[A-Z][A-Z._ -]{0,39}");
+
+    final long startNanos = System.nanoTime();
+    final AtomicLong accepted = new AtomicLong();
     final AtomicLong connections = new AtomicLong();
     final AtomicLong refused = new AtomicLong();
     final AtomicLong evicted = new AtomicLong();
@@ -13,6 +20,22 @@ final class Statistics {
     final AtomicLong errors = new AtomicLong();
     final AtomicLong failedLogins = new AtomicLong();
     final AtomicLong resolvedReads = new AtomicLong();
+    final AtomicLong hits = new AtomicLong();
+    final AtomicLong misses = new AtomicLong();
+    final RecentCounts<String> refusedCommands = new RecentCounts<>(64, Duration.ofDays(1), System::nanoTime);
+    final RecentCounts<InetAddress> failedAddresses = new RecentCounts<>(4096, Duration.ofMinutes(1), System::nanoTime);
+
+    void count(Cell.Lookups lookups) {
+        hits.addAndGet(lookups.hits());
+        misses.addAndGet(lookups.misses());
+    }
+
+    /** The name comes from a client and ends up on an operator's terminal. */
+    void countRefused(String name) {
+        if (COMMAND_NAME.matcher(name).matches()) {
+            refusedCommands.add(name);
+        }
+    }
 
     Map<String, Long> with(Budget budget) {
         return new TreeMap<>(Map.of(

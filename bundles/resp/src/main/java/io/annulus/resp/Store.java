@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.OverloadedException;
+import io.annulus.api.WriteOptions;
 import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Queue;
@@ -31,6 +32,21 @@ final class Store {
 
     KeyspaceSettings settings() {
         return keyspace.settings();
+    }
+
+    /** Refuses a command that reads and writes a key in one step, unless that is atomic. */
+    void requireAtomic(Call call) {
+        if (!settings().linearizable()) {
+            throw Refusal.refused("This " + call.job.name()
+                    + " reads and writes in one step, so it needs a linearizable keyspace, but '"
+                    + settings().name() + "' is " + settings().modeText()
+                    + ". Select a database whose keyspace has mode = linearizable.");
+        }
+        WriteOptions.Level level = call.client.write.level();
+        if (level != WriteOptions.Level.KEYSPACE && level != WriteOptions.Level.QUORUM) {
+            throw Refusal.refused(
+                    "A linearizable keyspace always uses a majority. Send ANNULUS.CONSISTENCY DEFAULT DEFAULT.");
+        }
     }
 
     long deadlineNanos() {
@@ -60,7 +76,7 @@ final class Store {
                 }
             });
         } catch (IllegalArgumentException e) {
-            result.completeExceptionally(new Refusal("ERR " + e.getMessage()));
+            result.completeExceptionally(Refusal.refused(e.getMessage()));
         } catch (RuntimeException e) {
             result.completeExceptionally(e);
         }

@@ -124,6 +124,11 @@ final class TlsWire implements Wire {
     }
 
     @Override
+    public boolean mustFlush() {
+        return unsent.hasRemaining() && engine.getHandshakeStatus() == SSLEngineResult.HandshakeStatus.NEED_WRAP;
+    }
+
+    @Override
     public boolean hasInput() {
         return decrypted.hasRemaining()
                 || switch (engine.getHandshakeStatus()) {

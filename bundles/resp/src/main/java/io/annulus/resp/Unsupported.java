@@ -1,6 +1,7 @@
 package io.annulus.resp;
 
 import java.util.List;
+import java.util.Set;
 import java.util.regex.Pattern;
 
 /** Why a command of Redis is not in the subset. */
@@ -11,39 +12,55 @@ final class Unsupported {
         }
     }
 
+    static final String NO_CHANNELS = "Annulus has no channels; the Java API has watches and change feeds";
+
     private static final List<Family> FAMILIES = List.of(
-            new Family("MULTI|EXEC|DISCARD|(UN)?WATCH", "Annulus has no transactions; use SET with NX or IFEQ"),
+            new Family("FUNCTION|FCALL(_RO)?|MODULE|\\w+\\.\\w+", "Annulus has no functions or modules; use EVAL"),
             new Family(
-                    "EVAL(SHA)?(_RO)?|SCRIPT|FUNCTION|FCALL(_RO)?",
-                    "Annulus runs no scripts; use SET with IFEQ, or DELIFEQ"),
-            new Family(
-                    "MSET(NX|EX)?|RENAME(NX)?|COPY|MOVE|SWAPDB",
+                    "MSET(NX|EX)|RENAME(NX)?|COPY|MOVE|SWAPDB",
                     "Annulus cannot change several keys atomically; use a pipeline"),
+            new Family("S(UN)?SUBSCRIBE|S?PUBLISH|PUBSUB", NO_CHANNELS),
             new Family(
-                    "[PS]?(UN)?SUBSCRIBE|S?PUBLISH|PUBSUB",
-                    "Annulus has no channels; the Java API has watches and change feeds"),
-            new Family(
-                    "H(M?[GS]ET|DEL|EXISTS|INCR|KEYS|LEN|VALS|SCAN|STRLEN|RAND).*|B?[LR](PUSH|M?POP|MOVE).*|L(RANGE|LEN|INDEX|INSERT|POS|REM|SET|TRIM)"
+                    "H(M?[GS]ET|DEL|EXISTS|INCR|KEYS|LEN|VALS|SCAN|STRLEN|RAND|P?EXPIRE|P?TTL|PERSIST).*|B?[LR](PUSH|M?POP|MOVE).*|L(RANGE|LEN|INDEX|INSERT|POS|REM|SET|TRIM)"
                             + "|S(ADD|REM|CARD|POP|MOVE|SCAN|DIFF|INTER|UNION|ORT|.*MEMBER).*|(B?Z|X|GEO|PF).+",
                     "values are strings; the Java API has CRDT sets and maps"),
             new Family(
-                    "APPEND|[GS]ET(RANGE|BIT)|BIT.+", "values are read and written whole; use GET, and SET with IFEQ"),
-            new Family("GETEX|P?EXPIRE(AT|TIME)", "use EXPIRE, PERSIST and TTL"),
+                    "[GS]ET(RANGE|BIT)|BIT.+|SUBSTR|LCS",
+                    "values are read and written whole; use GET and SET, or a script"),
+            new Family("FLUSHALL", "use FLUSHDB for each database"),
             new Family(
-                    "FLUSH(DB|ALL)|DBSIZE|CONFIG|ACL|(BG)?SAVE|SHUTDOWN|DEBUG|MONITOR",
+                    "TOUCH|RANDOMKEY|OBJECT|RESET|LOLWUT|DELEX|DIGEST",
+                    "COMMAND LIST has the subset that Annulus serves"),
+            new Family(
+                    "CONFIG|ACL|(BG|LAST)?SAVE|BGREWRITEAOF|SHUTDOWN|DEBUG|MONITOR|MEMORY|LATENCY|(SLOW|COMMAND)LOG|DUMP|RESTORE.*|MIGRATE",
                     "use the kv: commands of the node's console"),
             new Family(
-                    "CLUSTER|SENTINEL|REPLICAOF|SLAVEOF|P?SYNC|WAIT|READONLY",
-                    "every node serves every key; connect as to a standalone server"));
+                    "REPLICAOF|REPLCONF|SLAVEOF|FAILOVER|P?SYNC|WAIT(AOF)?",
+                    "every node serves every key; connect as to a standalone server or a Sentinel"));
+
+    /** Clients try these when they connect, and expect the error of an older Redis. */
+    private static final Set<String> PROBES =
+            Set.of("CLIENT MAINT_NOTIFICATIONS", "CLIENT CAPA", "CLIENT NO-TOUCH", "COMMAND DOCS");
 
     private Unsupported() {}
 
     static Refusal refusal(String name) {
+        if (name.matches("CLUSTER.*|ASKING|READONLY|READWRITE")) {
+            // Tools recognize a standalone server by this text.
+            return new Refusal("ERR This instance has cluster support disabled");
+        }
         return FAMILIES.stream()
                 .filter(family -> family.names().matcher(name).matches())
                 .findFirst()
                 .map(family -> Refusal.unsupported(name, family.reason()))
                 .orElseGet(() -> new Refusal(
-                        "ERR unknown command '" + name + "'. Annulus serves a subset of Redis; see COMMAND LIST."));
+                        "ERR unknown command '" + name + "'. Annulus serves a subset of Redis; see COMMAND LIST.",
+                        name));
+    }
+
+    static Refusal subcommand(Arguments args, String supported) {
+        String name = args.name() + " " + args.keyword(1);
+        String reason = "unknown subcommand '" + args.keyword(1) + "'. " + args.name() + " has " + supported + ".";
+        return PROBES.contains(name) ? new Refusal("ERR " + reason) : new Refusal("REFUSED " + reason, name);
     }
 }

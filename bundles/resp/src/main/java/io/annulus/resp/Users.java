@@ -2,6 +2,7 @@ package io.annulus.resp;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.annulus.resp.Command.Access;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.LinkedHashMap;
@@ -14,22 +15,42 @@ import java.util.regex.Pattern;
 
 /** The users of {@code users.file}. Immutable. */
 final class Users {
-    /** @param keyspaces their names, or {@code *} for all */
-    record User(String name, boolean writes, Set<String> keyspaces) {
-        static final User UNRESTRICTED = new User("default", true, Set.of("*"));
+    /**
+     * @param role the most that the user may do
+     * @param keyspaces their names, or {@code *} for all
+     */
+    record User(String name, Access role, Set<String> keyspaces) {
+        static final User UNRESTRICTED = new User("default", Access.FLUSH, Set.of("*"));
 
-        void checkAccess(String keyspace) {
-            if (!keyspaces.contains("*") && !keyspaces.contains(keyspace)) {
+        boolean reaches(String keyspace) {
+            return keyspaces.contains("*") || keyspaces.contains(keyspace);
+        }
+
+        void check(Command command, String keyspace) {
+            if (!reaches(keyspace)) {
                 throw new Refusal("NOPERM User " + name + " has no access to keyspace '" + keyspace
                         + "'. Select another database.");
+            }
+            require(command.access(), command.name());
+        }
+
+        void require(Access access, String command) {
+            if (role.compareTo(access) < 0) {
+                throw new Refusal(
+                        "NOPERM User " + name + (role.writes() ? " lacks the role read-write-flush" : " is read-only")
+                                + " and cannot run " + command + ".",
+                        command);
             }
         }
     }
 
     private record Login(User user, byte[] nameDigest, byte[] passwordDigest) {}
 
-    private static final Pattern LINE =
-            Pattern.compile("([\\w.@-]{1,64})\\s+(read-only|read-write)\\s+(\\*|[\\w,-]+)\\s+([!-~]{16,512})");
+    private static final Map<String, Access> ROLES =
+            Map.of("read-only", Access.READ, "read-write", Access.WRITE, "read-write-flush", Access.FLUSH);
+    private static final Pattern LINE = Pattern.compile(
+            "([\\p{L}\\w.@-]{1,64})\\s+(\\S+)\\s+(\\*|[\\w,-]+(?:(?<=,)\\s+[\\w,-]+)*)\\s+([!-~\\xA1-\\xFF]{16,512})(?:\\s+#.*)?",
+            Pattern.DOTALL);
 
     private final Map<String, Login> logins = new LinkedHashMap<>();
 
@@ -48,19 +69,16 @@ final class Users {
 
     private void add(String line, int number) {
         Matcher fields = LINE.matcher(line);
-        if (!fields.matches()) {
+        if (!fields.matches() || !ROLES.containsKey(fields.group(2))) {
             throw new IllegalArgumentException(
-                    "line " + number + " must be NAME read-only|read-write KEYSPACE,... PASSWORD,"
-                            + " with a password of 16 to 512 ASCII characters without spaces");
+                    "line " + number + " must be NAME read-only|read-write|read-write-flush KEYSPACE,... PASSWORD,"
+                            + " with a password of 16 to 512 Latin-1 characters without spaces");
         }
         User user = new User(
                 fields.group(1),
-                fields.group(2).equals("read-write"),
-                Set.copyOf(List.of(fields.group(3).split(","))));
-        Login login = new Login(
-                user,
-                digest(user.name().getBytes(UTF_8)),
-                digest(fields.group(4).getBytes(UTF_8)));
+                ROLES.get(fields.group(2)),
+                Set.copyOf(List.of(fields.group(3).split(",\\s*"))));
+        Login login = new Login(user, digest(user.name()), digest(fields.group(4)));
         if (logins.put(user.name(), login) != null) {
             throw new IllegalArgumentException("line " + number + " repeats the user " + user.name());
         }
@@ -68,8 +86,8 @@ final class Users {
 
     /** Compares digests of equal length with those of every user, so the time reveals neither names nor passwords. */
     Optional<User> authenticate(byte[] name, byte[] password) {
-        byte[] nameDigest = digest(name);
-        byte[] passwordDigest = digest(password);
+        byte[] nameDigest = digest(Words.decoded(name));
+        byte[] passwordDigest = digest(Words.decoded(password));
         Optional<User> found = Optional.empty();
         for (Login login : logins.values()) {
             if (MessageDigest.isEqual(login.nameDigest(), nameDigest)
@@ -80,9 +98,9 @@ final class Users {
         return found;
     }
 
-    private static byte[] digest(byte[] bytes) {
+    private static byte[] digest(String text) {
         try {
-            return MessageDigest.getInstance("SHA-256").digest(bytes);
+            return MessageDigest.getInstance("SHA-256").digest(text.getBytes(UTF_8));
         } catch (NoSuchAlgorithmException e) {
             throw new IllegalStateException("This JVM has no SHA-256.", e);
         }

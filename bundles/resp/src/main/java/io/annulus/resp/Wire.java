@@ -23,6 +23,11 @@ interface Wire {
         return false;
     }
 
+    /** Whether it can read nothing until its buffered output is sent. */
+    default boolean mustFlush() {
+        return false;
+    }
+
     /** An unencrypted connection. */
     record Plain(SocketChannel channel) implements Wire {
         @Override

@@ -1,8 +1,10 @@
 package io.annulus.resp;
 
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.math.BigDecimal;
+import java.util.Arrays;
 import java.util.Locale;
 import java.util.regex.Pattern;
 
@@ -18,6 +20,12 @@ final class Words {
 
     static String text(byte[] word) {
         return new String(word, ISO_8859_1);
+    }
+
+    /** Reads UTF-8 or, if the bytes are not that, Latin-1. */
+    static String decoded(byte[] bytes) {
+        String unicode = new String(bytes, UTF_8);
+        return Arrays.equals(unicode.getBytes(UTF_8), bytes) ? unicode : text(bytes);
     }
 
     /** The start of an argument, for comparing it with a keyword or quoting it in an error. */

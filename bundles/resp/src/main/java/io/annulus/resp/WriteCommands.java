@@ -1,200 +1,163 @@
 package io.annulus.resp;
 
-import static java.util.concurrent.CompletableFuture.completedFuture;
-import static java.util.concurrent.CompletableFuture.failedFuture;
-
-import io.annulus.api.AnnulusException;
 import io.annulus.api.Context;
-import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
-import io.annulus.api.Merge;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.WriteResult;
+import io.annulus.resp.Step.Use;
+import io.annulus.spi.resp.Reply;
+import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.Arrays;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
-/** The commands that replace or delete a value. Each is one write of the store for each key. */
+/** The commands that replace, extend or delete a value. */
 final class WriteCommands {
-    /** Makes an update a read. */
-    private static final class Unmet extends RuntimeException {
-        private static final long serialVersionUID = 1L;
-
-        Unmet() {
-            super(null, null, false, false);
-        }
-    }
+    private static final Set<Use> OF_DELETE = Set.of(Use.PRESENCE, Use.WRITE);
 
     private WriteCommands() {}
 
-    static CompletionStage<Reply> set(Call call) {
-        SetOptions options = SetOptions.of(call);
-        Optional<byte[]> value = Optional.of(call.word(2));
-        Lifetime lifetime = options.lifetime();
-        if (lifetime.equals(Lifetime.KEPT)) {
-            call.database().atomic(call);
+    static Plan set(Arguments args) {
+        SetOptions options = SetOptions.ofSet(args);
+        Lifetime lifetime = options.lifetime(args);
+        if (options.condition() == SetOptions.Condition.ALWAYS && !options.returnsOld() && !lifetime.isKept()) {
+            return Plan.of(put(args.key(), args.word(2), lifetime));
         }
-        if (options.returnsOld()) {
-            return exchange(call, options::allows, value, lifetime);
-        }
-        Function<Boolean, Reply> reply = isApplied -> isApplied ? Reply.OK : Reply.NULL;
-        return switch (options.condition()) {
-            case ALWAYS -> put(call, call.word(2), lifetime);
-            case NX -> swap(call, Expected.absent(), value, lifetime).thenApply(reply);
-            case IFEQ ->
-                swap(call, Expected.value(options.operand()), value, lifetime).thenApply(reply);
-            case XX ->
-                update(call, call.key(), options::allows, old -> value, lifetime)
-                        .thenApply(reply);
-        };
-    }
-
-    static CompletionStage<Reply> setExpiring(Call call, int unitMillis) {
-        return put(call, call.word(3), Lifetime.ofTtl(SetOptions.positiveMillis(call, call.word(2), unitMillis)));
-    }
-
-    static CompletionStage<Reply> setIfAbsent(Call call) {
-        return swap(call, Expected.absent(), Optional.of(call.word(2)), Lifetime.DEFAULT)
-                .thenApply(Reply::of);
-    }
-
-    static CompletionStage<Reply> getAndSet(Call call) {
-        return exchange(call, old -> true, Optional.of(call.word(2)), Lifetime.DEFAULT);
-    }
-
-    static CompletionStage<Reply> getAndDelete(Call call) {
-        return exchange(call, Optional::isPresent, Optional.empty(), Lifetime.DEFAULT);
-    }
-
-    static CompletionStage<Reply> deleteIfEqual(Call call) {
-        return swap(call, Expected.value(call.word(2)), Optional.empty(), Lifetime.DEFAULT)
-                .thenApply(Reply::of);
-    }
-
-    static CompletionStage<Reply> expire(Call call, int unitMillis) {
-        long millis = Math.max(0, SetOptions.millis(call, timeOf(call), unitMillis));
-        return update(
-                        call,
-                        call.key(),
-                        Optional::isPresent,
-                        old -> old.filter(value -> millis > 0),
-                        Lifetime.ofTtl(millis))
-                .thenApply(Reply::of);
-    }
-
-    /** The store deletes the key if the time has passed. */
-    static CompletionStage<Reply> expireAt(Call call, int unitMillis) {
-        Lifetime lifetime = SetOptions.until(call, Math.max(1, Words.integer(timeOf(call))), unitMillis);
-        return update(call, call.key(), Optional::isPresent, old -> old, lifetime)
-                .thenApply(Reply::of);
-    }
-
-    private static byte[] timeOf(Call call) {
-        if (call.words.size() > 3) {
-            throw Refusal.unsupported(
-                    call.command.name() + " " + Words.keyword(call.word(3)), "it takes only a key and a time");
-        }
-        return call.word(2);
-    }
-
-    static CompletionStage<Reply> delete(Call call) {
-        Set<byte[]> keys = new TreeSet<>(Arrays::compare);
-        keys.addAll(call.command.keys(call.words));
-        AtomicBoolean mayHaveEffect = new AtomicBoolean();
-        Function<byte[], CompletableFuture<Boolean>> step =
-                key -> delete(call, key).whenComplete((existed, failure) -> {
-                    if (!isNotApplied(Refusal.causeOf(failure))) {
-                        mayHaveEffect.set(true);
-                    }
-                });
-        return EachKey.count(List.copyOf(keys), step)
-                .exceptionallyCompose(failure -> failedFuture(
-                        keys.size() > 1 && mayHaveEffect.get()
-                                ? new Refusal("UNKNOWN Some of the keys may have been deleted. One failed: "
-                                        + Refusal.causeOf(failure).getMessage())
-                                : failure));
-    }
-
-    private static boolean isNotApplied(Throwable failure) {
-        return failure instanceof Refusal
-                || failure instanceof AnnulusException known && known.effect() == AnnulusException.Effect.NOT_APPLIED;
-    }
-
-    /** Without consensus, it also deletes a key that the read did not find, because that read may be stale. */
-    private static CompletableFuture<Boolean> delete(Call call, byte[] key) {
-        if (call.database().isLinearizable()) {
-            return update(call, key, Optional::isPresent, old -> Optional.empty(), Lifetime.DEFAULT);
-        }
-        WriteOptions options = call.client.write.withContext(Context.CURRENT);
-        return ReadCommands.exists(call, key)
-                .thenCompose(existed -> write(call, keys -> keys.delete(key, options), existed));
-    }
-
-    private static CompletionStage<Reply> put(Call call, byte[] value, Lifetime lifetime) {
-        WriteOptions options = lifetime.options(call).withContext(Context.CURRENT);
-        return write(call, keys -> lifetime.view(keys).put(call.key(), value, options), Reply.OK);
-    }
-
-    private static CompletionStage<Boolean> swap(
-            Call call, Expected expected, Optional<byte[]> value, Lifetime lifetime) {
-        WriteOptions options = lifetime.options(call);
-        return call.database()
-                .atomic(call)
-                .store()
-                .call(keys -> lifetime.view(keys).compareAndSet(call.key(), expected, value, options))
-                .thenApply(result -> {
-                    call.note(result.receipt());
-                    return result.applied();
-                });
-    }
-
-    /** Replies with the old value, which is the input of the last call of the update's function. */
-    private static CompletionStage<Reply> exchange(
-            Call call, Predicate<Optional<byte[]>> condition, Optional<byte[]> value, Lifetime lifetime) {
-        AtomicReference<Reply> reply = new AtomicReference<>();
-        Predicate<Optional<byte[]>> remembering = old -> {
-            reply.set(Reply.orNull(old.map(call::keepOnly)));
-            return condition.test(old);
-        };
-        return update(call, call.key(), remembering, old -> value, lifetime).thenApply(isApplied -> reply.get());
-    }
-
-    private static CompletableFuture<Boolean> update(
-            Call call,
-            byte[] key,
-            Predicate<Optional<byte[]>> condition,
-            UnaryOperator<Optional<byte[]>> change,
-            Lifetime lifetime) {
-        call.database().atomic(call);
-        Merge merge = values -> {
-            Optional<byte[]> old = values.stream().findFirst();
-            if (!condition.test(old)) {
-                throw new Unmet();
+        return Plan.edit(args, cell -> {
+            Optional<byte[]> old = options.returnsOld() ? cell.lookUp() : cell.value();
+            Reply status = Reply.NULL;
+            if (options.allows(old)) {
+                cell.set(args.word(2), lifetime);
+                status = Reply.OK;
             }
-            return change.apply(old);
-        };
-        return write(
-                        call,
-                        keys -> lifetime.view(keys).update(key, merge, call.client.read, lifetime.options(call)),
-                        true)
-                .exceptionallyCompose(failure ->
-                        Refusal.causeOf(failure) instanceof Unmet ? completedFuture(false) : failedFuture(failure));
+            return options.returnsOld() ? Reply.orNull(old) : status;
+        });
     }
 
-    private static <T> CompletableFuture<T> write(
-            Call call, Function<Keyspace, CompletionStage<WriteResult>> operation, T answer) {
-        return call.database().store().call(operation).thenApply(result -> {
+    static Plan setExpiring(Arguments args, Lifetime.Unit unit) {
+        return Plan.of(put(args.key(), args.word(3), Lifetime.positive(args, args.word(2), unit)));
+    }
+
+    static Plan setAll(Arguments args) {
+        if (args.size() % 2 == 0) {
+            throw args.wrongArity();
+        }
+        Map<String, Step> steps = new LinkedHashMap<>();
+        for (int i = 1; i < args.size(); i += 2) {
+            steps.put(Words.text(args.word(i)), put(args.word(i), args.word(i + 1), Lifetime.DEFAULT));
+        }
+        if (steps.size() > 1) {
+            args.client().server.config().commands().requireSeveralKeys("MSET");
+        }
+        return new Plan(List.copyOf(steps.values()), all -> Reply.OK);
+    }
+
+    static Plan setIfAbsent(Arguments args) {
+        return Plan.edit(args, cell -> {
+            boolean isAbsent = cell.value().isEmpty();
+            if (isAbsent) {
+                cell.set(args.word(2), Lifetime.DEFAULT);
+            }
+            return Reply.of(isAbsent);
+        });
+    }
+
+    static Plan getAndSet(Arguments args) {
+        return getAnd(args, cell -> cell.set(args.word(2), Lifetime.DEFAULT));
+    }
+
+    /** Replies with the value from before a change. */
+    static Plan getAnd(Arguments args, Consumer<Cell> change) {
+        return Plan.edit(args, cell -> {
+            Reply old = Reply.orNull(cell.lookUp());
+            change.accept(cell);
+            return old;
+        });
+    }
+
+    static Plan append(Arguments args) {
+        byte[] tail = args.word(2);
+        return Plan.edit(args, cell -> {
+            byte[] next = cell.value()
+                    .map(head -> ByteBuffer.allocate(head.length + tail.length)
+                            .put(head)
+                            .put(tail)
+                            .array())
+                    .orElse(tail);
+            cell.set(next, Lifetime.KEPT);
+            return Reply.of(next.length);
+        });
+    }
+
+    static Plan deleteIfEqual(Arguments args) {
+        return Plan.edit(
+                args,
+                cell -> Reply.of(cell.value()
+                                .filter(value -> Arrays.equals(value, args.word(2)))
+                                .isPresent()
+                        && cell.delete()));
+    }
+
+    static Plan delete(Arguments args) {
+        Set<byte[]> keys = new TreeSet<>(Arrays::compare);
+        keys.addAll(args.from(1));
+        return Plan.counting(keys.stream().map(WriteCommands::delete).toList());
+    }
+
+    private static Step delete(byte[] key) {
+        return new Step(
+                Optional.of(key),
+                OF_DELETE,
+                cell -> Reply.of(cell.delete()),
+                Optional.of(call -> deleteBlindly(call, key)));
+    }
+
+    /** It also deletes a key that the read did not find, because that read may be stale. */
+    private static CompletableFuture<Reply> deleteBlindly(Call call, byte[] key) {
+        WriteOptions options = call.client.write.withContext(Context.CURRENT);
+        return KeyReads.read(call, key, OF_DELETE)
+                .thenCompose(found -> write(
+                        call,
+                        keys -> keys.delete(key, options),
+                        Reply.of(found.value().isPresent())));
+    }
+
+    private static Step put(byte[] key, byte[] value, Lifetime lifetime) {
+        Function<Cell, Reply> function = cell -> {
+            cell.set(value, lifetime);
+            return Reply.OK;
+        };
+        return new Step(
+                Optional.of(key),
+                Set.of(Use.WRITE),
+                function,
+                Optional.of(call -> putBlindly(call, key, value, lifetime)));
+    }
+
+    private static CompletableFuture<Reply> putBlindly(Call call, byte[] key, byte[] value, Lifetime lifetime) {
+        WriteOptions options =
+                call.client.write.withTtlMillis(lifetime.ttlMillis()).withContext(Context.CURRENT);
+        UnaryOperator<Keyspace> view = keys ->
+                lifetime.atMillis() == 0 ? keys : keys.withExpiry(Expiry.at(Instant.ofEpochMilli(lifetime.atMillis())));
+        return write(call, keys -> view.apply(keys).put(key, value, options), Reply.OK);
+    }
+
+    private static CompletableFuture<Reply> write(
+            Call call, Function<Keyspace, CompletionStage<WriteResult>> operation, Reply reply) {
+        return call.store().call(operation).thenApply(result -> {
             call.note(result.receipt());
-            return answer;
+            return reply;
         });
     }
 }

@@ -2,8 +2,11 @@
  * Serves keyspaces to Redis clients. Start with {@link io.annulus.resp.RespServer}.
  *
  * <p>One thread runs the {@code Listener} and owns every {@code Connection}. A command goes from the {@code Parser} into the connection's
- * {@code Pipeline}, which starts its handler from {@code Commands}. Handlers continue on the store's callback threads and never block. The
+ * {@code Pipeline}, as a {@code Job} from {@code Commands}. Jobs continue on the store's callback threads and never block. The
  * reply returns to the listener's thread, and leaves through {@code Output}.
+ *
+ * <p>A command for named keys is a {@code Plan} of {@code Step}s, each a function over one key's {@code Cell}. A transaction joins plans, and a
+ * script is a step that applies plans to its own cell. {@code KeyRun} runs all steps of a key as one operation of the store.
  *
  * <ul>
  *   <li>A write is repeated only after the store has reported it as not applied.

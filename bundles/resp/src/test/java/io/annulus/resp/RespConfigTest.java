@@ -1,5 +1,8 @@
 package io.annulus.resp;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -7,7 +10,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -33,6 +39,30 @@ class RespConfigTest {
     void aUsersFileMayHaveAByteOrderMarkAndWindowsLineEnds() throws IOException {
         String users = file((char) 0xFEFF + "ada read-only * 0123456789abcdef\r\n");
         assertTrue(RespConfig.of(Map.of("users.file", users)).users().isPresent());
+    }
+
+    @Test
+    void aSettingWaivesTlsButNotThePassword() throws IOException {
+        Map<String, String> settings = new HashMap<>(Map.of("host", "0.0.0.0", "allow.unencrypted.passwords", "true"));
+        assertTrue(refusal(settings).contains("users.file"));
+        settings.put("users.file", file("ada read-only * 0123456789abcdef"));
+        assertTrue(RespConfig.of(settings).address().getAddress().isAnyLocalAddress());
+    }
+
+    @Test
+    void aUsersFileMayHaveCommentsLatin1AndSpacesAfterCommas() throws IOException {
+        String password = "#0123456789abcdé#";
+        Path file = Files.writeString(
+                directory.resolve("users"), "# José\nada read-only a, b,  c " + password + " # für Ada", ISO_8859_1);
+        Users users =
+                RespConfig.of(Map.of("users.file", file.toString())).users().orElseThrow();
+        for (byte[] sent : List.of(password.getBytes(UTF_8), password.getBytes(ISO_8859_1))) {
+            assertEquals(
+                    Set.of("a", "b", "c"),
+                    users.authenticate("ada".getBytes(UTF_8), sent)
+                            .orElseThrow()
+                            .keyspaces());
+        }
     }
 
     @Test

@@ -4,6 +4,8 @@ import io.annulus.api.Annulus;
 import io.annulus.api.admin.Problem;
 import io.annulus.api.runtime.NodeRuntime;
 import io.annulus.resp.RespServer;
+import io.annulus.spi.health.ClassLoaders;
+import io.annulus.spi.resp.ScriptEngine;
 import io.annulus.support.config.Setting;
 import io.annulus.support.config.Values;
 import io.annulus.support.config.keys.RespKeys;
@@ -17,6 +19,8 @@ import java.util.stream.Collectors;
 import org.osgi.service.component.annotations.Component;
 import org.osgi.service.component.annotations.ConfigurationPolicy;
 import org.osgi.service.component.annotations.Reference;
+import org.osgi.service.component.annotations.ReferenceCardinality;
+import org.osgi.service.component.annotations.ReferencePolicyOption;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -34,6 +38,9 @@ public final class RespComponent extends NodePart {
 
     @Reference
     private Annulus annulus;
+
+    @Reference(cardinality = ReferenceCardinality.OPTIONAL, policyOption = ReferencePolicyOption.GREEDY)
+    private ScriptEngine scripts;
 
     public RespComponent() {
         super("resp", RespKeys.FILE);
@@ -57,7 +64,9 @@ public final class RespComponent extends NodePart {
 
     private void listen(Resources resources, Values values) {
         values.requireNoDoubts("An ignored key could leave the port unprotected.");
-        resources.add(RespServer.start(
-                annulus, RespKeys.FILE.settings().stream().collect(Collectors.toMap(Setting::key, values::text))));
+        Map<String, String> settings =
+                RespKeys.FILE.settings().stream().collect(Collectors.toMap(Setting::key, values::text));
+        // The server looks for its script engine in the context class loader.
+        ClassLoaders.runAs(scripts == null ? this : scripts, () -> resources.add(RespServer.start(annulus, settings)));
     }
 }

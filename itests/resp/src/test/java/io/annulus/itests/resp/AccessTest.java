@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.annulus.rig.process.ChildProcess;
 import java.io.EOFException;
 import java.io.IOException;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
@@ -32,13 +34,17 @@ class AccessTest extends OnOneNode {
                         "INFO -> -NOAUTH",
                         "AUTH " + WRITER + " -> +OK",
                         "SET a " + "v".repeat(9000) + " -> +OK",
+                        "FLUSHDB -> -NOPERM",
                         "HELLO 2 AUTH ada " + READER + " -> [server",
                         "GETDEL a -> -NOPERM",
                         "PERSIST a -> -NOPERM",
+                        "EVAL redis.call('del',KEYS[1]) 1 a -> -NOPERM",
                         "STRLEN a -> :9000",
                         "SELECT 1 -> +OK",
                         "GET a -> -NOPERM",
-                        "SCAN 0 -> -NOPERM");
+                        "SCAN 0 -> -NOPERM",
+                        "AUTH ops " + WRITER + " -> +OK",
+                        "FLUSHDB -> +OK");
     }
 
     @Test
@@ -49,6 +55,17 @@ class AccessTest extends OnOneNode {
                 "AUTH nobody " + WRITER + " -> -WRONGPASS",
                 "AUTH x -> -WRONGPASS");
         assertThrows(IOException.class, () -> client.call("AUTH " + WRITER));
+    }
+
+    @Test
+    void failedLoginsBarOnlyTheirAddress() throws IOException {
+        int port = serveUsers();
+        for (int i = 0; i < 10; i++) {
+            connect(port).expect("AUTH wrong -> -WRONGPASS");
+        }
+        connect(port).expect("AUTH " + WRITER + " -> -NOAUTH Too many");
+        closing(new RawClient(new Socket("127.0.0.1", port, InetAddress.getByName("127.0.0.2"), 0)))
+                .expect("AUTH " + WRITER + " -> +OK");
     }
 
     @Test
@@ -131,7 +148,10 @@ class AccessTest extends OnOneNode {
     private static String users() throws IOException {
         return Files.write(
                         directory.resolve("users"),
-                        List.of("default read-write * " + WRITER, "ada read-only redis,latest " + READER))
+                        List.of(
+                                "default read-write * " + WRITER,
+                                "ada read-only redis,latest " + READER,
+                                "ops read-write-flush * " + WRITER))
                 .toString();
     }
 }

@@ -4,6 +4,7 @@ import static io.annulus.rig.sim.TestData.bytes;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadOptions;
@@ -65,8 +66,8 @@ class CommandsTest extends OnOneNode {
                 "GETDEL c -> 5",
                 "EXPIRE c 9 -> :0",
                 "SELECT 1 -> +OK",
-                "SET c 1 NX -> -ERR This SET reads and writes",
-                "INCR c -> -ERR This INCR reads and writes",
+                "SET c 1 NX -> -REFUSED This SET reads and writes",
+                "INCR c -> -REFUSED This INCR reads and writes",
                 "EXISTS c -> :0");
     }
 
@@ -107,7 +108,7 @@ class CommandsTest extends OnOneNode {
                 "PEXPIREAT exact -1 -> :1",
                 "EXPIREAT exact 4102444800 -> :0",
                 "SELECT 1 -> +OK",
-                "SET exact 1 KEEPTTL -> -ERR This SET");
+                "SET exact 1 KEEPTTL -> -REFUSED This SET");
     }
 
     @Test
@@ -129,25 +130,90 @@ class CommandsTest extends OnOneNode {
                 "SET r 1 -> +OK",
                 "ANNULUS.RECEIPT -> [guarantee, OVERLAP",
                 "ANNULUS.CONSISTENCY atomic 9 -> +OK",
-                "SET r 2 -> -ERR",
+                "SET r 2 -> -REFUSED",
                 "GET r -> 1",
                 "ANNULUS.RECEIPT -> [guarantee, ATOMIC",
                 "ANNULUS.CONSISTENCY 0 1 -> -ERR '0'");
     }
 
     @Test
-    void noPartOfARefusedTransactionIsApplied() throws IOException {
+    void anExpiryChangesOnlyIfItsConditionHolds() throws IOException {
         client.expect(
-                "MULTI -> -ERR MULTI is not supported",
-                "SET t 1 -> -ERR SET was not applied",
-                "EXEC -> -ERR EXEC",
-                "GET t -> $-1");
+                "APPEND e a -> :1",
+                "EXPIRE e 100 XX -> :0",
+                "EXPIRE e 100 GT -> :0",
+                "EXPIREAT e 5000000000 NX -> :1",
+                "EXPIRE e 100 NX -> :0",
+                "EXPIREAT e 6000000000 LT -> :0",
+                "EXPIREAT e 6000000000 XX GT -> :1",
+                "APPEND e b -> :2",
+                "EXPIRETIME e -> :6000000000",
+                "GETEX e PXAT 5000000000001 -> ab",
+                "PEXPIRETIME e -> :5000000000001",
+                "GETEX e PERSIST -> ab",
+                "TTL e -> :-1",
+                "EXPIRE e 1 NX GT -> -ERR NX and",
+                "GETEX e EXAT 1 -> ab",
+                "EXISTS e -> :0");
+    }
+
+    @Test
+    void whatNoRetryMendsIsRefused() throws IOException {
+        client.expect(
+                "SET a " + "v".repeat(2 << 20) + " -> -REFUSED The value",
+                "GET " + "k".repeat(1025) + " -> -REFUSED The key",
+                "SELECT 5 -> -REFUSED DB index",
+                "CLIENT TRACKING on -> -REFUSED");
+    }
+
+    @Test
+    void aKeyspacesGreatestTtlBindsUpdates() throws IOException {
+        ofNewKeyspace("brief", Map.of("mode", "linearizable", "maxTtlMillis", "600000"))
+                .expect(
+                        "MULTI -> +OK",
+                        "INCR n -> +QUEUED",
+                        "TTL n -> +QUEUED",
+                        "EXEC -> [:1, :600]",
+                        "EXPIRE n 9000 -> -REFUSED",
+                        "EXPIRE n 500 -> :1",
+                        "INCR n -> :2");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"linearizable", "causal"})
+    void aDatabaseIsCountedAndFlushed(String mode) throws IOException {
+        RawClient own = ofNewKeyspace(mode, Map.of("mode", mode));
+        own.expect(
+                "FLUSHDB -> +OK",
+                "SET a 1 -> +OK",
+                "SET b 1 EX 900 -> +OK",
+                "SET c 1 -> +OK",
+                "DEL c -> :1",
+                "MGET a b c -> [1, 1, $-1]",
+                "DBSIZE -> :2");
+        assertTrue(own.call("INFO keyspace").startsWith("# Keyspace\r\ndb0:keys=2,expires=1,avg_ttl="));
+        assertTrue(own.call("INFO stats").contains("keyspace_hits:2\r\nkeyspace_misses:1\r\n"));
+        own.expect("FLUSHDB ASYNC -> +OK", "DBSIZE -> :0", "GET a -> $-1");
+    }
+
+    @Test
+    void aSentinelNamesItsOwnNodeIfThatServes() throws IOException {
+        String ask = "SENTINEL get-master-addr-by-name mymaster -> ";
+        client.expect(
+                ask + "[127.0.0.1, " + server.port() + "]",
+                "SENTINEL masters -> [[name, mymaster",
+                "SUBSCRIBE +switch-master -> [subscribe, +switch-master, :1]",
+                "PING -> [pong, ]",
+                "UNSUBSCRIBE -> [unsubscribe, +switch-master, :0]");
+        connect(serve(Map.of("sentinel.address", "localhost:7"))).expect(ask + "[localhost, 7]");
+        connect(serve(Map.of("databases", "none"))).expect(ask + "-NOTAPPLIED", "SENTINEL masters -> []");
     }
 
     @Test
     void otherCommandsAreRefusedByName() throws IOException {
-        for (String name : List.of("EVAL", "MSET", "HSET", "LPUSH", "SADD", "ZADD", "SUBSCRIBE")) {
-            client.expect(name + " a -> -ERR " + name + " is not supported: ");
+        for (String name : List.of("FCALL", "RENAME", "HSET", "LPUSH", "SADD", "ZADD", "SUBSCRIBE")) {
+            client.expect(name + " a -> -REFUSED " + name + " is not supported: ");
+            assertEquals(1, server.metrics().get("resp.refused." + name));
         }
         client.expect(
                 "X\r\n+OK -> -ERR unknown command 'X  +OK'",
@@ -166,17 +232,23 @@ class CommandsTest extends OnOneNode {
                 .map(key -> "SET " + key + " " + "v".repeat(key.endsWith("00") ? 1 << 20 : 1))
                 .toList());
         assertEquals(keys, client.scan("scan*"));
+        assertTrue(client.call("INFO keyspace").contains("estimated_db2:1"));
         client.expect("DEL " + String.join(" ", keys) + " -> :1500", "KEYS scan* -> []");
     }
 
     @Test
     void aMissingKeyspaceIsAProblemUntilItIsCreated() throws IOException {
         RawClient early = connect(serve(Map.of("databases", "later")));
-        early.expect("GET a -> -NOTAPPLIED");
+        early.expect("GET a -> -REFUSED");
         assertEquals("resp", server.problems().get(0).kind());
         node.annulus().createKeyspace("later", Map.of()).toCompletableFuture().join();
         early.expect("GET a -> $-1");
         assertEquals(List.of(), server.problems());
+    }
+
+    private RawClient ofNewKeyspace(String name, Map<String, String> settings) throws IOException {
+        node.annulus().createKeyspace(name, settings).toCompletableFuture().join();
+        return connect(serve(Map.of("databases", name)));
     }
 
     private double number(String command) throws IOException {

@@ -41,6 +41,7 @@ class FaultsProof {
     private final Map<String, Queue<Event>> histories = new ConcurrentHashMap<>();
     private final AtomicIntegerArray successes = new AtomicIntegerArray(NODES);
     private final AtomicIntegerArray failures = new AtomicIntegerArray(NODES);
+    private final ScriptLoad scripts = new ScriptLoad();
     private final AtomicLong calls = new AtomicLong();
     private final CountDownLatch ended = new CountDownLatch(1);
 
@@ -106,10 +107,13 @@ class FaultsProof {
             while (!ended.await(random.nextInt(40), TimeUnit.MILLISECONDS)) {
                 boolean isAnswered;
                 try (Jedis jedis = pool.getResource()) {
-                    isAnswered = call(
-                            jedis,
-                            "key" + (calls.get() / 100 + random.nextInt(3)),
-                            List.of(Kind.READ, Kind.SET, Kind.INCR, Kind.INCR).get(random.nextInt(4)));
+                    isAnswered = random.nextBoolean()
+                            ? scripts.call(jedis)
+                            : call(
+                                    jedis,
+                                    "key" + (calls.get() / 100 + random.nextInt(3)),
+                                    List.of(Kind.READ, Kind.SET, Kind.INCR, Kind.INCR)
+                                            .get(random.nextInt(4)));
                 } catch (JedisConnectionException notConnected) {
                     isAnswered = false;
                 }
@@ -154,6 +158,7 @@ class FaultsProof {
 
     private void check(int port) {
         try (Jedis jedis = new Jedis("127.0.0.1", port, 30_000)) {
+            scripts.check(jedis);
             histories.forEach((key, events) -> {
                 assertTrue(call(jedis, key, Kind.READ), "the last read of " + key);
                 assertTrue(CounterHistory.isLinearizable(List.copyOf(events)), () -> key + ": " + events);

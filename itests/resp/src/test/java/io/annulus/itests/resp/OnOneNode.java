@@ -80,6 +80,10 @@ abstract class OnOneNode {
     }
 
     RawClient intercepted(Interceptor interceptor) throws IOException {
+        return intercepted(Map.of("max.buffer.bytes", "16MiB"), interceptor);
+    }
+
+    RawClient intercepted(Map<String, String> settings, Interceptor interceptor) throws IOException {
         UnaryOperator<Keyspace> wrap = keyspace -> intercepted(keyspace, interceptor);
         Annulus annulus = proxy(
                 Annulus.class,
@@ -87,7 +91,7 @@ abstract class OnOneNode {
                 (method, real) -> method.getName().equals("keyspace") && method.getParameterCount() == 2
                         ? ((Optional<?>) real.get()).map(Keyspace.class::cast).map(wrap)
                         : real.get());
-        server = closing(RedisNode.serve(annulus, Map.of("max.buffer.bytes", "16MiB")));
+        server = closing(RedisNode.serve(annulus, settings));
         return connect(server.port());
     }
 

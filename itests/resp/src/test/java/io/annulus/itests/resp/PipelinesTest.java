@@ -90,8 +90,32 @@ class PipelinesTest extends OnOneNode {
     }
 
     @Test
+    void anOrderedPipelineAppliesNothingBehindAFailedWrite() throws IOException {
+        AtomicInteger calls = new AtomicInteger();
+        RawClient client = intercepted(
+                Map.of("ordered.pipelines", "true"),
+                (method, real) -> calls.incrementAndGet() == 2
+                        ? failedFuture(new UnavailableException("down", Receipt.none(2)))
+                        : real.get());
+        client.expect("SET before 1 -> +OK", "SET data 1 -> -NOTAPPLIED down", "SET flag 1 -> -NOTAPPLIED An earlier");
+        client.expect("MGET before data flag -> [1, $-1, $-1]");
+    }
+
+    @Test
+    void aClientMaySendMoreThanTheSocketsHoldBeforeItReads() throws IOException {
+        RawClient client = connect(serve(Map.of("max.buffer.bytes", "96MiB")));
+        String value = "v".repeat(10_000);
+        client.socket.setSendBufferSize(64 << 10);
+        client.send(Collections.nCopies(3500, "ECHO " + value));
+        client.socket.shutdownOutput();
+        for (int i = 0; i < 3500; i++) {
+            assertTrue(value.equals(client.reply()), "reply " + i);
+        }
+    }
+
+    @Test
     void anIncrementWithAnUnknownOutcomeIsNotRepeated() throws IOException {
-        intercepted((method, real) -> method.equals("compareAndSet")
+        intercepted((method, real) -> method.equals("update")
                         ? real.get()
                                 .thenCompose(
                                         applied -> failedFuture(new OutcomeUnknownException("lost", Receipt.none(2))))
@@ -140,7 +164,7 @@ class PipelinesTest extends OnOneNode {
         client.pipeline(IntStream.range(0, 12)
                 .mapToObj(i -> "SET big" + i + " " + value)
                 .toList());
-        client.expect("MGET" + " big0".repeat(13) + " -> -ERR The reply exceeds");
+        client.expect("MGET" + " big0".repeat(13) + " -> -REFUSED The reply exceeds");
         client.pipeline(Collections.nCopies(20, "PING"));
         client.send(IntStream.range(0, 24)
                 .mapToObj(i -> (i % 2 == 0 ? "GET big" : "GETDEL big") + i / 2)

@@ -55,12 +55,24 @@ final class RawClient implements AutoCloseable {
         }
     }
 
+    /** @param rest the number of keys, the keys and the arguments */
+    String eval(String script, String rest) throws IOException {
+        sendWords(List.of(Stream.concat(Stream.of("EVAL", script), Stream.of(rest.split(" ")))
+                .toList()));
+        return reply();
+    }
+
     void send(List<String> commands) throws IOException {
+        sendWords(commands.stream()
+                .map(command -> List.of(command.split(" ", -1)))
+                .toList());
+    }
+
+    private void sendWords(List<List<String>> commands) throws IOException {
         StringBuilder out = new StringBuilder();
-        for (String command : commands) {
-            String[] words = command.split(" ", -1);
-            out.append('*').append(words.length).append("\r\n");
-            Stream.of(words).forEach(word -> out.append('$')
+        for (List<String> words : commands) {
+            out.append('*').append(words.size()).append("\r\n");
+            words.forEach(word -> out.append('$')
                     .append(word.length())
                     .append("\r\n")
                     .append(word)
@@ -78,7 +90,7 @@ final class RawClient implements AutoCloseable {
         if (line.startsWith("$") && !line.equals("$-1")) {
             return new String(in.readNBytes(Integer.parseInt(line.substring(1))), ISO_8859_1) + line();
         }
-        if (!line.startsWith("*") && !line.startsWith("%")) {
+        if (line.equals("*-1") || !line.startsWith("*") && !line.startsWith("%")) {
             return line;
         }
         List<String> items = new ArrayList<>();
@@ -114,7 +126,7 @@ final class RawClient implements AutoCloseable {
     }
 
     long metric(String name) throws IOException {
-        return Long.parseLong(call("INFO").split("resp_" + name + ":")[1].split("\r")[0]);
+        return Long.parseLong(call("INFO server").split("resp_" + name + ":")[1].split("\r")[0]);
     }
 
     @Override

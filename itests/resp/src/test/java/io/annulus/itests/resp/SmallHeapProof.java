@@ -79,6 +79,42 @@ class SmallHeapProof {
         }
     }
 
+    @Test
+    void endlessAndGreedyScriptsLeaveTheNodeServing() throws Exception {
+        start(1);
+        for (String script : List.of(
+                "while true do end",
+                "s:find('.-.-.-b')",
+                "s:rep(2000)",
+                "while true do s = s .. s end",
+                "s:gsub('.', s)",
+                "for i = 1, 1e9 do t[i] = {i} end",
+                "for i = 1, 1e9 do t[i + 0.5] = i end",
+                "for i = 1, 999 do t[i] = s end table.concat(t)",
+                "for i = 1, 50 do t = {t, t} end cjson.encode(t)",
+                "local function f(...) return f(1, ...) end f()",
+                "local function f() f() end f()",
+                "for i = 1, 1e9 do redis.call('append', KEYS[1], 1) t[i] = redis.call('get', KEYS[1]) end")) {
+            String whole =
+                    "local s, t = ('a'):rep(1e6), {} redis.call('set', KEYS[1], s) while true do pcall(function() "
+                            + script + " end) end";
+            List<RawClient> senders = List.of(connect(), connect(), connect(), connect());
+            for (RawClient sender : senders) {
+                sender.send(List.of("EVAL " + whole.replace(' ', '\t') + " 1 script" + senders.indexOf(sender)));
+            }
+            serves(script);
+            for (RawClient sender : senders) {
+                String reply = sender.reply();
+                assertTrue(reply.startsWith("-REFUSED The script"), script + ": " + reply);
+            }
+        }
+        good.expect("EXISTS script0 script1 script2 script3 -> :0", "EVAL return(1) 0 -> :1");
+        for (int i = 0; i < 100; i++) {
+            connect().send(Collections.nCopies(10, "EVAL repeat\tuntil(false) 1 script" + i));
+        }
+        serves("100 clients with endless scripts");
+    }
+
     private void start(int count) throws Exception {
         nodes = RedisNode.cluster(count, "-Xmx256m", "-XX:+ExitOnOutOfMemoryError", "-XX:TieredStopAtLevel=1");
         nodes.spawn();

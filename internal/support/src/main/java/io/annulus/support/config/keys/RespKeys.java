@@ -24,7 +24,7 @@ public final class RespKeys {
             "host",
             Types.HOST,
             "127.0.0.1",
-            "Local address to listen on. Any but a loopback address needs tls.keystore and users.file.");
+            "Local address to listen on. Any but a loopback address needs users.file, and tls.keystore or allow.unencrypted.passwords.");
 
     public static final Setting<String> DATABASES = FILE.declare(
             "databases",
@@ -32,7 +32,7 @@ public final class RespKeys {
                     "[A-Za-z][\\w-]{0,62}([,; ]+[A-Za-z][\\w-]{0,62}){0,63}",
                     "1 to 64 keyspace names, separated by commas"),
             "redis",
-            "The keyspaces of database 0, 1 and so on. Conditions and increments need a linearizable keyspace.");
+            "The keyspaces of database 0, 1 and so on. Conditions, increments, transactions and scripts need a linearizable keyspace.");
 
     public static final Setting<String> SIBLINGS = FILE.declare(
             "siblings",
@@ -40,11 +40,47 @@ public final class RespKeys {
             "error",
             "What a read returns for a key with concurrent values: an error, or the newest value by the writers' clocks.");
 
+    public static final Setting<Boolean> ALLOW_NON_ATOMIC = FILE.declare(
+            "allow.non.atomic.multi.key",
+            Types.BOOLEAN,
+            "false",
+            "Whether MSET and MULTI may have several keys. They are then atomic only for each key: others can see a part of them, and a failure can leave a part applied.");
+
+    public static final Setting<Boolean> ORDERED_PIPELINES = FILE.declare(
+            "ordered.pipelines",
+            Types.BOOLEAN,
+            "false",
+            "Whether a connection runs one command at a time, so that its writes become visible in order, as in Redis. A pipeline is then little faster than single commands.");
+
+    public static final Setting<Integer> SCRIPT_TIMEOUT_MILLIS = FILE.declare(
+            "script.timeout.millis",
+            Types.ints(Unit.MILLIS, 10, 5_000),
+            "1000",
+            "Time after which a script is stopped and its writes are discarded. Scripts need annulus-lua.");
+
+    public static final Setting<Optional<Long>> SCRIPT_MAX_BYTES = FILE.declare(
+            "script.max.bytes",
+            Types.autoOr(Types.longs(Unit.BYTES, 1L << 20, 1L << 30)),
+            Types.AUTO,
+            "Memory that one run of a script may allocate, garbage included. Two scripts run at a time. auto is 1/32 of the heap, and at most 64 MiB.");
+
+    public static final Setting<String> SENTINEL_NAME = FILE.declare(
+            "sentinel.name",
+            Types.matching("[\\w.-]{1,64}", "1 to 64 letters, digits, dots, dashes or underscores"),
+            "mymaster",
+            "The master name that SENTINEL MASTERS lists. Configure Sentinel clients with it.");
+
+    public static final Setting<Optional<String>> SENTINEL_ADDRESS = FILE.declare(
+            "sentinel.address",
+            Types.optional(Types.HOST_AND_OPTIONAL_PORT),
+            "",
+            "The address of this node that Sentinel clients are given, for NAT or a certificate's host name. If empty, the address on which their connection arrived.");
+
     public static final Setting<Optional<Path>> USERS_FILE = FILE.declare(
             "users.file",
             Types.optional(Types.PATH),
             "",
-            "File with a line for each user: name, read-only or read-write, keyspaces, password. If empty, every local process may read and write all databases.");
+            "File with a line for each user: name, role (read-only, read-write or read-write-flush), keyspaces, password. If empty, every local process may read, write and flush all databases.");
 
     public static final Setting<Optional<Path>> TLS_KEYSTORE = FILE.declare(
             "tls.keystore",
@@ -57,6 +93,12 @@ public final class RespKeys {
             Types.optional(Types.PATH),
             "",
             "File whose first line is the password of tls.keystore. If empty, the password is empty.");
+
+    public static final Setting<Boolean> ALLOW_UNENCRYPTED = FILE.declare(
+            "allow.unencrypted.passwords",
+            Types.BOOLEAN,
+            "false",
+            "Whether host may be another address than loopback without TLS. Anyone on the network path can then read the passwords, and read and change the data.");
 
     public static final Setting<Integer> MAX_CONNECTIONS = FILE.declare(
             "max.connections",

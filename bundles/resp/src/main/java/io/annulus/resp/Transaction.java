@@ -1,0 +1,164 @@
+package io.annulus.resp;
+
+import static java.util.concurrent.CompletableFuture.completedFuture;
+import static java.util.concurrent.CompletableFuture.failedFuture;
+
+import io.annulus.spi.resp.Reply;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * A connection's {@code WATCH} and {@code MULTI}. It changes when a command is parsed, so the transactions of a pipeline run concurrently like
+ * single commands. Owned by the listener's thread.
+ */
+final class Transaction {
+    private static final Set<String> NOT_QUEUED = Set.of("MULTI", "EXEC", "DISCARD", "WATCH", "QUIT");
+    private static final Reply QUEUED = Reply.status("QUEUED");
+    private static final Reply ABORTED = new Reply.Versioned(Reply.line('*', "-1"), Reply.NULL);
+
+    private final ClientState client;
+    private List<Plan> queued = new ArrayList<>();
+    private Optional<Watch> watch = Optional.empty();
+    private Optional<byte[]> firstKey = Optional.empty();
+
+    /** Why the next {@code EXEC} applies nothing. */
+    private Optional<Refusal> failure = Optional.empty();
+
+    private boolean isWatchLost;
+    private boolean isOpen;
+    private long bytes;
+
+    Transaction(ClientState client) {
+        this.client = client;
+    }
+
+    /** The memory of the queued requests. */
+    long bytes() {
+        return bytes;
+    }
+
+    boolean queues(String name) {
+        return isOpen && !NOT_QUEUED.contains(name);
+    }
+
+    Job watch(List<byte[]> keys) {
+        requireClosed("watch");
+        dropFailedWatch();
+        Watch first = watch.orElseGet(() -> new Watch(keys.get(0), client.keyspace()));
+        if (!first.keyspace.equals(client.keyspace())
+                || !keys.stream().allMatch(key -> Arrays.equals(key, first.key))) {
+            throw Refusal.refused(
+                    "WATCH takes one key for each transaction, because Annulus cannot check several atomically.");
+        }
+        Job job = watch.isPresent() ? Job.replying(Reply.OK) : first.begin();
+        watch = Optional.of(first);
+        return job;
+    }
+
+    Job begin() {
+        requireClosed("multi");
+        dropFailedWatch();
+        isOpen = true;
+        firstKey = watch.map(watched -> watched.key);
+        if (watch.filter(watched -> !watched.keyspace.equals(client.keyspace())).isPresent()) {
+            failure = Optional.of(Refusal.refused("The watched key is in another database. Send SELECT before WATCH."));
+        }
+        return Job.replying(Reply.OK);
+    }
+
+    /** A client sends no {@code UNWATCH} after an error, so the key would bar all others from this connection. */
+    private void dropFailedWatch() {
+        if (watch.filter(Watch::hasFailed).isPresent()) {
+            watch = Optional.empty();
+            isWatchLost = true;
+        }
+    }
+
+    private void requireClosed(String name) {
+        if (isOpen) {
+            throw new Refusal("ERR Command '" + name + "' not allowed inside a transaction");
+        }
+    }
+
+    Job queue(Plan plan, long requestBytes) {
+        for (byte[] key : plan.keys()) {
+            firstKey = firstKey.or(() -> Optional.of(key));
+            if (!Arrays.equals(key, firstKey.get())) {
+                client.server.config().commands().requireSeveralKeys("MULTI");
+            }
+        }
+        int most = Parser.Limits.AUTHENTICATED.bytes();
+        if (bytes + requestBytes > most) {
+            throw Refusal.refused("The transaction exceeds " + most + " bytes. Split it.");
+        }
+        queued.add(plan);
+        bytes += requestBytes;
+        return Job.replying(QUEUED);
+    }
+
+    /**
+     * Notes that a command was rejected, and returns the error to send. In a transaction a refusal has the code {@code ERR}: phpredis would throw for
+     * another, never send {@code EXEC}, and queue all later commands.
+     */
+    Refusal rejected(String name, Refusal refusal) {
+        if (isOpen || name.equals("WATCH") && refusal.isRefused()) {
+            failure = failure.or(() -> Optional.of(refusal));
+        }
+        return isOpen && refusal.isRefused()
+                ? new Refusal("ERR " + refusal.reason(), refusal.listedAs(name).orElseThrow())
+                : refusal;
+    }
+
+    Job execute() {
+        requireOpen("EXEC");
+        Job job = failure.map(Transaction::aborting).orElseGet(this::committing);
+        reset();
+        return job;
+    }
+
+    private static Job aborting(Refusal cause) {
+        return Job.refusing(
+                "EXEC",
+                new Refusal("EXECABORT Transaction discarded because of previous errors."
+                        + (cause.isRefused() ? " " + cause.reason() : "")));
+    }
+
+    private Job committing() {
+        if (isWatchLost) {
+            return Job.replying(ABORTED);
+        }
+        Plan body = Plan.all(queued, Reply::array);
+        Plan guarded = watch.map(watched -> Plan.all(List.of(watched.guard(), body), both -> both.get(1)))
+                .orElse(body);
+        return Job.of("EXEC", guarded)
+                .andThen(
+                        result -> result.exceptionallyCompose(thrown -> Refusal.causeOf(thrown) instanceof Watch.Changed
+                                ? completedFuture(ABORTED)
+                                : failedFuture(thrown)));
+    }
+
+    Job discard() {
+        requireOpen("DISCARD");
+        return reset();
+    }
+
+    private void requireOpen(String name) {
+        if (!isOpen) {
+            throw new Refusal("ERR " + name + " without MULTI");
+        }
+    }
+
+    Job reset() {
+        queued = new ArrayList<>();
+        watch = Optional.empty();
+        firstKey = Optional.empty();
+        failure = Optional.empty();
+        isWatchLost = false;
+        isOpen = false;
+        bytes = 0;
+        return Job.replying(Reply.OK);
+    }
+}
