@@ -18,7 +18,8 @@ public final class Doctor {
                     ConfigurationChecks.ALL,
                     ClusterChecks.ALL,
                     AgreementChecks.ALL,
-                    NetworkChecks.ALL)
+                    NetworkChecks.ALL,
+                    RedisChecks.ALL)
             .flatMap(List::stream)
             .toList();
 

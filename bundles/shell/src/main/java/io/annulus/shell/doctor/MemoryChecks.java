@@ -3,6 +3,7 @@ package io.annulus.shell.doctor;
 import io.annulus.shell.Spans;
 import io.annulus.shell.doctor.Check.Fault;
 import io.annulus.spi.memory.MemoryLimit;
+import io.annulus.spi.resp.PortMetrics;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -36,9 +37,11 @@ final class MemoryChecks {
 
     private static Stream<Fault> heap(Patient patient) {
         long heap = patient.host().maxHeapBytes();
-        long needed = Arrays.stream(MemoryLimit.values())
-                .mapToLong(limit -> limit.heapBytes(configured(patient, limit)))
-                .sum();
+        long redis = patient.metrics().getOrDefault(PortMetrics.MEMORY_LIMIT, 0L);
+        long needed = redis
+                + Arrays.stream(MemoryLimit.values())
+                        .mapToLong(limit -> limit.heapBytes(configured(patient, limit)))
+                        .sum();
         if (needed <= heap / 8 * 7) {
             return indexes(patient, heap / 8 * 7 - needed);
         }
@@ -49,10 +52,12 @@ final class MemoryChecks {
         return Fault.warning(
                 "the maximum heap is " + Spans.size(heap)
                         + ", and memtables, caches, operations in flight and queues can use up to "
-                        + Spans.size(needed),
+                        + Spans.size(needed)
+                        + (redis == 0 ? "" : ", of which " + Spans.size(redis) + " for the Redis port"),
                 "Under load, the JVM may run out of memory before the node starts to reject writes.",
                 "Increase the heap (" + HEAP_SETTING + ")"
-                        + (raised.isEmpty() ? "" : ", or set these keys to auto: " + raised) + ".");
+                        + (raised.isEmpty() ? "" : ", or set these keys to auto: " + raised)
+                        + (redis == 0 ? "" : ", or lower max.buffer.bytes or script.max.bytes of annulus.resp") + ".");
     }
 
     /** Warns at three quarters of the room, so that the operator can act before the data outgrows the heap. */

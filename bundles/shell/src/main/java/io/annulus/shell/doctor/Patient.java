@@ -1,9 +1,11 @@
 package io.annulus.shell.doctor;
 
 import io.annulus.api.Annulus;
+import io.annulus.spi.health.Monitored;
 import io.annulus.spi.storage.StrayFiles;
 import io.annulus.support.config.keys.NodeKeys;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 
 /**
@@ -52,6 +54,11 @@ public record Patient(
 
     ConfigurationFile node() {
         return file("annulus.node");
+    }
+
+    /** The metrics that the node's features report. */
+    Map<String, Long> metrics() {
+        return annulus.orElse(null) instanceof Monitored node ? node.board().metrics() : Map.of();
     }
 
     String etc() {

@@ -14,6 +14,7 @@ import io.annulus.api.net.PeerTraffic;
 import io.annulus.api.ring.RingState.Standing;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.spi.config.SettingsNotices;
+import io.annulus.spi.resp.PortMetrics;
 import io.annulus.spi.storage.StrayFiles;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -55,6 +56,15 @@ class DoctorTest {
     @Test
     void aHealthyNodeHasNothing() {
         assertEquals(List.of(), examine());
+    }
+
+    @Test
+    void theRedisPortReportsItsMemoryAndRefusedCommands() {
+        plant("heap", () -> cluster.board().addMetrics(() -> Map.of(PortMetrics.MEMORY_LIMIT, 8L << 30)));
+        plant("redis-commands", () -> cluster.board().addMetrics(() -> Map.of(PortMetrics.REFUSED + "HSET", 3L)));
+
+        assertFound();
+        assertTrue(examine().stream().anyMatch(finding -> finding.evidence().endsWith(": HSET (3)")));
     }
 
     @Test

@@ -24,6 +24,8 @@ import io.annulus.api.ring.RingMember;
 import io.annulus.api.ring.RingState;
 import io.annulus.api.storage.StorageStatus;
 import io.annulus.simulator.fake.TestRing;
+import io.annulus.spi.health.Monitored;
+import io.annulus.spi.health.ProblemBoard;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,10 +36,11 @@ import java.util.concurrent.CompletionStage;
 import java.util.stream.Stream;
 
 /** Three nodes in three racks, all well until a test says otherwise. */
-final class FakeCluster implements Annulus {
+final class FakeCluster implements Annulus, Monitored {
 
     static final long EPOCH = 7;
 
+    private final ProblemBoard board = new ProblemBoard();
     final List<String> problems = new ArrayList<>();
     final Map<NodeId, HintStatus> hints = new HashMap<>();
     /** Names of nodes that the ring does not name, and that are down. */
@@ -64,6 +67,11 @@ final class FakeCluster implements Annulus {
 
     private static Member member(RingMember of) {
         return new Member(of.node(), of.endpoint(), of.storeId(), of.rack(), of.weight(), 1, 2, 7, 8, 0);
+    }
+
+    @Override
+    public ProblemBoard board() {
+        return board;
     }
 
     @Override
