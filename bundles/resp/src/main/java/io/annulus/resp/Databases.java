@@ -3,7 +3,6 @@ package io.annulus.resp;
 import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.spi.health.Quorums;
-import io.annulus.spi.ring.RingKeyspaces;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -20,13 +19,7 @@ final class Databases {
     }
 
     Store open(String name) {
-        return find(name).map(Opened::store).orElseThrow(() -> {
-            boolean mayCome = annulus.ring()
-                    .ring()
-                    .filter(ring -> RingKeyspaces.rulesOut(ring, name))
-                    .isEmpty();
-            return mayCome ? new Refusal("NOTAPPLIED " + missing(name)) : Refusal.refused(missing(name));
-        });
+        return find(name).map(Opened::store).orElseThrow(() -> new Refusal("NOTAPPLIED " + missing(name)));
     }
 
     Optional<Census> census(String name) {

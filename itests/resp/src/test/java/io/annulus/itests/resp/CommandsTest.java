@@ -239,7 +239,7 @@ class CommandsTest extends OnOneNode {
     @Test
     void aMissingKeyspaceIsAProblemUntilItIsCreated() throws IOException {
         RawClient early = connect(serve(Map.of("databases", "later")));
-        early.expect("GET a -> -REFUSED");
+        early.expect("GET a -> -NOTAPPLIED");
         assertEquals("resp", server.problems().get(0).kind());
         node.annulus().createKeyspace("later", Map.of()).toCompletableFuture().join();
         early.expect("GET a -> $-1");
