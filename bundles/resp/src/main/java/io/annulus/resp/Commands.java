@@ -124,7 +124,7 @@ final class Commands {
                     ? client.transaction.queue(command.plan(args), request.bytes())
                     : command.job().apply(args);
         } catch (Refusal refusal) {
-            return Job.refusing(args.name(), client.transaction.rejected(args.name(), refusal));
+            return client.transaction.reject(args.name(), refusal);
         }
     }
 

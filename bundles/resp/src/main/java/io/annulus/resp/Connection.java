@@ -133,6 +133,7 @@ final class Connection {
                 if (next.get().words().isEmpty()) {
                     account.adjust(-next.get().bytes());
                 } else {
+                    client.transaction.onRequest(isAnswered() && !in.hasRemaining());
                     add(next.get());
                 }
             }

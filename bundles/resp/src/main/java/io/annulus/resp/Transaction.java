@@ -6,6 +6,7 @@ import static java.util.concurrent.CompletableFuture.failedFuture;
 import io.annulus.spi.resp.Reply;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
@@ -27,6 +28,10 @@ final class Transaction {
     /** Why the next {@code EXEC} applies nothing. */
     private Optional<Refusal> failure = Optional.empty();
 
+    /** The refused commands that were answered as queued. */
+    private int deferred;
+
+    private boolean awaitsEachReply;
     private boolean isWatchLost;
     private boolean isOpen;
     private long bytes;
@@ -38,6 +43,11 @@ final class Transaction {
     /** The memory of the queued requests. */
     long bytes() {
         return bytes;
+    }
+
+    /** @param isAlone whether the request is the client's only unanswered one */
+    void onRequest(boolean isAlone) {
+        awaitsEachReply = isAlone && client.protocol == 2 && (awaitsEachReply || !isOpen);
     }
 
     boolean queues(String name) {
@@ -100,23 +110,35 @@ final class Transaction {
     }
 
     /**
-     * Notes that a command was rejected, and returns the error to send. In a transaction a refusal has the code {@code ERR}: phpredis would throw for
-     * another, never send {@code EXEC}, and queue all later commands.
+     * Answers a rejected command. A client that awaits each {@code QUEUED}, as phpredis does, learns of a refusal from the results of {@code EXEC}.
+     * After an earlier error phpredis would stay in the transaction, and its version 5 hangs at {@code EXECABORT}.
      */
-    Refusal rejected(String name, Refusal refusal) {
+    Job reject(String name, Refusal refusal) {
         if (isOpen || name.equals("WATCH") && refusal.isRefused()) {
             failure = failure.or(() -> Optional.of(refusal));
         }
-        return isOpen && refusal.isRefused()
-                ? new Refusal("ERR " + refusal.reason(), refusal.listedAs(name).orElseThrow())
-                : refusal;
+        if (!isOpen || !awaitsEachReply || !refusal.isRefused()) {
+            return Job.refusing(name, refusal);
+        }
+        refusal.listedAs(name).ifPresent(client.server.statistics()::countRefused);
+        deferred++;
+        return Job.replying(QUEUED);
     }
 
     Job execute() {
         requireOpen("EXEC");
-        Job job = failure.map(Transaction::aborting).orElseGet(this::committing);
+        Job job = failure.map(cause -> awaitsEachReply && cause.isRefused() ? refusingEach(cause) : aborting(cause))
+                .orElseGet(this::committing);
         reset();
         return job;
+    }
+
+    private Job refusingEach(Refusal cause) {
+        Reply errors = Reply.array(Collections.nCopies(queued.size() + deferred, Reply.error(cause.getMessage())));
+        return new Job("EXEC", Command.Access.USER, Job.Kind.ORDINARY, List.of(), call -> {
+            call.reserve(Replies.bytesOf(errors));
+            return completedFuture(errors);
+        });
     }
 
     private static Job aborting(Refusal cause) {
@@ -158,6 +180,7 @@ final class Transaction {
         failure = Optional.empty();
         isWatchLost = false;
         isOpen = false;
+        deferred = 0;
         bytes = 0;
         return Job.replying(Reply.OK);
     }

@@ -45,11 +45,11 @@ class TransactionsTest extends OnOneNode {
                 .expect(
                         "MULTI -> +OK",
                         "SET t 1 -> +QUEUED",
-                        "SET u 1 -> -ERR MULTI is not supported: it has several keys",
+                        "SET u 1 -> -REFUSED MULTI is not supported: it has several keys",
                         "EXEC -> -EXECABORT",
                         "MULTI -> +OK",
                         "SET t 1 -> +QUEUED",
-                        "SELECT 1 -> -ERR SELECT is not supported",
+                        "SELECT 1 -> -REFUSED SELECT is not supported",
                         "EXEC -> -EXECABORT",
                         "WATCH t u -> -REFUSED",
                         "MULTI -> +OK",
@@ -63,6 +63,16 @@ class TransactionsTest extends OnOneNode {
                         "MGET t u -> [$-1, $-1]",
                         "EXEC -> -ERR EXEC without");
         assertEquals(1, server.metrics().get("resp.refused.MULTI"));
+    }
+
+    @Test
+    void aClientThatAwaitsEachReplyGetsTheRefusalAsEveryResult() throws IOException {
+        RawClient client = connect(serve(Map.of()));
+        client.expect("MULTI -> +OK");
+        client.expect("SET x 1 -> +QUEUED");
+        client.expect("SET y 1 -> +QUEUED");
+        assertTrue(client.call("EXEC").matches("\\[-REFUSED MULTI .*, -REFUSED MULTI .*"));
+        client.expect("EXISTS x y -> :0");
     }
 
     @ParameterizedTest
@@ -116,7 +126,7 @@ class TransactionsTest extends OnOneNode {
     @Test
     void aTransactionHasALimit() throws IOException {
         RawClient client = connect(serve(Map.of()));
-        client.call("MULTI");
+        client.expect("MULTI -> +OK", "PING -> +QUEUED");
         assertTrue(client.pipeline(Collections.nCopies(13, "SET large " + "v".repeat(1_000_000)))
                 .get(12)
                 .contains("exceeds"));
