@@ -178,6 +178,8 @@ final class Listener {
             channel.configureBlocking(false);
             if (isEnding()) {
                 refuse(channel, "NOTAPPLIED This node is draining. Connect to another node.");
+            } else if (server.sentinel().turnsClientsAway()) {
+                refuse(channel, "NOTAPPLIED This node cannot reach the keys of database 0. Connect to another node.");
             } else if (connections.size() >= server.config().maxConnections()) {
                 overloaded("The Redis port refused a client at its limit of " + connections.size()
                         + " connections. Use smaller pools, or see max.connections in annulus.resp.");
@@ -249,7 +251,7 @@ final class Listener {
             sweptNanos = nowNanos;
             socket.keyFor(selector).interestOps(SelectionKey.OP_ACCEPT);
             List.copyOf(connections).forEach(connection -> checkLimits(connection, nowNanos));
-            if (isEnding() || server.sentinel().dismissesClients()) {
+            if (isEnding() || server.sentinel().turnsClientsAway()) {
                 connections.forEach(connection -> connection.client.isEnding = true);
                 due.addAll(connections);
             }

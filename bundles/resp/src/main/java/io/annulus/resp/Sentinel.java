@@ -14,7 +14,7 @@ final class Sentinel {
     private final Databases databases;
     private final RespConfig config;
 
-    /** Whether it has named this node since that was last cut off. */
+    /** Whether any client has asked for the master. */
     private boolean hasClients;
 
     Sentinel(Databases databases, RespConfig config) {
@@ -45,12 +45,12 @@ final class Sentinel {
         };
     }
 
-    /** Whether the connections must end now. A client looks for another master only when it has lost its connection. */
-    boolean dismissesClients() {
-        boolean dismisses =
-                hasClients && databases.isCutOff(config.databases().get(0)).orElse(false);
-        hasClients &= !dismisses;
-        return dismisses;
+    /**
+     * Whether the port must have no connections now. A client looks for another master only when it has lost its connection, and Lettuce asks the
+     * next Sentinel only if it cannot connect.
+     */
+    boolean turnsClientsAway() {
+        return hasClients && databases.isCutOff(config.databases().get(0)).orElse(false);
     }
 
     private void offerNode() {
@@ -60,9 +60,8 @@ final class Sentinel {
     }
 
     private boolean offersNode() {
-        boolean serves = !databases.isCutOff(config.databases().get(0)).orElse(true);
-        hasClients |= serves;
-        return serves;
+        hasClients = true;
+        return !databases.isCutOff(config.databases().get(0)).orElse(true);
     }
 
     private static Reply master(String name, Endpoint self) {
