@@ -3,11 +3,13 @@ package io.annulus.itests.general;
 import io.annulus.api.AnnulusException;
 import io.annulus.api.ConditionalResult;
 import io.annulus.api.Expected;
+import io.annulus.api.Expiry;
 import io.annulus.api.Keyspace;
 import io.annulus.api.Merge;
 import io.annulus.api.WriteOptions;
 import io.annulus.api.bulk.Cursor;
 import io.annulus.api.ring.Token;
+import io.annulus.spi.consensus.TimedMerge;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -15,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
@@ -191,8 +194,10 @@ final class Registers implements Workload {
             inFunction.accept(call);
             return bytesOf(value);
         };
+        TimedMerge timed = current -> CompletableFuture.completedStage(Optional.of(
+                new TimedMerge.Next(merge.apply(current.value().stream().toList()), Expiry.keep())));
         call.send(
-                keyspace -> keyspace.update(register.key, merge, call.anyRead(), options),
+                keyspace -> keyspace.update(register.key, value % 2 == 0 ? merge : timed, call.anyRead(), options),
                 result -> {
                     if (call.isCurrent()) {
                         register.value = value;
