@@ -9,18 +9,20 @@ import org.apache.camel.CamelContext;
 import org.apache.camel.Navigate;
 import org.apache.camel.Route;
 import org.apache.camel.processor.aggregate.AggregateProcessor;
-import org.apache.camel.spi.AggregationRepository;
+import org.apache.camel.spi.RecoverableAggregationRepository;
 
-/** Finds the aggregators that use a repository, and gives each a {@link TrackingStrategy}. Thread-safe. */
+/** Finds the aggregators that use a repository, guards their tasks, and with recovery gives each a {@link TrackingStrategy}. Thread-safe. */
 final class Aggregators {
-    private final AggregationRepository repository;
+    private final RecoverableAggregationRepository repository;
     private final Deliveries deliveries;
+    private final AggregatorTasks tasks;
     private List<Route> searched = List.of();
     private Optional<TrackingStrategy> found = Optional.empty();
 
-    Aggregators(AggregationRepository repository, Deliveries deliveries) {
+    Aggregators(RecoverableAggregationRepository repository, Deliveries deliveries, AggregatorTasks tasks) {
         this.repository = repository;
         this.deliveries = deliveries;
+        this.tasks = tasks;
     }
 
     /** Aggregators that share groups are interchangeable, so it returns any. It finds none behind a decorator of the repository. */
@@ -43,7 +45,10 @@ final class Aggregators {
             return;
         }
         if (processor instanceof AggregateProcessor aggregator && aggregator.getAggregationRepository() == repository) {
-            found = Optional.of(TrackingStrategy.install(route, aggregator, deliveries));
+            tasks.install(aggregator);
+            if (repository.isUseRecovery()) {
+                found = Optional.of(TrackingStrategy.install(route, aggregator, deliveries));
+            }
         }
         if (processor instanceof Navigate<?> parent && parent.hasNext()) {
             parent.next().forEach(child -> visit(route, child, visited));

@@ -1,6 +1,5 @@
 package io.annulus.camel;
 
-import io.annulus.api.AnnulusException;
 import io.annulus.api.Keyspace;
 import java.time.Duration;
 import java.util.Optional;
@@ -26,6 +25,7 @@ public final class AnnulusAggregationRepository extends ServiceSupport
 
     private final GroupStore store;
     private final Recovery recovery;
+    private final AggregatorTasks tasks = new AggregatorTasks();
     private final AtomicBoolean hasWarned = new AtomicBoolean();
 
     private volatile boolean useRecovery = true;
@@ -47,29 +47,21 @@ public final class AnnulusAggregationRepository extends ServiceSupport
      */
     public AnnulusAggregationRepository(Keyspace keyspace, String name, String allowed, Duration leaseTime) {
         this.store = new GroupStore(keyspace, name, allowed, Claim.checkedMillis(leaseTime));
-        this.recovery = new Recovery(store, this);
+        this.recovery = new Recovery(store, this, tasks);
     }
 
     @Override
     public Exchange get(CamelContext context, String key) {
-        if (useRecovery) {
-            recovery.aggregators().track(context);
-        }
-        try {
-            return store.readOpen(context, key).orElse(null);
-        } catch (AnnulusException e) {
-            if (AggregatorTask.callerOrThrow(e) == AggregatorTask.INTERVAL) {
-                return null;
-            }
-            throw new OptimisticLockingException();
-        }
+        recovery.aggregators().track(context);
+        return tasks.read(() -> store.readOpen(context, key)).orElse(null);
     }
 
     @Override
     public Exchange add(CamelContext context, String key, Exchange before, Exchange after) {
-        long version = before == null ? 0 : GroupStore.versionOf(before);
-        AggregatorTask.guard(
-                () -> store.replaceOpen(key, version, Optional.of(store.format().encode(after))));
+        tasks.write(() -> store.replaceOpen(
+                key,
+                before == null ? 0 : GroupStore.versionOf(before),
+                Optional.of(store.format().encode(after))));
         return before;
     }
 
@@ -79,19 +71,28 @@ public final class AnnulusAggregationRepository extends ServiceSupport
                 "Nodes would overwrite each other's groups. Add optimisticLocking() to the aggregator.");
     }
 
-    /** Completes a group, which is kept for recovery until {@link #confirm}. */
+    /**
+     * Completes a group, which is kept for recovery until {@link #confirm}. If an aggregator has this repository, only that completes groups, and any
+     * other caller deletes them.
+     */
     @Override
     public void remove(CamelContext context, String key, Exchange exchange) {
-        long version = GroupStore.versionOf(exchange);
-        Exchange result = TrackingStrategy.resultOf(exchange);
-        // Camel names no cause when it discards a group, and may never confirm it.
-        boolean isDiscarded = result.getProperty(Exchange.AGGREGATED_CORRELATION_KEY) != null
-                && result.getProperty(Exchange.AGGREGATED_COMPLETED_BY) == null;
-        if (useRecovery && !isDiscarded) {
-            AggregatorTask.guard(() -> recovery.deliveries().complete(key, version, result));
-        } else {
-            AggregatorTask.guard(() -> store.replaceOpen(key, version, Optional.empty()));
-        }
+        tasks.write(() -> {
+            long version = GroupStore.versionOf(exchange);
+            Exchange result = TrackingStrategy.resultOf(exchange);
+            if (useRecovery && !isDiscarded(result)) {
+                recovery.deliveries().complete(key, version, result);
+            } else {
+                store.replaceOpen(key, version, Optional.empty());
+            }
+        });
+    }
+
+    /** Neither Camel nor a program names a cause when it discards a group, and it may never confirm it. */
+    private boolean isDiscarded(Exchange group) {
+        return group.getProperty(Exchange.AGGREGATED_COMPLETED_BY) == null
+                && (group.getProperty(Exchange.AGGREGATED_CORRELATION_KEY) != null
+                        || recovery.aggregators().track(group.getContext()).isPresent());
     }
 
     @Override
@@ -102,11 +103,7 @@ public final class AnnulusAggregationRepository extends ServiceSupport
     @Override
     public Set<String> getKeys() {
         Set<String> keys = new TreeSet<>();
-        try {
-            store.open().forEachKey(keys::add);
-        } catch (AnnulusException e) {
-            AggregatorTask.callerOrThrow(e);
-        }
+        tasks.list(() -> store.open().forEachKey(keys::add));
         return keys;
     }
 

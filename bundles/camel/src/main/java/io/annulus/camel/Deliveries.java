@@ -33,19 +33,19 @@ final class Deliveries {
     }
 
     private final GroupStore store;
+    private final AggregatorTasks tasks;
     private final Consumer<CompletedGroup> onFailure;
     private final Map<String, Delivery> byExchange = new ConcurrentHashMap<>();
 
-    Deliveries(GroupStore store, Consumer<CompletedGroup> onFailure) {
+    Deliveries(GroupStore store, AggregatorTasks tasks, Consumer<CompletedGroup> onFailure) {
         this.store = store;
+        this.tasks = tasks;
         this.onFailure = onFailure;
     }
 
     /** Completes an open group, with an exchange that Camel is about to send. */
     void complete(String key, long version, Exchange exchange) {
-        requireRoom(key);
-        store.snapshot(key, exchange)
-                .map(CompletedGroup::taken)
+        firstDelivery(key, exchange)
                 .ifPresentOrElse(
                         group -> begin(new Delivery(group, store.complete(group, version), exchange)),
                         () -> store.replaceOpen(key, version, Optional.empty()));
@@ -53,11 +53,10 @@ final class Deliveries {
 
     /** Stores a group that was never open. */
     void insert(String key, Exchange exchange) {
-        requireRoom(key);
-        store.snapshot(key, exchange).map(CompletedGroup::taken).ifPresent(group -> {
-            AggregatorTask.guard(() -> store.insert(group));
+        tasks.write(() -> firstDelivery(key, exchange).ifPresent(group -> {
+            store.insert(group);
             begin(new Delivery(group, true, exchange));
-        });
+        }));
     }
 
     /** Empty if another node was faster. */
@@ -78,6 +77,15 @@ final class Deliveries {
 
     void stop() {
         all().forEach(Delivery::stop);
+    }
+
+    private Optional<CompletedGroup> firstDelivery(String key, Exchange exchange) {
+        requireRoom(key);
+        // Camel confirms by this id, and a crash below feature level 4 can leave two groups with the same one.
+        if (byExchange.containsKey(exchange.getExchangeId())) {
+            exchange.setExchangeId(exchange.getContext().getUuidGenerator().generateUuid());
+        }
+        return store.snapshot(key, exchange).map(CompletedGroup::taken);
     }
 
     private Delivery begin(Delivery delivery) {
@@ -185,7 +193,7 @@ final class Deliveries {
         }
 
         /** Camel stops a shared repository with any one of its aggregators. A stopped one drops its queue, and may never end a running exchange. */
-        private void stop() {
+        void stop() {
             deleteIfDelivered();
             if (sender.filter(RunningGroups::canFinish).isPresent()) {
                 return;

@@ -26,7 +26,7 @@ record GroupStore(
     private static final Logger LOG = LoggerFactory.getLogger(GroupStore.class);
 
     /** The exchange property with the version of the key from which a group was read. */
-    private static final String VERSION = "AnnulusAggregationVersion";
+    static final String VERSION = "AnnulusAggregationVersion";
 
     private static final byte[] PLACEHOLDER = {};
 

@@ -35,11 +35,11 @@ final class Recovery {
     /** The groups that the last scan reported, by exchange id. */
     private volatile Map<String, String> due = Map.of();
 
-    Recovery(GroupStore store, RecoverableAggregationRepository settings) {
+    Recovery(GroupStore store, RecoverableAggregationRepository settings, AggregatorTasks tasks) {
         this.store = store;
         this.settings = settings;
-        this.deliveries = new Deliveries(store, group -> watch(group.id().toString()));
-        this.aggregators = new Aggregators(settings, deliveries);
+        this.deliveries = new Deliveries(store, tasks, group -> watch(group.id().toString()));
+        this.aggregators = new Aggregators(settings, deliveries, tasks);
         this.sweep = new Sweep(store, this::watch);
     }
 

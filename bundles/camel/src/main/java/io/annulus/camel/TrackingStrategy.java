@@ -76,8 +76,9 @@ final class TrackingStrategy implements AggregationStrategy, ShutdownableService
 
     @Override
     public Exchange aggregate(Exchange group, Exchange message) {
-        // A dead letter still has it.
+        // A dead letter, or the output of another aggregator, still has these.
         message.removeProperty(RECOVERED);
+        message.removeProperty(GroupStore.VERSION);
         Exchange result = strategy.aggregate(group, message);
         if (group != null && result != group) {
             group.setProperty(RESULT, result);
@@ -105,6 +106,7 @@ final class TrackingStrategy implements AggregationStrategy, ShutdownableService
             return;
         }
         if (group.getProperty(Exchange.AGGREGATED_SIZE, 0, Integer.class) == 1
+                && group.getProperty(GroupStore.VERSION) == null
                 && deliveries.of(group.getExchangeId()).isEmpty()) {
             deliveries.insert(group.getProperty(Exchange.AGGREGATED_CORRELATION_KEY, String.class), group);
         }
@@ -133,6 +135,7 @@ final class TrackingStrategy implements AggregationStrategy, ShutdownableService
 
     @Override
     public void stop() {
+        running.giveUp();
         ServiceHelper.stopService(strategy);
     }
 
@@ -145,8 +148,8 @@ final class TrackingStrategy implements AggregationStrategy, ShutdownableService
 
     private void send(Exchange group, Runnable lastStep) {
         Optional<Delivery> delivery = deliveries.of(group.getExchangeId());
-        delivery.ifPresent(running::add);
         try {
+            delivery.ifPresent(running::add);
             lastStep.run();
         } catch (RuntimeException e) {
             // Camel takes the old id for running from now on, and would never recover it.

@@ -5,12 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.Keyspace;
-import io.annulus.api.ReadOptions;
-import io.annulus.api.bulk.Chunk;
-import io.annulus.api.bulk.Cursor;
-import io.annulus.api.bulk.Item;
 import io.annulus.camel.AnnulusAggregationRepository;
 import io.annulus.rig.process.Await;
+import io.annulus.testkit.Fault;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -35,14 +32,14 @@ import org.apache.camel.processor.aggregate.DefaultAggregateController;
 import org.apache.camel.processor.aggregate.StringAggregationStrategy;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Recovery through Camel's own aggregator and its tasks. */
 @Tag("slow")
-class AggregatorRecoveryTest extends OnThreeNodes {
+class AggregatorRecoveryTest extends WithAggregators {
     private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-    private final List<String> delivered = new CopyOnWriteArrayList<>();
-    private final Processor target = group -> delivered.add(group.getIn().getBody(String.class));
     private final Processor brokenTarget = group -> {
         throw new IOException("The target is down.");
     };
@@ -214,60 +211,55 @@ class AggregatorRecoveryTest extends OnThreeNodes {
         assertDelivered("ab");
     }
 
-    /** Nothing can follow once the keyspace is empty. */
-    private void assertDelivered(String... bodies) throws Exception {
-        Await.until("the groups are delivered and deleted", () -> {
-            cluster.advance(Duration.ofMillis(400));
-            return delivered.size() >= bodies.length && isEmpty();
-        });
-        assertEquals(List.of(bodies), delivered.stream().sorted().toList());
+    @Test
+    void intervalOutlivesAnUnreadableGroup() throws Exception {
+        write("aggregation/groups/damaged", new byte[] {1});
+        send(node(groups(1), each -> each.completionInterval(200).process(target)), "a");
+        Await.until("the other group is delivered", () -> delivered.contains("a"));
     }
 
-    private boolean isEmpty() {
-        Optional<Cursor> next = Optional.of(Cursor.start());
-        while (next.isPresent()) {
-            Chunk<Item> page = keyspace(3)
-                    .iterate(next.get(), ReadOptions.defaults())
-                    .toCompletableFuture()
-                    .join();
-            if (!page.items().isEmpty()) {
-                return false;
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void retryWithAnUnknownOutcomeFailsItsSender(boolean useRecovery) throws Exception {
+        CamelContext rival = node(groups(2), each -> each.completionSize(3).process(target));
+        AtomicInteger writes = new AtomicInteger();
+        AnnulusAggregationRepository groups = groups(InterceptedKeyspace.of(keyspace(1), method -> {
+            int write = method.equals("compareAndSet") ? writes.incrementAndGet() : 0;
+            if (write == 1) {
+                CompletableFuture.runAsync(() -> send(rival, "a"), Await.NEW_THREAD)
+                        .join();
+            } else if (write == 2) {
+                cluster.failNext(Fault.WRITE_UNACKNOWLEDGED);
             }
-            next = page.next();
-        }
-        return true;
+        }));
+        groups.setUseRecovery(useRecovery);
+        CamelContext camel = node(groups, each -> each.completionSize(3).process(target));
+        assertThrows(CamelExecutionException.class, () -> send(camel, "b"), delivered::toString);
+        send(camel, "c");
+        assertDelivered("abc");
     }
 
-    private CamelContext node(AnnulusAggregationRepository groups, Consumer<AggregateDefinition> rest)
-            throws Exception {
-        return node(groups, AggregationStrategies.string(), rest);
+    @Test
+    void retryThatCannotStoreItsMessageFailsItsSender() throws Exception {
+        Consumer<AggregateDefinition> route = each -> each.completionSize(2).process(target);
+        CamelContext rival = send(node(groups(2), AggregationStrategies.useLatest(), route), "a");
+        AggregationStrategy overtaken = (group, message) -> {
+            if (group != null) {
+                CompletableFuture.runAsync(() -> send(rival, "b"), Await.NEW_THREAD)
+                        .join();
+            }
+            return message;
+        };
+        CamelContext camel = node(groups(1), overtaken, route);
+        assertThrows(CamelExecutionException.class, () -> send(camel, new Object()));
+        assertDelivered("b");
     }
 
-    private CamelContext node(
-            AnnulusAggregationRepository groups, AggregationStrategy strategy, Consumer<AggregateDefinition> rest)
-            throws Exception {
-        return camel(routes -> {
-            routes.from("direct:dead").setBody(routes.body().prepend("dead ")).process(target);
-            rest.accept(routes.from("direct:in")
-                    .split(routes.body())
-                    .aggregate(routes.constant("k"), strategy)
-                    .aggregationRepository(groups)
-                    .optimisticLocking());
-        });
-    }
-
-    private AnnulusAggregationRepository groups(int node) {
-        return groups(keyspace(node));
-    }
-
-    private static AnnulusAggregationRepository groups(Keyspace keyspace) {
-        AnnulusAggregationRepository groups = new AnnulusAggregationRepository(keyspace, "groups", "", LEASE);
-        groups.setRecoveryInterval(200);
-        return groups;
-    }
-
-    private static CamelContext send(CamelContext camel, Object... bodies) {
-        camel.createProducerTemplate().sendBody("direct:in", List.of(bodies));
-        return camel;
+    @Test
+    void groupThatTheProgramRemovesIsNotDelivered() throws Exception {
+        AnnulusAggregationRepository groups = groups(1);
+        CamelContext camel = send(node(groups, each -> each.completionSize(2).process(target)), "cancelled");
+        groups.remove(camel, "k", groups.get(camel, "k"));
+        assertDelivered();
     }
 }

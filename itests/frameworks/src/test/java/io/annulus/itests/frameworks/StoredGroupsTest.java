@@ -128,6 +128,19 @@ class StoredGroupsTest extends OnThreeNodes {
     }
 
     @Test
+    void groupsWithOneExchangeIdAreConfirmedApart() {
+        AnnulusAggregationRepository owner = groups(keyspace(1));
+        Exchange first = open("k");
+        Exchange second = open("l");
+        second.getIn().setBody("milk");
+        owner.remove(camel, "k", first);
+        owner.remove(camel, "l", second);
+        owner.confirm(camel, first.getExchangeId());
+        cluster.crash(1);
+        assertEquals(List.of("milk"), recoverAll());
+    }
+
+    @Test
     void onlyOneOfTwoNodesTakesAGroup() throws Exception {
         putCompleted("completed/groups/00000000-0000-0001-0000-000000000002");
         AnnulusAggregationRepository third = groups(keyspace(3));
