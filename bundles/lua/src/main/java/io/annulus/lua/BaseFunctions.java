@@ -70,7 +70,7 @@ final class BaseFunctions {
             return (base == 16 ? Strings.of(Strings.text(value).replaceFirst("^0[xX]", "")) : Strings.check(value))
                     .tonumber(base);
         }
-        return value.type() == LuaValue.TSTRING ? Numbers.parse(Strings.text(value)) : value.tonumber();
+        return Numbers.of(value);
     }
 
     private static LuaValue toText(LuaValue value) {

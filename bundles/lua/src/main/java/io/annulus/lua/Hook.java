@@ -16,13 +16,17 @@ final class Hook extends DebugLib {
     /** Lists of arguments up to this length are bounded by the depth of calls. */
     private static final int FREE_VALUES = 8;
 
-    private static final int NO_REGISTER = -1;
+    private static final Runnable NOTHING = () -> {};
 
-    private record Frame(Prototype code, LuaValue[] registers) {}
+    private record Frame(Prototype code, LuaValue[] registers) {
+        LuaValue operand(int index) {
+            return Lua.ISK(index) ? code.k[Lua.INDEXK(index)] : registers[index];
+        }
+    }
 
     private final Meter meter;
     private final Deque<Frame> frames = new ArrayDeque<>();
-    private int newTable = NO_REGISTER;
+    private Runnable correction = NOTHING;
     private int line;
 
     Hook(Meter meter) {
@@ -55,14 +59,21 @@ final class Hook extends DebugLib {
     public void onInstruction(int pc, Varargs open, int top) {
         meter.tick();
         Frame frame = frames.element();
-        if (newTable != NO_REGISTER) {
-            frame.registers[newTable] = new Table();
-            newTable = NO_REGISTER;
-        }
+        correction.run();
+        correction = NOTHING;
         line = frame.code.lineinfo[pc];
         int instruction = frame.code.code[pc];
         switch (Lua.GET_OPCODE(instruction)) {
-            case Lua.OP_NEWTABLE -> newTable = Lua.GETARG_A(instruction);
+            case Lua.OP_NEWTABLE -> replaceResult(frame, instruction, new Table());
+            case Lua.OP_SETLIST -> {
+                int target = Lua.GETARG_A(instruction);
+                if (Lua.GETARG_B(instruction) == 0) {
+                    ((Table) frame.registers[target]).extendList(top - target - 1);
+                }
+            }
+            case Lua.OP_ADD, Lua.OP_SUB, Lua.OP_MUL, Lua.OP_DIV, Lua.OP_MOD, Lua.OP_POW ->
+                calculate(frame, instruction, frame.operand(Lua.GETARG_C(instruction)));
+            case Lua.OP_UNM -> calculate(frame, instruction, ZERO);
             case Lua.OP_CONCAT -> concatenate(frame.registers, Lua.GETARG_B(instruction), Lua.GETARG_C(instruction));
             case Lua.OP_CLOSURE ->
                 meter.charge(Meter.OBJECT_BYTES * (1L + frame.code.p[Lua.GETARG_Bx(instruction)].upvalues.length));
@@ -73,6 +84,16 @@ final class Hook extends DebugLib {
             }
             default -> {}
         }
+    }
+
+    private void calculate(Frame frame, int instruction, LuaValue right) {
+        Arithmetic.ofStrings(Lua.GET_OPCODE(instruction), frame.operand(Lua.GETARG_B(instruction)), right)
+                .ifPresent(result -> replaceResult(frame, instruction, result));
+    }
+
+    /** Takes effect before the next instruction. */
+    private void replaceResult(Frame frame, int instruction, LuaValue result) {
+        correction = () -> frame.registers[Lua.GETARG_A(instruction)] = result;
     }
 
     /** Computes the result from the right, as Lua does, and leaves the interpreter operands that only yield it. */

@@ -16,8 +16,13 @@ final class Library extends LuaTable {
         return new VarArgFunction() {
             @Override
             public Varargs invoke(Varargs args) {
-                Run.meter().tick();
-                return body.apply(args);
+                Meter meter = Run.meter();
+                meter.enterLibrary();
+                try {
+                    return body.apply(args);
+                } finally {
+                    meter.leaveLibrary();
+                }
             }
         };
     }

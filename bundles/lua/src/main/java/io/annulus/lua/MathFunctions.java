@@ -4,6 +4,7 @@ import static org.luaj.vm2.LuaValue.valueOf;
 
 import java.util.HexFormat;
 import java.util.Random;
+import java.util.function.Function;
 import java.util.function.IntBinaryOperator;
 import java.util.stream.IntStream;
 import org.luaj.vm2.LuaTable;
@@ -13,24 +14,35 @@ import org.luaj.vm2.lib.jse.JseMathLib;
 
 /** The libraries {@code math} of Lua 5.1 and {@code bit} of Redis. */
 final class MathFunctions {
+    private static final String FROM_LUAJ =
+            "abs acos asin atan atan2 ceil cos cosh deg exp floor frexp ldexp log max min modf pow rad sin sinh sqrt tan tanh";
+
     private MathFunctions() {}
 
     static Library math() {
         LuaTable host = new LuaTable();
         host.set("package", LuaValue.tableOf(new LuaValue[] {valueOf("loaded"), new LuaTable()}));
-        LuaValue remainder = Library.function(args -> valueOf(args.checkdouble(1) % args.checkdouble(2)));
-        return new Library()
-                .with(
-                        host.load(new JseMathLib()),
-                        "abs acos asin atan atan2 ceil cos cosh deg exp floor frexp huge ldexp log max min modf pi pow rad sin sinh sqrt tan tanh")
-                .with("fmod", remainder)
+        LuaValue borrowed = host.load(new JseMathLib());
+        Library math = new Library().with(borrowed, "huge pi");
+        for (String name : FROM_LUAJ.split(" ")) {
+            math.with(name, numeric(borrowed.get(name).checkfunction()::invoke));
+        }
+        LuaValue remainder = numeric(args -> valueOf(args.checkdouble(1) % args.checkdouble(2)));
+        return math.with("fmod", remainder)
                 .with("mod", remainder)
-                .with("log10", args -> valueOf(Math.log10(args.checkdouble(1))))
+                .with("log10", numeric(args -> valueOf(Math.log10(args.checkdouble(1)))))
                 .with("random", MathFunctions::random)
                 .with("randomseed", args -> {
                     Run.current().random.setSeed(args.checklong(1));
                     return LuaValue.NONE;
                 });
+    }
+
+    /** A function that gets its strings as numbers. */
+    private static LuaValue numeric(Function<Varargs, Varargs> body) {
+        return Library.function(args -> body.apply(Library.values(IntStream.rangeClosed(1, args.narg())
+                .mapToObj(i -> args.isstring(i) ? Numbers.check(args, i) : args.arg(i))
+                .toList())));
     }
 
     private static LuaValue random(Varargs args) {
@@ -72,6 +84,6 @@ final class MathFunctions {
     }
 
     private static int bits(Varargs args, int index) {
-        return (int) (long) Math.rint(args.checkdouble(index));
+        return (int) (long) Math.rint(Numbers.check(args, index).todouble());
     }
 }

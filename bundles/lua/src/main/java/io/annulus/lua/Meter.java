@@ -20,6 +20,7 @@ final class Meter {
     private final long deadlineNanos;
     private long bytes;
     private int ticks;
+    private int libraryDepth;
 
     Meter(ScriptEngine.Limits limits) {
         this.limits = limits;
@@ -28,10 +29,27 @@ final class Meter {
 
     /** Precedes work that is at most linear in the script's memory. */
     void tick() {
-        if (++ticks % TICKS_PER_LOOK == 0 && System.nanoTime() - deadlineNanos > 0) {
+        if (++ticks % TICKS_PER_LOOK == 0) {
+            checkTime();
+        }
+    }
+
+    /** Precedes work that is too slow to repeat between two looks at the clock, such as parsing. */
+    void checkTime() {
+        if (System.nanoTime() - deadlineNanos > 0) {
             throw new Abort(
                     "The script ran for over " + limits.millis() + " ms; see script.timeout.millis in annulus.resp.");
         }
+    }
+
+    /** Library functions can call each other, and a stack overflow in a class's initializer would break that class for all later scripts. */
+    void enterLibrary() {
+        tick();
+        checkDepth(++libraryDepth);
+    }
+
+    void leaveLibrary() {
+        libraryDepth--;
     }
 
     void charge(long more) {

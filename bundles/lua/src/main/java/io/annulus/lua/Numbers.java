@@ -13,6 +13,7 @@ import java.util.Locale;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import org.luaj.vm2.LuaValue;
+import org.luaj.vm2.Varargs;
 
 /** Prints and reads numbers as C does. */
 final class Numbers {
@@ -61,6 +62,20 @@ final class Numbers {
         BigDecimal mantissa = rounded.movePointLeft(exponent);
         return (conversion == 'e' ? mantissa.setScale(precision) : mantissa.stripTrailingZeros()).toPlainString()
                 + String.format(Locale.ROOT, "e%+03d", exponent);
+    }
+
+    /** Nil unless the value is a number or the text of one. */
+    static LuaValue of(LuaValue value) {
+        return value.type() == LuaValue.TSTRING ? parse(Strings.text(value)) : value.tonumber();
+    }
+
+    /** An argument that must be a number. LuaJ's own conversion overflows and cannot be stopped. */
+    static LuaValue check(Varargs args, int index) {
+        LuaValue number = of(args.arg(index));
+        return number.isnil()
+                ? LuaValue.argerror(
+                        index, "number expected, got " + args.arg(index).typename())
+                : number;
     }
 
     /** Nil unless the text is a number. */

@@ -57,7 +57,7 @@ final class StringFunctions {
 
     private static LuaValue characters(Varargs args) {
         return Strings.generate(args.narg(), i -> {
-            int code = args.checkint(i + 1);
+            int code = Numbers.check(args, i + 1).toint();
             args.argcheck(code >= 0 && code <= 255, i + 1, "invalid value");
             return code;
         });

@@ -73,6 +73,7 @@ final class Strings {
 
     /** A copy that is not charged, so the caller must drop it before any Lua code runs. */
     static String text(LuaValue value) {
+        Run.meter().checkTime();
         LuaString string = check(value);
         return new String(string.m_bytes, string.m_offset, string.m_length, ISO_8859_1);
     }

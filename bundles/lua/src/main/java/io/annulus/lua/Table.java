@@ -12,6 +12,9 @@ final class Table extends LuaTable {
     private final Meter meter = Run.meter();
     private long chargedSlots;
 
+    /** The number of values, nil included, that its constructor has listed. */
+    private int listed;
+
     Table() {
         meter.charge(Meter.OBJECT_BYTES);
     }
@@ -49,16 +52,61 @@ final class Table extends LuaTable {
                 : -1;
     }
 
+    /** Makes room for further values of the constructor's list. */
+    void extendList(int count) {
+        presize(listed + count);
+    }
+
+    /** Only a constructor's list calls this. The longer array would hide the keys that it covers, so they move into it. */
     @Override
     public void presize(int length) {
+        int covered = array.length;
+        listed = length;
         super.presize(length);
+        for (int key = covered + 1; key <= array.length && hashEntries > 0; key++) {
+            rawset(key, hashget(valueOf(key)));
+            removeHashed(valueOf(key));
+        }
         chargeGrowth();
+    }
+
+    /** As in Redis, a list with holes keeps its length, so {@code unpack({...})} loses no argument after a nil. */
+    @Override
+    public int rawlen() {
+        return listed > 0 && !rawget(listed).isnil() && rawget(listed + 1).isnil() ? listed : super.rawlen();
     }
 
     @Override
     public void hashset(LuaValue key, LuaValue value) {
+        if (value.isnil()) {
+            removeHashed(key);
+            return;
+        }
+        if (value.type() == TSTRING && hashget(key).type() == TNUMBER) {
+            // LuaJ's entry for a number would convert "007" to 7. This replaces it with an entry for any value.
+            super.hashset(key, FALSE);
+        }
         super.hashset(key, value);
         chargeGrowth();
+    }
+
+    /** Where LuaJ meets a removed key that was garbage collected, it unlinks that one instead, and still lowers its count. */
+    private void removeHashed(LuaValue key) {
+        int before = hashEntries;
+        int after = before;
+        while (!hashget(key).isnil()) {
+            super.hashset(key, NIL);
+            after = hashEntries;
+            hashEntries = before;
+        }
+        hashEntries = after;
+    }
+
+    /** Lua 5.1 follows no chain of {@code __call}, whose depth nothing would count. */
+    @Override
+    protected LuaValue callmt() {
+        LuaValue handler = super.callmt();
+        return handler.isfunction() ? handler : error("attempt to call a table value");
     }
 
     @Override

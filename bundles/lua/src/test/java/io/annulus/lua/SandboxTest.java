@@ -10,6 +10,7 @@ import io.annulus.spi.resp.Reply;
 import io.annulus.spi.resp.ScriptEngine;
 import io.annulus.spi.resp.ScriptRefusedException;
 import java.util.List;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -66,7 +67,7 @@ class SandboxTest {
             strings = {
                 "local function f() f() end f()",
                 "t[1] = t return t",
-                "setmetatable(t, {__call = t})()",
+                "for i = 1, 300 do t[i] = pcall end pcall(unpack(t))",
                 "cjson.decode(('['):rep(9999))",
                 "s:find(('a?'):rep(9999))"
             })
@@ -106,6 +107,33 @@ class SandboxTest {
             })
     void noScriptChangesWhatOthersSee(String script) {
         assertTrue(assertInstanceOf(Reply.Line.class, run(script, SMALL)).text().contains("readonly table"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"math.max", "bit.bor", "string.char"})
+    void oneCallThatReadsManyLongNumbersIsStopped(String function) {
+        String script =
+                "local s, t = ('0'):rep(100000), {} for i = 1, 8000 do t[i] = s end " + function + "(unpack(t))";
+
+        assertThrows(ScriptRefusedException.class, () -> run(script, new ScriptEngine.Limits(100, 1 << 30)));
+    }
+
+    @Test
+    void aGarbageCollectionUndoesNoRemovalFromATable() {
+        String script = """
+                local t, long = {}, ('k'):rep(40)
+                for i = 1, 200 do t[i .. long .. i] = true end
+                for i = 1, 200, 2 do t[i .. long .. i] = nil end
+                redis.call('ping')
+                for i = 2, 200, 2 do t[i .. long .. i] = nil end
+                return next(t) == nil
+                """;
+        Function<List<byte[]>, Reply> collecting = words -> {
+            System.gc();
+            return Reply.OK;
+        };
+
+        assertEquals(Reply.of(1), new LuaEngine().run(script.getBytes(UTF_8), List.of(), List.of(), collecting, SMALL));
     }
 
     @Test
