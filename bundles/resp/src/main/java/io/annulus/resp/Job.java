@@ -9,6 +9,7 @@ import io.annulus.spi.resp.Reply;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BiFunction;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
@@ -47,6 +48,13 @@ record Job(String name, Access access, Kind kind, List<byte[]> keys, Function<Ca
 
     static Job refusing(String name, Refusal refusal) {
         return new Job(name, Access.ANYONE, Kind.ORDINARY, List.of(), call -> failedFuture(refusal));
+    }
+
+    /** The same job with a reply for its failures, including those that its handler throws. */
+    Job recovering(BiFunction<Call, Throwable, Reply> recovery) {
+        return new Job(name, access, kind, keys, call -> completedFuture(call)
+                .thenCompose(handler)
+                .exceptionally(thrown -> recovery.apply(call, thrown)));
     }
 
     /** The same job with a further stage. */

@@ -45,19 +45,28 @@ final class Refusal extends RuntimeException {
 
     /** The reply for any failure of a command. */
     static Refusal of(Throwable thrown) {
+        return expected(thrown).orElseGet(() -> {
+            LOG.error("A Redis command failed unexpectedly.", causeOf(thrown));
+            return new Refusal(
+                    "UNKNOWN The command failed unexpectedly and may have been applied. See the node's log.");
+        });
+    }
+
+    /** The reply for a refusal or an error of the store. */
+    static Optional<Refusal> expected(Throwable thrown) {
         Throwable failure = causeOf(thrown);
         if (failure instanceof Refusal refusal) {
-            return refusal;
+            return Optional.of(refusal);
         }
         if (failure instanceof LimitExceededException || failure instanceof WrongTypeException) {
-            return refused(failure.getMessage());
+            return Optional.of(refused(failure.getMessage()));
         }
         if (failure instanceof AnnulusException known) {
-            return new Refusal((known.effect() == AnnulusException.Effect.NOT_APPLIED ? "NOTAPPLIED " : "UNKNOWN ")
-                    + known.getMessage());
+            return Optional.of(
+                    new Refusal((known.effect() == AnnulusException.Effect.NOT_APPLIED ? "NOTAPPLIED " : "UNKNOWN ")
+                            + known.getMessage()));
         }
-        LOG.error("A Redis command failed unexpectedly.", failure);
-        return new Refusal("UNKNOWN The command failed unexpectedly and may have been applied. See the node's log.");
+        return Optional.empty();
     }
 
     static Throwable causeOf(Throwable failure) {

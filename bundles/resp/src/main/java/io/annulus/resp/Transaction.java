@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.CompletionException;
 
 /**
  * A connection's {@code WATCH} and {@code MULTI}. It changes when a command is parsed, so the transactions of a pipeline run concurrently like
@@ -128,17 +129,38 @@ final class Transaction {
     Job execute() {
         requireOpen("EXEC");
         Job job = failure.map(cause -> awaitsEachReply && cause.isRefused() ? refusingEach(cause) : aborting(cause))
-                .orElseGet(this::committing);
+                .orElseGet(() -> awaitsEachReply && !queued.isEmpty() ? orRefusingEach(committing()) : committing());
         reset();
         return job;
     }
 
     private Job refusingEach(Refusal cause) {
-        Reply errors = Reply.array(Collections.nCopies(queued.size() + deferred, Reply.error(cause.getMessage())));
-        return new Job("EXEC", Command.Access.USER, Job.Kind.ORDINARY, List.of(), call -> {
-            call.reserve(Replies.bytesOf(errors));
-            return completedFuture(errors);
+        int results = queued.size() + deferred;
+        return new Job(
+                "EXEC",
+                Command.Access.USER,
+                Job.Kind.ORDINARY,
+                List.of(),
+                call -> completedFuture(repeated(cause, results, call)));
+    }
+
+    /** Some refusals depend on the keyspace or the value, and so arise only when the transaction runs. */
+    private Job orRefusingEach(Job job) {
+        int results = queued.size();
+        return job.recovering((call, thrown) -> {
+            Refusal cause = Refusal.expected(thrown)
+                    .filter(Refusal::isRefused)
+                    .orElseThrow(() -> new CompletionException(Refusal.causeOf(thrown)));
+            Reply errors = repeated(cause, results, call);
+            cause.listedAs(job.name()).ifPresent(client.server.statistics()::countRefused);
+            return errors;
         });
+    }
+
+    private static Reply repeated(Refusal cause, int results, Call call) {
+        Reply errors = Reply.array(Collections.nCopies(results, Reply.error(cause.getMessage())));
+        call.reserve(Replies.bytesOf(errors));
+        return errors;
     }
 
     private static Job aborting(Refusal cause) {

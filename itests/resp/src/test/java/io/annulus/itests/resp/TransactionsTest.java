@@ -76,6 +76,21 @@ class TransactionsTest extends OnOneNode {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"SELECT 1;INCR late", "SELECT 0;EVAL redis.call('get','other') 1 late"})
+    void aRefusalDuringExecIsEveryResultToo(String databaseAndCommand) throws IOException {
+        String[] commands = databaseAndCommand.split(";");
+        RawClient client = connect(serve(Map.of()));
+        client.expect(commands[0] + " -> +OK");
+        client.expect("MULTI -> +OK");
+        client.expect("SET late 1 -> +QUEUED");
+        client.expect(commands[1] + " -> +QUEUED");
+
+        assertTrue(client.call("EXEC").matches("\\[-REFUSED .*, -REFUSED .*"));
+        client.expect("EXISTS late -> :0");
+        assertEquals(1, server.metrics().get("resp.refused.EXEC"));
+    }
+
+    @ParameterizedTest
     @ValueSource(strings = {"SET w 1;SET w 1", "SET w 1;EXPIRE w 100", "SET w 1;DEL w", "DEL w;SET w 1;DEL w"})
     void anyWriteOfAWatchedKeyAborts(String beforeAndAfter) throws IOException {
         List<String> commands = List.of(beforeAndAfter.split(";"));
