@@ -35,6 +35,7 @@
     <module>internal/support</module>
     <module>internal/crdt</module>
     <module>internal/isolation</module>
+    <module>internal/slf4j</module>
     <module>storage-engine</module>
     <module>aeron-transport</module>
     <module>bundles/versioning</module>

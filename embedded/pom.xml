@@ -107,9 +107,15 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
-      <!-- Maven may prefer this version to that of the application's logging backend. The code also runs on 1.7. -->
-      <version>${spring-slf4j.version}</version>
       <scope>compile</scope>
+      <!-- Users get it through annulus-slf4j, unless their logging backend brings its own version. -->
+      <optional>true</optional>
+    </dependency>
+    <dependency>
+      <groupId>io.annulus</groupId>
+      <artifactId>annulus-slf4j</artifactId>
+      <version>${project.version}</version>
+      <type>pom</type>
     </dependency>
     <!-- Only so that javac finds the annotations that our classes carry. -->
     <dependency>
@@ -128,7 +134,7 @@
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-simple</artifactId>
-      <version>${spring-slf4j.version}</version>
+      <version>${slf4j.version}</version>
       <scope>test</scope>
     </dependency>
   </dependencies>
