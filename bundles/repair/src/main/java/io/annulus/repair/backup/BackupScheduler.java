@@ -5,6 +5,7 @@ import io.annulus.api.ring.Ring;
 import io.annulus.api.runtime.Cancellable;
 import io.annulus.api.runtime.Completion;
 import io.annulus.api.runtime.TimeSource;
+import io.annulus.spi.ring.CacheKeyspaces;
 import io.annulus.spi.ring.Definitions;
 import io.annulus.support.loop.Completions;
 import java.util.ArrayList;
@@ -220,7 +221,9 @@ public final class BackupScheduler {
             }
             Set<String> keyspaces =
                     new TreeSet<>(ring.agreed().under(Definitions.KEYSPACE).keySet());
-            keyspaces.removeAll(node.config().excluded());
+            for (String excluded : node.config().excluded()) {
+                keyspaces.removeIf(name -> name.equals(excluded) || CacheKeyspaces.belongsTo(name, excluded));
+            }
             job = Optional.of(new BackupJob(
                     next.last(), next.finished().map(Claim::number).orElse(0L), keyspaces));
             done.onResult(job.get());
