@@ -4,7 +4,13 @@ import io.annulus.api.Annulus;
 import io.annulus.api.Keyspace;
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
+import io.annulus.api.ring.Ring;
 import io.annulus.spi.health.Blocking;
+import io.annulus.spi.region.Links;
+import io.annulus.spi.ring.AgreedValues;
+import io.annulus.spi.ring.CacheKeyspaces;
+import io.annulus.spi.ring.Generation;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.HexFormat;
 import java.util.List;
@@ -14,7 +20,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
-import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 import org.slf4j.Logger;
@@ -34,8 +39,6 @@ final class OwnKeyspace {
     }
 
     private static final Logger LOG = LoggerFactory.getLogger(OwnKeyspace.class);
-    private static final Pattern NAME = Pattern.compile("cache-.*-\\p{XDigit}{16}-\\p{XDigit}{8}");
-    private static final int READABLE_CHARACTERS = 30;
     private static final String MAX_TTL = "maxTtlMillis";
     private static final String MAX_VALUE = "maxValueBytes";
     private static final int CREATE_ATTEMPTS = 5;
@@ -63,16 +66,19 @@ final class OwnKeyspace {
         this.machine = machine;
         this.cacheName = cacheName;
         this.ttlMillis = ttlMillis;
-        String readable = cacheName.replaceAll("[^A-Za-z0-9_-]", "_");
         byte[] identity =
                 String.join("\0", shared.settings().name(), scope, cacheName).getBytes(StandardCharsets.UTF_8);
-        this.stem = "cache-" + readable.substring(0, Math.min(readable.length(), READABLE_CHARACTERS)) + "-"
-                + HexFormat.of().formatHex(Name.digest(identity), 0, Long.BYTES) + "-";
+        this.stem = CacheKeyspaces.stemOf(
+                shared.settings().name(),
+                cacheName,
+                ByteBuffer.wrap(Name.digest(identity)).getLong());
     }
 
     /** Below feature level 4 a node may know only the shared keyspace. If that has a greatest TTL, the record of the home would expire. */
     boolean isPossible() {
-        if (shared.featureLevel() < FeatureLevel.FOURTH || new TtlLimit(shared).limited(Stored.NEVER) != Stored.NEVER) {
+        if (shared.featureLevel() < FeatureLevel.FOURTH
+                || isLinked()
+                || new TtlLimit(shared).limited(Stored.NEVER) != Stored.NEVER) {
             return false;
         }
         boolean hasRoom = ofAllCaches().filter(name -> !name.startsWith(stem)).count() < mostKeyspaces;
@@ -84,6 +90,18 @@ final class OwnKeyspace {
                     mostKeyspaces);
         }
         return hasRoom;
+    }
+
+    /** Whether another region shares the shared keyspace. Its link would not carry any other. */
+    boolean isLinked() {
+        Links links = new Links(agreed());
+        String name = shared.settings().name();
+        return !links.of(name).isEmpty() || links.homeOf(name).isPresent();
+    }
+
+    /** Whether a truncation may have removed the record of a home that other nodes still use. */
+    boolean mayHaveLostRecord() {
+        return Generation.of(agreed(), shared.settings().name()).epoch() != 0;
     }
 
     /** Twice the TTL leaves room to raise it without a move. */
@@ -158,8 +176,12 @@ final class OwnKeyspace {
                 })));
     }
 
+    private AgreedValues agreed() {
+        return annulus.ring().ring().map(Ring::agreed).orElse(AgreedValues.NONE);
+    }
+
     private Stream<String> ofAllCaches() {
-        return annulus.keyspaces().stream().map(KeyspaceSettings::name).filter(NAME.asMatchPredicate());
+        return annulus.keyspaces().stream().map(KeyspaceSettings::name).filter(CacheKeyspaces::isOfCache);
     }
 
     private Home named(long maxTtlMillis, int maxValueBytes) {

@@ -2,6 +2,8 @@ package io.annulus.jcache;
 
 import io.annulus.api.AnnulusException;
 import io.annulus.api.Expected;
+import io.annulus.api.Guarantee;
+import io.annulus.api.GuaranteeNotMetException;
 import io.annulus.api.Keyspace;
 import io.annulus.api.ReadResult;
 import io.annulus.api.WriteOptions;
@@ -30,13 +32,15 @@ final class Placement {
     /** Allows for clocks that run at different rates. */
     private static final long MOVE_MILLIS = LEASE_MILLIS + LEASE_MILLIS / 10;
 
-    /** A provider that only uses the shared keyspace reads again to replace a record that a truncation has removed. */
-    private static final long SHARED_ONLY_MILLIS = 60_000;
-
     private static final long MOST_WAIT_MILLIS = 120_000;
     private static final int MOST_ATTEMPTS = 20;
 
-    private record Reading(Moment sent, Home home, Keyspace keyspace, TtlLimit limit) {}
+    /** Its home is unsettled only in another region's copy, where nobody can record one. That gives no lease, because a promotion may come at any time. */
+    private record Reading(Moment sent, Home home, Keyspace keyspace, TtlLimit limit) {
+        boolean covers(Moment begun) {
+            return begun.millisSince(sent) < (home.isSettled() ? LEASE_MILLIS : 0);
+        }
+    }
 
     private final Keyspace shared;
     private final TtlLimit sharedLimit;
@@ -72,9 +76,7 @@ final class Placement {
             return;
         }
         Moment begun = Moment.now(machine);
-        long validMillis = own.isPresent() ? LEASE_MILLIS : SHARED_ONLY_MILLIS;
-        while (last.filter(reading -> begun.millisSince(reading.sent()) < validMillis)
-                .isEmpty()) {
+        while (last.filter(reading -> reading.covers(begun)).isEmpty()) {
             CompletableFuture<Reading> mine = new CompletableFuture<>();
             CompletableFuture<Reading> other = inFlight.compareAndExchange(null, mine);
             if (other == null) {
@@ -137,34 +139,55 @@ final class Placement {
             Moment sent = Moment.now(machine);
             ReadResult found = Blocking.await(shared.get(key));
             Optional<Home> stored = found.value().map(this::decode);
+            boolean mayBeCopy = found.receipt().guarantee() == Guarantee.EVENTUAL;
+            if (mayBeCopy && wasCopy() && !stored.equals(Optional.of(Home.SHARED))) {
+                return ofCopy(sent);
+            }
             Home next = stored.map(this::successorOf).orElseGet(this::firstHome);
-            if ((stored.equals(Optional.of(next)) || replace(found, next)) && next.isSettled()) {
-                return enter(next, sent, existing);
+            try {
+                if ((stored.equals(Optional.of(next)) || replace(found, next)) && next.isSettled()) {
+                    return enter(next, sent, existing);
+                }
+            } catch (GuaranteeNotMetException readOnly) {
+                if (!mayBeCopy) {
+                    throw readOnly;
+                }
+                return ofCopy(sent);
             }
         }
         throw unresolved("changed " + MOST_ATTEMPTS + " times in a row");
     }
 
+    private Reading ofCopy(Moment sent) {
+        return new Reading(sent, Home.SHARED.moving(), shared, sharedLimit);
+    }
+
     private Home firstHome() {
-        return own.filter(it -> !wasShared() && it.isPossible() && !hasSharedEntries.getAsBoolean())
+        Home home = own.filter(it -> !wasShared() && it.isPossible() && !hasSharedEntries.getAsBoolean())
                 .map(OwnKeyspace::newHome)
                 .orElse(Home.SHARED);
+        return own.filter(it -> !wasShared() && it.mayHaveLostRecord()).isPresent() ? home.moving() : home;
     }
 
     private Home successorOf(Home home) {
         if (!home.isSettled()) {
             machine.await(new CompletableFuture<>(), MOVE_MILLIS);
-            return home.settled();
+            // A node whose lease outlasted a truncation may have written there meanwhile.
+            return home.isShared() || hasSharedEntries.getAsBoolean() ? Home.SHARED : home.settled();
         }
         if (home.isShared()) {
             return home;
         }
-        Optional<Home> other = own.isPresent() ? own.get().largerThan(home) : Optional.of(Home.SHARED);
+        boolean needsShared = own.map(OwnKeyspace::isLinked).orElse(true);
+        Optional<Home> other =
+                needsShared ? Optional.of(Home.SHARED) : own.get().largerThan(home);
         other.ifPresent(any -> LOG.warn(
-                "Cache '{}' leaves keyspace '{}' and starts empty, because this node {}.",
+                "Cache '{}' leaves keyspace '{}' and starts empty, because {}.",
                 cacheName,
                 home.keyspace(),
-                own.isPresent() ? "needs a longer TTL or larger values" : "uses only the shared keyspace"));
+                needsShared
+                        ? "this node or a link to a region uses only the shared keyspace"
+                        : "this node needs a longer TTL or larger values"));
         return other.map(Home::moving).orElse(home);
     }
 
@@ -189,7 +212,11 @@ final class Placement {
     }
 
     private boolean wasShared() {
-        return last.filter(reading -> reading.home().isShared()).isPresent();
+        return last.filter(reading -> reading.home().equals(Home.SHARED)).isPresent();
+    }
+
+    private boolean wasCopy() {
+        return last.filter(reading -> !reading.home().isSettled()).isPresent();
     }
 
     private Home decode(byte[] bytes) {

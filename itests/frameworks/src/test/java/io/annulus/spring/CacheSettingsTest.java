@@ -5,11 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.annulus.api.backup.Backups;
+import io.annulus.api.transfer.Progress;
 import io.annulus.embedded.AnnulusNode;
+import io.annulus.rig.process.Await;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -17,6 +23,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.extension.ExtendWith;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.springframework.boot.env.YamlPropertySourceLoader;
@@ -97,6 +104,36 @@ class CacheSettingsTest {
         assertTrue(log.getAll().contains("cache-ttls.itmes applies to none"));
         assertFalse(log.getAll().contains("cache-ttls.items"));
         assertTrue(log.getAll().contains("cache-tll is not a property"));
+    }
+
+    @Test
+    void aBackupLeavesOutACachesKeyspaceWithTheSharedOne(@TempDir Path directory) throws IOException {
+        Catalog.runner()
+                .withPropertyValues(
+                        "annulus.node.port=0",
+                        "annulus.node.data-directory=" + directory.resolve("data"),
+                        "annulus.backup.path=" + Files.createDirectory(directory.resolve("backups")),
+                        "annulus.backup.exclude=jcache",
+                        "annulus.backup.slices=1")
+                .run(context -> {
+                    Backups backups = context.getBean(AnnulusNode.class).backups();
+                    context.getBean(CacheManager.class).getCache("items").put(1, 1);
+                    Set<String> saved = new HashSet<>();
+
+                    Await.until("a backup", () -> {
+                        try {
+                            return saved.addAll(backups.create(Progress.NONE)
+                                    .backup()
+                                    .orElseThrow()
+                                    .keys()
+                                    .keySet());
+                        } catch (IllegalStateException theScheduledOneRuns) {
+                            return false;
+                        }
+                    });
+
+                    assertEquals(Set.of("default", "spring"), saved);
+                });
     }
 
     static PropertySource<?> yaml(String text) throws IOException {

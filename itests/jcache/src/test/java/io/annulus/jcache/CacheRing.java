@@ -45,12 +45,16 @@ final class CacheRing {
     }
 
     CacheRing(long seed, int firstLevel) {
-        nodes = SimulatedRing.of(3)
+        this(SimulatedRing.of(3)
                 .seed(seed)
                 .keyspaces(KeyspaceSettings.ofLinearizable("jcache", 3))
                 .featureLevel(firstLevel)
                 .poll(Duration.ofMillis(100))
-                .boot();
+                .boot());
+    }
+
+    CacheRing(SimulatedRing nodes) {
+        this.nodes = nodes;
         world = nodes.world;
         host = new VirtualHost(world);
         awaitAllUp();

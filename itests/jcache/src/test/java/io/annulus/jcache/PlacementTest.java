@@ -1,12 +1,14 @@
 package io.annulus.jcache;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.annulus.api.KeyspaceSettings;
 import io.annulus.api.admin.FeatureLevel;
 import io.annulus.spi.health.Blocking;
+import io.annulus.spi.ring.CacheKeyspaces;
 import java.io.IOException;
 import java.util.HexFormat;
 import java.util.List;
@@ -22,6 +24,7 @@ import javax.cache.expiry.ModifiedExpiryPolicy;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class PlacementTest {
     private static final long HOUR = 3_600_000;
@@ -132,6 +135,40 @@ class PlacementTest {
         assertNull(cache.get("k"));
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRemovalJustAfterATruncationIsNotLost(boolean isShared) {
+        ring = new CacheRing(1);
+        Cache<Object, Object> leasing = isShared ? ring.cache(0) : open(0, "rows", HOUR);
+        leasing.get("k");
+        ring.host.pass(1_000);
+        leasing.get("k");
+        Blocking.await(ring.annulus(1).truncate("jcache"));
+        Cache<Object, Object> later = open(1, "rows", HOUR);
+
+        later.put("k", 1);
+        leasing.remove("k");
+
+        assertNull(later.get("k"));
+    }
+
+    @Test
+    void aPutIntoTheSharedKeyspaceDuringAMoveKeepsTheCacheThere() {
+        ring = new CacheRing(1);
+        Cache<Object, Object> leasing = ring.cache(0);
+        leasing.get("k");
+        Blocking.await(ring.annulus(1).truncate("jcache"));
+        Cache<Object, Object> later = open(1, "rows", HOUR);
+        CompletableFuture<Void> move = ring.host.start(() -> later.get("k"));
+        ring.host.pass(300);
+        leasing.put("k", 1);
+        move.join();
+
+        later.remove("k");
+
+        assertNull(leasing.get("k"));
+    }
+
     @Test
     void aCacheIsCreatedWhileANodeIsDown() {
         ring = new CacheRing(1);
@@ -141,6 +178,18 @@ class PlacementTest {
         ring.node(2).restart();
         ring.awaitAllUp();
         assertEquals(1, open(2, "rows", HOUR).get("k"));
+    }
+
+    /** The name is frozen in format 10. */
+    @Test
+    void theNameOfAKeyspaceShowsItsSharedOne() {
+        ring = new CacheRing(1);
+        open(0, "items", HOUR).put("k", 1);
+        String name = ownKeyspaces().findAny().orElseThrow();
+
+        assertTrue(name.startsWith("cache-items-ba826158b352824ab78dab28-"), name);
+        assertTrue(CacheKeyspaces.belongsTo(name, "jcache"));
+        assertFalse(CacheKeyspaces.belongsTo(name, "spring"));
     }
 
     /** Frozen records of format 10: settled, moving and shared. */
