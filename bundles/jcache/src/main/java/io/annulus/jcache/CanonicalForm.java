@@ -184,7 +184,9 @@ final class CanonicalForm {
                 isInside = true;
                 return object;
             }
-            Object resolved = Classes.hasHook(object.getClass(), "readResolve") ? Copies.of(object) : object;
+            Object resolved = Classes.hasHook(object.getClass(), "readResolve")
+                    ? Copies.of(object, JsonTrees::refuseRounding)
+                    : object;
             return digests.computeIfAbsent(digest(resolved), Function.identity());
         }
 

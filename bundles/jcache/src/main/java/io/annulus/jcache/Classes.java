@@ -1,5 +1,6 @@
 package io.annulus.jcache;
 
+import java.io.Serializable;
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -28,6 +29,12 @@ final class Classes {
         return lineage(type)
                 .flatMap(each -> Stream.of(each.getDeclaredFields()).sorted(Comparator.comparing(Field::getName)))
                 .filter(field -> !Modifier.isStatic(field.getModifiers()));
+    }
+
+    static boolean isSerialized(Field field) {
+        return !Modifier.isTransient(field.getModifiers())
+                && (field.getDeclaringClass().isRecord()
+                        || Serializable.class.isAssignableFrom(field.getDeclaringClass()));
     }
 
     static Object newRecord(Class<?> type, Object[] components) throws ReflectiveOperationException {

@@ -9,12 +9,18 @@ import java.io.ObjectOutputStream;
 import java.io.ObjectStreamClass;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Copies an object of this JVM by serialization, with the very classes that it has. */
 final class Copies {
     private Copies() {}
 
     static Object of(Object object) throws IOException {
+        return of(object, part -> {});
+    }
+
+    /** @param check sees each object that is written, and may throw */
+    static Object of(Object object, Consumer<Object> check) throws IOException {
         Map<String, Class<?>> classes = new HashMap<>();
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
         try (ObjectOutputStream out = new ObjectOutputStream(bytes) {
@@ -24,6 +30,7 @@ final class Copies {
 
             @Override
             protected Object replaceObject(Object part) throws IOException {
+                check.accept(part);
                 return Surrogate.replace(part);
             }
 

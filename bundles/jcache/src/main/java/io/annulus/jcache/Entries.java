@@ -82,7 +82,7 @@ final class Entries<K, V> {
 
     /** @throws CacheException if the value cannot be stored */
     byte[] encode(Name name, V value) {
-        byte[] bytes = serializer.encode(value);
+        byte[] bytes = serializer.encodeValue(value);
         store.checkSize(name, bytes);
         return bytes;
     }

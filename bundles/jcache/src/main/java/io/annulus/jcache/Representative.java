@@ -1,7 +1,6 @@
 package io.annulus.jcache;
 
 import java.io.IOException;
-import java.io.Serializable;
 import java.lang.reflect.Array;
 import java.lang.reflect.Field;
 import java.lang.reflect.Modifier;
@@ -66,7 +65,7 @@ final class Representative {
     /** Whether serialization drops something that tells objects apart. */
     boolean losesIdentity() throws IOException {
         return !Frameworks.isKeyClass(type)
-                && fields.stream().anyMatch(field -> !isSerialized(field) && !isHash(field))
+                && fields.stream().anyMatch(field -> !Classes.isSerialized(field) && !isHash(field))
                 && !original.equals(Copies.of(original));
     }
 
@@ -75,7 +74,7 @@ final class Representative {
             return original;
         }
         for (Field field : fields.stream()
-                .filter(it -> isSerialized(it) && it.trySetAccessible())
+                .filter(it -> Classes.isSerialized(it) && it.trySetAccessible())
                 .toList()) {
             if (!Frameworks.isKeyClass(type)) {
                 simplify(field);
@@ -90,7 +89,7 @@ final class Representative {
     boolean comparesOwnHash() throws IllegalAccessException {
         for (Field field : fields) {
             if ((isHash(field) || isHashOfOthers(field))
-                    && isSerialized(field)
+                    && Classes.isSerialized(field)
                     && !changes.containsKey(field)
                     && (!field.trySetAccessible() || field.getInt(original) == original.hashCode())) {
                 return true;
@@ -201,12 +200,6 @@ final class Representative {
             arguments.add(values.getOrDefault(field, field.get(original)));
         }
         return Classes.newRecord(type, arguments.toArray());
-    }
-
-    private static boolean isSerialized(Field field) {
-        return !Modifier.isTransient(field.getModifiers())
-                && (field.getDeclaringClass().isRecord()
-                        || Serializable.class.isAssignableFrom(field.getDeclaringClass()));
     }
 
     private static boolean isHash(Field field) {

@@ -14,14 +14,17 @@ import java.io.OutputStream;
 import java.io.Serializable;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Queue;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
@@ -49,9 +52,11 @@ final class Serializer {
             .map(name -> "java.util.concurrent." + name)
             .collect(Collectors.joining(";"));
 
+    private static final List<Class<?>> OWN_TYPES = List.of(Surrogate.class, JsonTrees.class, JsonTree.class);
+
     /** The classes that earlier releases refuse with an exception. */
-    private static final ObjectInputFilter EXTENDED_TYPES = ObjectInputFilter.Config.createFilter(
-            String.join(";", CONCURRENT_COLLECTIONS, Frameworks.CONTAINERS, Surrogate.class.getName()));
+    private static final ObjectInputFilter EXTENDED_TYPES =
+            ObjectInputFilter.Config.createFilter(String.join(";", CONCURRENT_COLLECTIONS, Frameworks.CONTAINERS));
 
     /** Precedes a stream that needs one of the extended types. Earlier releases then find no stream header, and take the entry for a miss. */
     private static final byte EXTENDED = 1;
@@ -81,7 +86,41 @@ final class Serializer {
         return encoded[0] == JAVA;
     }
 
+    /** Leaves Jackson's trees as text, because these bytes may name a key. */
     byte[] encode(Object value) {
+        return encode(value, UnaryOperator.identity());
+    }
+
+    /** Keeps Jackson's trees exact. Only a value that has some is searched for them. */
+    byte[] encodeValue(Object value) {
+        AtomicBoolean hasTrees = new AtomicBoolean();
+        byte[] plain = encode(value, text -> {
+            hasTrees.set(true);
+            return text;
+        });
+        try {
+            return hasTrees.get() ? encodeExactly(JsonTrees.in(value)) : plain;
+        } catch (IOException e) {
+            throw notSerializable(value, e);
+        }
+    }
+
+    private byte[] encodeExactly(JsonTrees found) throws IOException {
+        Queue<JsonTree> exact = new ArrayDeque<>();
+        for (Object tree : found.trees()) {
+            exact.add(JsonTree.of(tree));
+        }
+        return encode(exact.isEmpty() ? found.value() : found, text -> {
+            if (!exact.isEmpty()) {
+                return exact.remove();
+            }
+            JsonTrees.refuseRounding(text);
+            return text;
+        });
+    }
+
+    /** @param trees gives what to write for the text of each tree */
+    private byte[] encode(Object value, UnaryOperator<Object> trees) {
         if (value instanceof String text && StandardCharsets.UTF_8.newEncoder().canEncode(text)) {
             return tagged(STRING, Codecs.STRING.encode(text));
         }
@@ -92,7 +131,7 @@ final class Serializer {
             return tagged(value instanceof Long ? LONG : INT, Codecs.STRING.encode(value.toString()));
         }
         ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-        try (Output out = new Output(bytes)) {
+        try (Output out = new Output(bytes, trees)) {
             out.writeObject(value);
             for (int shape : out.shapes) {
                 out.writeInt(shape);
@@ -100,7 +139,7 @@ final class Serializer {
             out.flush();
             return tagged(JAVA, out.isExtended ? tagged(EXTENDED, bytes.toByteArray()) : bytes.toByteArray());
         } catch (IOException e) {
-            throw new CacheException("A " + value.getClass().getName() + " cannot be serialized: " + e, e);
+            throw notSerializable(value, e);
         }
     }
 
@@ -170,7 +209,9 @@ final class Serializer {
         boolean isKnown =
                 element.isPrimitive() || element.isEnum() || declared.stream().anyMatch(element::isAssignableFrom);
         if (status == ObjectInputFilter.Status.UNDECIDED && !isKnown) {
-            return allows(EXTENDED_TYPES, element) ? Admission.EXTENDED : Admission.REFUSED;
+            return OWN_TYPES.contains(element) || allows(EXTENDED_TYPES, element)
+                    ? Admission.EXTENDED
+                    : Admission.REFUSED;
         }
         return status == ObjectInputFilter.Status.REJECTED ? Admission.REFUSED : Admission.ALLOWED;
     }
@@ -186,7 +227,7 @@ final class Serializer {
     /** The built-in patterns cover whole libraries, but only the classes that those have made serializable. */
     private Surrogate requireListed(Surrogate surrogate) {
         Class<?> type = surrogate.type();
-        if (type != Optional.class
+        if (!surrogate.isOptional()
                 && !declared.contains(type)
                 && listed.filter(filter -> allows(filter, type)).isEmpty()) {
             throw notAllowed(type);
@@ -196,6 +237,10 @@ final class Serializer {
 
     private static boolean allows(ObjectInputFilter filter, Class<?> type) {
         return filter.checkInput(new ClassOnly(type)) == ObjectInputFilter.Status.ALLOWED;
+    }
+
+    private static CacheException notSerializable(Object value, IOException cause) {
+        return new CacheException("A " + value.getClass().getName() + " cannot be serialized: " + cause, cause);
     }
 
     private static CacheException notAllowed(Class<?> type) {
@@ -227,10 +272,12 @@ final class Serializer {
         private final Map<Object, Object> values = new HashMap<>();
         private final List<Integer> shapes = new ArrayList<>();
         private final Cycles cycles = new Cycles();
+        private final UnaryOperator<Object> trees;
         private boolean isExtended;
 
-        Output(OutputStream out) throws IOException {
+        Output(OutputStream out, UnaryOperator<Object> trees) throws IOException {
             super(out);
+            this.trees = trees;
             enableReplaceObject(true);
         }
 
@@ -251,7 +298,7 @@ final class Serializer {
             if (object instanceof IOException failure && admissionOf(failure.getClass()) == Admission.REFUSED) {
                 throw new CacheException("An object cannot be serialized, so it was not stored: " + failure, failure);
             }
-            Object written = Surrogate.replace(object);
+            Object written = JsonTrees.isText(object) ? trees.apply(object) : Surrogate.replace(object);
             if (written != null && !(written instanceof Serializable)) {
                 throw new CacheException("A " + written.getClass().getName()
                         + " cannot be cached. Make it a record, or implement Serializable.");
@@ -296,6 +343,11 @@ final class Serializer {
         @Override
         protected Object resolveObject(Object object) throws IOException {
             Frameworks.entityShape(object, loader).ifPresent(shapes::add);
+            if (object instanceof JsonTree tree) {
+                return tree.resolve(loader);
+            } else if (object instanceof JsonTrees whole) {
+                return whole.value();
+            }
             return object instanceof Surrogate surrogate
                     ? requireListed(surrogate).resolve()
                     : object;
@@ -319,7 +371,7 @@ final class Serializer {
 
         /** No class is initialized before it is checked. */
         private Class<?> load(ObjectStreamClass description) throws IOException, ClassNotFoundException {
-            Optional<Class<?>> configured = Stream.concat(Stream.<Class<?>>of(Surrogate.class), declared.stream())
+            Optional<Class<?>> configured = Stream.concat(OWN_TYPES.stream(), declared.stream())
                     .filter(type -> type.getName().equals(description.getName()))
                     .findAny();
             try {

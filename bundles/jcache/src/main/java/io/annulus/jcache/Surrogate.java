@@ -14,10 +14,14 @@ import java.util.LinkedList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Queue;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -27,6 +31,12 @@ import java.util.stream.Stream;
  * @param shape the names and types of the record's components
  */
 record Surrogate(Class<?> type, String shape, Object[] parts) implements Serializable {
+    private static final Map<Class<?>, UnaryOperator<Object>> OPTIONALS = Map.of(
+            Optional.class, Optional::ofNullable,
+            OptionalInt.class, part -> part == null ? OptionalInt.empty() : OptionalInt.of((int) part),
+            OptionalLong.class, part -> part == null ? OptionalLong.empty() : OptionalLong.of((long) part),
+            OptionalDouble.class, part -> part == null ? OptionalDouble.empty() : OptionalDouble.of((double) part));
+
     /** One instance for each class, which a stream writes once. */
     private static final ClassValue<String> SHAPES = new ClassValue<>() {
         @Override
@@ -42,7 +52,13 @@ record Surrogate(Class<?> type, String shape, Object[] parts) implements Seriali
         }
         Class<?> type = object.getClass();
         if (object instanceof Optional<?> optional) {
-            return new Surrogate(type, "", new Object[] {optional.orElse(null)});
+            return ofOptional(type, optional.stream());
+        } else if (object instanceof OptionalInt optional) {
+            return ofOptional(type, optional.stream().boxed());
+        } else if (object instanceof OptionalLong optional) {
+            return ofOptional(type, optional.stream().boxed());
+        } else if (object instanceof OptionalDouble optional) {
+            return ofOptional(type, optional.stream().boxed());
         }
         // No variable has the type of a view, so the copy fits wherever the view did.
         if (Classes.isOfJdk(type) && !Modifier.isPublic(type.getModifiers())) {
@@ -53,8 +69,8 @@ record Surrogate(Class<?> type, String shape, Object[] parts) implements Seriali
 
     /** Calls the record's canonical constructor, so the caller must have checked that the type is allowed. */
     Object resolve() throws IOException {
-        if (type == Optional.class) {
-            return Optional.ofNullable(parts[0]);
+        if (isOptional()) {
+            return OPTIONALS.get(type).apply(parts[0]);
         }
         if (!type.isRecord() || !shape.equals(SHAPES.get(type))) {
             throw new InvalidClassException(type.getName(), "its components have changed");
@@ -64,6 +80,14 @@ record Surrogate(Class<?> type, String shape, Object[] parts) implements Seriali
         } catch (ReflectiveOperationException e) {
             throw new IOException("A " + type.getName() + " cannot be constructed from its stored components.", e);
         }
+    }
+
+    boolean isOptional() {
+        return OPTIONALS.containsKey(type);
+    }
+
+    private static Surrogate ofOptional(Class<?> type, Stream<?> content) {
+        return new Surrogate(type, "", new Object[] {content.findAny().orElse(null)});
     }
 
     private static Object copyOfView(Object view) {

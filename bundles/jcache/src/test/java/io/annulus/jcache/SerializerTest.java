@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.File;
+import java.io.Serializable;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Collection;
@@ -16,6 +17,9 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.OptionalDouble;
+import java.util.OptionalInt;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -33,6 +37,8 @@ class SerializerTest {
 
     static final class Bean {}
 
+    record Line(List<Order> orders) implements Serializable {}
+
     /** {@link #ORDER} as a value and as the digest of a key, frozen in format 10. */
     private static final String STORED =
             "agGs7QAFc3IAG2lvLmFubnVsdXMuamNhY2hlLlN1cnJvZ2F0ZQAAAAAAAAAAAgADWwAFcGFydHN0ABNbTGphdmEvbGFuZy9PYmplY3Q7TAAFc2hhcGV0ABJMamF2YS9sYW5nL1N0cmluZztMAAR0eXBldAARTGphdmEvbGFuZy9DbGFzczt4cHVyABNbTGphdmEubGFuZy5PYmplY3Q7kM5YnxBzKWwCAAB4cAAAAAJzcgARamF2YS5sYW5nLkludGVnZXIS4qCk94GHOAIAAUkABXZhbHVleHIAEGphdmEubGFuZy5OdW1iZXKGrJUdC5TgiwIAAHhwAAAAB3NxAH4AAHVxAH4ABQAAAAF0AAN0ZWF0AAB2cgASamF2YS51dGlsLk9wdGlvbmFsAAAAAAAAAAAAAAB4cHQAI2ludCBudW1iZXIsamF2YS5sYW5nLk9iamVjdCBjb250ZW50dnIAJmlvLmFubnVsdXMuamNhY2hlLlNlcmlhbGl6ZXJUZXN0JE9yZGVyAAAAAAAAAAAAAAB4cA==";
@@ -48,6 +54,8 @@ class SerializerTest {
                 ORDER,
                 new Order(1, null),
                 new Order(2, Optional.empty()),
+                List.of(OptionalInt.of(1), OptionalLong.of(1), OptionalDouble.of(1)),
+                List.of(OptionalInt.empty(), OptionalLong.empty(), OptionalDouble.empty()),
                 List.of(ORDER, ORDER),
                 Set.of(ORDER),
                 Map.of(ORDER, ORDER),
@@ -96,6 +104,15 @@ class SerializerTest {
         assertTrue(assertThrows(CacheException.class, () -> serializer.encode(parent))
                 .getMessage()
                 .contains("contains itself"));
+    }
+
+    @Test
+    void aCycleThroughASerializableObjectIsRefusedToo() {
+        Line line = new Line(new ArrayList<>());
+        Order order = new Order(1, line);
+        line.orders().add(order);
+
+        assertThrows(CacheException.class, () -> serializer.encode(order));
     }
 
     @Test
