@@ -3,7 +3,6 @@ package io.annulus.spring;
 import io.annulus.jcache.AnnulusCachingProvider;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.stream.Stream;
 import javax.cache.CacheException;
 import org.slf4j.Logger;
@@ -39,10 +38,13 @@ record CacheChoice(ConfigurableListableBeanFactory beans, ConfigurableEnvironmen
         if (hasType() || wanted != null) {
             return !hasType() && wanted;
         }
-        if (configured().isPresent()) {
+        List<CacheProvider> others = Stream.of(CacheProvider.values())
+                .filter(provider -> provider != CacheProvider.JCACHE || !isJCacheOfAnnulus())
+                .toList();
+        if (configured().anyMatch(others::contains)) {
             return false;
         }
-        Stream.of(CacheProvider.values())
+        others.stream()
                 .filter(provider ->
                         provider.isAvailable(beans, environment) || provider.isConfigured(beans, environment))
                 .forEach(provider -> LOG.warn(
@@ -58,11 +60,11 @@ record CacheChoice(ConfigurableListableBeanFactory beans, ConfigurableEnvironmen
         if (beans.getBeanNamesForType(CacheManager.class, true, false).length > 0) {
             return;
         }
-        if (!hasType() && (configured().isPresent() || !hasStaticKeyspace())) {
+        if (!hasType() && (configured().findAny().isPresent() || !hasStaticKeyspace())) {
             set(
                     TYPE,
-                    configured()
-                            .or(() -> available().findFirst())
+                    Stream.concat(configured(), available())
+                            .findFirst()
                             .map(CacheProvider::type)
                             .orElse("simple"));
         }
@@ -87,10 +89,16 @@ record CacheChoice(ConfigurableListableBeanFactory beans, ConfigurableEnvironmen
         }
     }
 
-    private Optional<CacheProvider> configured() {
-        return available()
-                .filter(provider -> provider.isConfigured(beans, environment))
-                .findFirst();
+    /** Whether the application's own use of JCache, such as a manager for Hibernate, can only mean Annulus. */
+    private boolean isJCacheOfAnnulus() {
+        String named = environment.getProperty(JCACHE_PROVIDER, "");
+        return named.isBlank()
+                ? CacheProvider.otherJCacheProviders(beans.getBeanClassLoader()).isEmpty()
+                : named.equals(AnnulusCachingProvider.class.getName());
+    }
+
+    private Stream<CacheProvider> configured() {
+        return available().filter(provider -> provider.isConfigured(beans, environment));
     }
 
     private Stream<CacheProvider> available() {
